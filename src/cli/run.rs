@@ -95,6 +95,8 @@ pub(super) fn run_with(args: &RunArgs, more: &MoreArgs, output: &mut dyn Write) 
         None => "the run was saved at this step",
     };
     let bench = bench.as_mut();
+    // Programs read this output, so it keeps the addresses.
+    bench.set_names(&[]);
     let stop = match (&args.until, args.steps, args.until_us) {
         (Some(condition), steps_max, _) => {
             let condition = condition::read(bench, condition, Lang::En).map_err(CliError::Input)?;

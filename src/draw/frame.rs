@@ -7,7 +7,7 @@ use serde::{Deserialize, Serialize};
 
 use super::kit::chart::Chart;
 use super::kit::grid::Grid;
-use super::kit::picture::Picture;
+use super::kit::picture::{Label, Picture};
 use super::kit::slider::Slider;
 use super::kit::tiers::Tier;
 use super::kit::timeline::Timeline;
@@ -66,6 +66,9 @@ pub struct Annotations {
     pub picture: Option<Arc<Picture>>,
     #[doc(hidden)]
     pub traffic: Arc<Traffic>,
+    /// The names that a script gives to machines.
+    #[doc(hidden)]
+    pub names: Vec<(Address, Label)>,
 }
 
 /// What a protocol with `Portray::SHOWS_LOAD` shows.
@@ -85,6 +88,10 @@ impl Annotations {
             .and_then(|picture| picture.headline.as_ref())
             .filter(|_| self.violation.is_none());
         own.map_or(&stage.headline, |own| own.label.short.as_ref().unwrap_or(&own.label.text))
+    }
+
+    pub(crate) fn given_name(&self, address: Address) -> Option<&Label> {
+        self.names.iter().find(|(named, _)| *named == address).map(|(_, name)| name)
     }
 
     /// Whether that headline reports harm.

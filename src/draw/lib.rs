@@ -27,8 +27,6 @@ pub mod model;
 mod motion;
 pub mod palette;
 mod path;
-#[doc(hidden)]
-pub mod renaming;
 mod scale;
 mod selection;
 mod stage;
@@ -51,6 +49,6 @@ pub use path::{Path, Point, Segment};
 pub use scale::Scale;
 pub use selection::Selection;
 #[doc(hidden)]
-pub use stage::hash_ring::{KEYS as KEYS_CLASS, circle_alone};
+pub use stage::hash_ring::circle_alone;
 pub use stage::{StageLayout, stage};
 pub use view::View;

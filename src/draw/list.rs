@@ -98,6 +98,10 @@ pub struct Item {
     /// How it moves.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub motion: Option<Motion>,
+    /// Whether a picture that must be small in bytes can leave it out, as it can the keys on a ring.
+    #[doc(hidden)]
+    #[serde(skip)]
+    pub is_dispensable: bool,
 }
 
 /// A drawing primitive.
@@ -217,7 +221,7 @@ fn is_default<T: Default + PartialEq>(value: &T) -> bool {
 impl Item {
     fn new(shape: Shape) -> Item {
         let (key, class, at, style, target, tooltip, motion) = Default::default();
-        Item { key, class, at, shape, style, target, tooltip, motion }
+        Item { key, class, at, shape, style, target, tooltip, motion, is_dispensable: false }
     }
 
     /// A rectangle with this top left corner.

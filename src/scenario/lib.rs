@@ -37,6 +37,8 @@ pub mod json;
 pub mod link;
 #[doc(hidden)]
 pub mod names;
+#[doc(hidden)]
+pub mod naming;
 mod normalize;
 pub mod numbers;
 #[doc(hidden)]
@@ -46,8 +48,6 @@ pub mod plan;
 pub mod preset;
 pub mod problems;
 mod replay;
-#[doc(hidden)]
-pub mod role_names;
 #[doc(hidden)]
 pub mod saved;
 mod scanner;

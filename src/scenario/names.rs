@@ -1,14 +1,17 @@
-//! What nodes are called in text: by role (`broker 2`) if they have one, and otherwise by address (`n2`).
+//! What machines are called in text: by a script's name, by role (`broker 2`), or else by address (`n2`).
 //!
 //! Text is written as if every name were an address. [`sentence`] and [`phrase`] then fit the role names into it.
 
+use serde::{Deserialize, Serialize};
+
 use crate::lang::{Lang, Language};
+use crate::naming::RunNames;
 use crate::protocol::{NodeId, RuleSet};
 use crate::sim::Address;
 
 /// The grammar of a role name.
 #[doc(hidden)]
-#[derive(Clone, Copy, PartialEq, Eq, Debug, Default)]
+#[derive(Clone, PartialEq, Eq, Debug, Default, Serialize, Deserialize)]
 pub enum Form {
     /// It has no article: `Prometheus`.
     #[default]
@@ -20,8 +23,39 @@ pub enum Form {
     /// It is one of a series, as `bank A` is.
     Member {
         /// What follows a count of them: `banks`, or `家银行` with its classifier.
-        many: &'static str,
+        many: String,
     },
+    /// It may be a host name, so it is never capitalized: `etcd-0`.
+    Verbatim,
+}
+
+/// A node's name by role, in one language.
+#[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
+pub struct Role {
+    /// As it reads inside a sentence, without an article.
+    pub name: String,
+    pub form: Form,
+    /// The name of its replica group, by which scripts and conditions refer to that: `shard 1`.
+    pub group: Option<String>,
+}
+
+impl Role {
+    pub fn new(name: impl Into<String>, form: Form) -> Role {
+        Role { name: name.into(), form, group: None }
+    }
+
+    pub fn proper(name: impl Into<String>) -> Role {
+        Role::new(name, Form::Proper)
+    }
+
+    pub fn definite(name: impl Into<String>) -> Role {
+        Role::new(name, Form::Definite)
+    }
+
+    /// One of a series, of which several are called `many`.
+    pub fn member(name: impl Into<String>, many: &str) -> Role {
+        Role::new(name, Form::Member { many: many.to_owned() })
+    }
 }
 
 /// The reader's language and the names of the nodes. A [`Lang`] by itself names every node by its address.
@@ -34,14 +68,19 @@ pub trait Names {
         self.role(node).unwrap_or_else(|| node.to_string())
     }
 
-    /// The role name of a node, if it has one.
+    /// The name of a node, unless that is its address.
     fn role(&self, _node: NodeId) -> Option<String> {
         None
     }
 
     /// The name of a node or a client.
     fn party(&self, address: Address) -> String {
-        address.node().map_or_else(|| address.to_string(), |node| self.of(node))
+        match address {
+            Address::Node(node) => self.of(node),
+            Address::Client(_) => {
+                given(address, self.of_run()).map_or_else(|| address.to_string(), str::to_owned)
+            }
+        }
     }
 
     /// The grammar of a node's role name.
@@ -55,6 +94,15 @@ pub trait Names {
     fn broken_rules(&self) -> RuleSet {
         RuleSet::default()
     }
+
+    /// The names of the open run that these are, or wrap.
+    fn of_run(&self) -> Option<&RunNames> {
+        None
+    }
+}
+
+fn given(address: Address, names: Option<&RunNames>) -> Option<&str> {
+    names?.given(address)
 }
 
 impl Names for Lang {
@@ -66,6 +114,9 @@ impl Names for Lang {
 /// Unicode noncharacters, which are reserved for internal use. They tell a role name from a key or a value that spells one.
 const START: char = '\u{fdd0}';
 const END: char = '\u{fdd1}';
+/// Takes the place of [`START`] before a name that keeps its case.
+const VERBATIM: char = '\u{fdd2}';
+const DELIMITERS: [char; 3] = [START, END, VERBATIM];
 
 /// Puts each role name between [`START`] and [`END`].
 struct Delimited<'a>(&'a dyn Names);
@@ -76,7 +127,16 @@ impl Names for Delimited<'_> {
     }
 
     fn of(&self, node: NodeId) -> String {
-        self.0.role(node).map_or_else(|| self.0.of(node), |role| format!("{START}{role}{END}"))
+        let start = if self.0.form(node) == Form::Verbatim { VERBATIM } else { START };
+        self.0.role(node).map_or_else(|| self.0.of(node), |role| format!("{start}{role}{END}"))
+    }
+
+    fn party(&self, address: Address) -> String {
+        match (address, given(address, self.of_run())) {
+            (Address::Node(node), _) => self.of(node),
+            (Address::Client(_), Some(name)) => format!("{VERBATIM}{name}{END}"),
+            (Address::Client(_), None) => address.to_string(),
+        }
     }
 
     fn role(&self, node: NodeId) -> Option<String> {
@@ -90,6 +150,15 @@ impl Names for Delimited<'_> {
     fn broken_rules(&self) -> RuleSet {
         self.0.broken_rules()
     }
+
+    fn of_run(&self) -> Option<&RunNames> {
+        self.0.of_run()
+    }
+}
+
+/// [`with_article`], for text that [`sentence`] or [`phrase`] is writing with other names.
+pub fn delimited(party: Address, names: &RunNames) -> String {
+    with_article(party, &Delimited(names))
 }
 
 /// A party's name with the article that it needs in a sentence.
@@ -113,6 +182,10 @@ impl Names for WithArticles<'_> {
         with_article(Address::Node(node), self.0)
     }
 
+    fn party(&self, address: Address) -> String {
+        with_article(address, self.0)
+    }
+
     fn role(&self, node: NodeId) -> Option<String> {
         self.0.role(node).map(|_| self.of(node))
     }
@@ -123,6 +196,10 @@ impl Names for WithArticles<'_> {
 
     fn broken_rules(&self) -> RuleSet {
         self.0.broken_rules()
+    }
+
+    fn of_run(&self) -> Option<&RunNames> {
+        self.0.of_run()
     }
 }
 
@@ -154,14 +231,19 @@ pub fn around_both(names: [&str; 2], lang: Lang, write: &dyn Fn(&str, &str) -> S
     fitted(write(&first, &second), lang, false)
 }
 
+/// Whether a piece of text ends inside a delimited name, given whether it starts inside one.
+pub fn ends_in_name(piece: &str, starts_in_name: bool) -> bool {
+    piece.rmatches(DELIMITERS).next().map_or(starts_in_name, |last| !last.starts_with(END))
+}
+
 fn fitted(text: String, lang: Lang, is_sentence: bool) -> String {
-    if !text.contains([START, END]) {
+    if !text.contains(DELIMITERS) {
         return text;
     }
     let mut fitted = String::with_capacity(text.len());
-    let mut delimiters = text.matches([START, END]);
+    let mut delimiters = text.matches(DELIMITERS);
     let mut name_starts = Vec::new();
-    for part in text.split([START, END]) {
+    for part in text.split(DELIMITERS) {
         let precedes_name = delimiters.next().is_some_and(|delimiter| delimiter.starts_with(START));
         match lang.language {
             Language::Zh => push_spaced(&mut fitted, part),
@@ -203,7 +285,7 @@ fn push_spaced(text: &mut String, part: &str) {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::role_names::tests::example;
+    use crate::naming::tests::example;
     use crate::say;
 
     fn told(lang: Lang, from: u16, to: u16) -> String {

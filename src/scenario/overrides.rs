@@ -4,6 +4,7 @@ use serde_json::Value;
 
 use super::form_error::FormError;
 use super::json::{self, FileError};
+use super::naming::Naming;
 use super::normalize::{self, FieldKinds};
 use super::{Presets, numbers};
 use crate::protocol::{Cause, OptionError};
@@ -15,6 +16,17 @@ pub struct Override {
     /// The field, such as `network.loss_ppm` or `script.0.at_us`.
     pub path: String,
     pub value: Given,
+}
+
+impl Override {
+    /// The same change with an address for each value that is a node's name.
+    pub(crate) fn with_addresses(&self, naming: &Naming) -> Override {
+        let value = match &self.value {
+            Given::Text(text) => Given::Text(naming.addressed_values(text)),
+            value @ Given::Value(_) => value.clone(),
+        };
+        Override { path: self.path.clone(), value }
+    }
 }
 
 /// A value for a field.

@@ -1,5 +1,6 @@
 //! A stretch of a run, told step by step with the messages that arrived and those that did not.
 
+use crate::narration;
 use crate::protocol::{Input, Participant};
 use crate::scene::detail::Detail;
 use crate::scene::metrics::REQUEST_AND_ANSWER;
@@ -42,7 +43,15 @@ pub struct Told {
 
 /// Tells the steps from one to another, both included and counted from 1.
 pub fn account<P: Portray>(recording: &Recording<P>, from: u32, to: u32, lang: Lang) -> Vec<Account> {
-    let names = Roles::in_cluster(recording.head().setup(), lang);
+    with_names(recording, from, to, &Roles::in_cluster(recording.head().setup(), lang))
+}
+
+pub(crate) fn with_names<P: Portray>(
+    recording: &Recording<P>,
+    from: u32,
+    to: u32,
+    names: &dyn Names,
+) -> Vec<Account> {
     let indexes: Vec<u32> = (from.max(1)..=to.min(recording.steps())).map(|step| step - 1).collect();
     let mut before_us = from.checked_sub(2).and_then(|index| recording.info(index)).map(|info| info.time_us);
     let mut losses = recording.losses_from(before_us.unwrap_or(0)).peekable();
@@ -56,9 +65,9 @@ pub fn account<P: Portray>(recording: &Recording<P>, from: u32, to: u32, lang: L
         before_us = Some(detail.time_us);
         let info = recording.info(detail.index);
         Account {
-            sentence: telling::named_sentence(&detail, &names),
+            sentence: telling::named_sentence(&detail, names),
             cause: detail.cause.map(|index| index + 1),
-            arrived: arrived(recording, &detail, &names),
+            arrived: arrived(recording, &detail, names),
             lost,
             notable: info.is_some_and(|info| info.flags.is_worth_a_stop()),
         }
@@ -90,7 +99,7 @@ fn arrived<P: Portray>(recording: &Recording<P>, detail: &Detail<P>, names: &dyn
         Happening::Input { input: Some(Input::Message { from, message }), .. } => Told {
             from: Address::Node(*from),
             to,
-            text: phrase(names, &|names| P::named_message(message, names)),
+            text: phrase(names, &|names| narration::message::<P>(message, names)),
             answer: P::face(P::message_kind(message)).answer,
         },
         Happening::Input { input: Some(Input::Request { client, command, .. }), .. } => {
@@ -99,7 +108,7 @@ fn arrived<P: Portray>(recording: &Recording<P>, detail: &Detail<P>, names: &dyn
         Happening::Answered { answer, .. } => Told {
             from: sender()?,
             to,
-            text: phrase(names, &|names| P::named_answer(answer, names)),
+            text: phrase(names, &|names| narration::answer::<P>(answer, names)),
             answer: true,
         },
         Happening::Ignored { .. } => Told {

@@ -3,7 +3,6 @@
 use std::ops::{Range, RangeInclusive};
 
 use lamplight_draw::animation::{Animator, Caption, Image};
-use lamplight_draw::renaming::Renaming;
 use lamplight_scenario::script::{Guide, Stop};
 use serde::Serialize;
 
@@ -80,11 +79,9 @@ pub fn animate(bench: &mut dyn Workbench, guide: &Guide, request: &Request) -> R
     view.composed = true;
     view.draws_headline = true;
     let cursor = bench.cursor();
-    let renaming = crate::names::renaming(guide, &|| bench.role_names(), lang);
     let animation = PACES.into_iter().find_map(|pace| {
         let recorder = Recorder {
             bench: &mut *bench,
-            renaming: &renaming,
             view: view.clone(),
             pace,
             layout: StageLayout::default(),
@@ -108,7 +105,6 @@ pub fn animate(bench: &mut dyn Workbench, guide: &Guide, request: &Request) -> R
 /// One attempt. Its methods return `None` once the image is too large.
 struct Recorder<'a> {
     bench: &'a mut dyn Workbench,
-    renaming: &'a Renaming,
     view: View,
     pace: Pace,
     layout: StageLayout,
@@ -144,8 +140,7 @@ impl Recorder<'_> {
         self.bench.seek(steps.start);
         self.play(Goal::End { from: steps.start, to: steps.end }, None, None)?;
         self.bench.seek(steps.end);
-        let mut text = self.bench.stage(self.view.lang).headline;
-        self.renaming.text(&mut text);
+        let text = self.bench.frame(self.view.lang).stage.headline.clone();
         self.hold(None, 2 * STOP_US, self.animator.last_caption());
         self.finish(text)
     }
@@ -168,8 +163,7 @@ impl Recorder<'_> {
             drawn_us = shot.from.screen_us
                 + if shot.is_fast_forward { self.pace.fast_forward_us } else { self.pace.beat_us };
             let caption = caption.cloned().unwrap_or_else(|| {
-                let mut text = format!("{} {}", shot.caption.action, shot.caption.outcome).trim().to_owned();
-                self.renaming.text(&mut text);
+                let text = format!("{} {}", shot.caption.action, shot.caption.outcome).trim().to_owned();
                 Caption { text, ..Caption::default() }
             });
             if let Some((list, caption)) = shown.replace((self.draw(parts, Some(&playback)), caption)) {
@@ -200,7 +194,6 @@ impl Recorder<'_> {
         if let Some(playback) = playback {
             playback.animate(&mut frame, self.bench.cursor());
         }
-        self.renaming.frame(&mut frame);
         self.layout.redraw(&frame, self.bench.circle().as_deref(), &self.view)
     }
 

@@ -8,7 +8,7 @@ use serde::{Deserialize, Serialize};
 use super::circle::Circle;
 use super::detail::Detail;
 use super::model::{Field, Sentence, Stage};
-use super::names::{Names, Roles};
+use super::names::{Names, RunNames, run_names};
 use super::portray::Portray;
 use super::{Lang, inspect, stage, telling};
 use crate::protocol::NodeId;
@@ -61,6 +61,16 @@ pub fn compare<P: Portray>(
     other: usize,
     lang: Lang,
 ) -> Option<Comparison> {
+    let names = run_names(history.cluster().setup(), lang);
+    with_names(history, circle, other, &names)
+}
+
+pub(crate) fn with_names<P: Portray>(
+    history: &mut History<P>,
+    circle: Option<Rc<Circle>>,
+    other: usize,
+    names: &RunNames,
+) -> Option<Comparison> {
     let at_us = history.cluster().now_us();
     // At a limit the other branch simply ends earlier.
     let _ = history.record_in(other, at_us, STEPS_AHEAD);
@@ -73,22 +83,22 @@ pub fn compare<P: Portray>(
     Some(Comparison {
         common_steps,
         parts_us: here.time_at(common_steps),
-        first: [first(here, common_steps, lang), first(there, common_steps, lang)],
+        first: [first(here, common_steps, names), first(there, common_steps, names)],
         at_us,
-        stages: [stage::stage(history.cluster(), lang), stage::stage(&cluster, lang)],
+        stages: [stage::with_names(history.cluster(), names), stage::with_names(&cluster, names)],
         circles: [circle, around],
-        differences: differences(history.cluster(), &cluster, lang),
+        differences: differences(history.cluster(), &cluster, names),
     })
 }
 
 /// What a branch does first after these steps.
-fn first<P: Portray>(recording: &Recording<P>, steps: u32, lang: Lang) -> Option<Sentence> {
+fn first<P: Portray>(recording: &Recording<P>, steps: u32, names: &dyn Names) -> Option<Sentence> {
     let detail = Detail::of(recording, steps)?;
-    Some(telling::named_sentence(&detail, &Roles::in_cluster(recording.head().setup(), lang)))
+    Some(telling::named_sentence(&detail, names))
 }
 
-fn differences<P: Portray>(here: &Cluster<P>, there: &Cluster<P>, lang: Lang) -> Vec<Difference> {
-    let names = Roles::in_cluster(here.setup(), lang);
+fn differences<P: Portray>(here: &Cluster<P>, there: &Cluster<P>, names: &dyn Names) -> Vec<Difference> {
+    let lang = names.lang();
     let mut differences: Vec<(usize, Difference)> = Vec::new();
     for node in (0..here.setup().nodes).map(NodeId) {
         let (mine, other) = (fields(here, node, lang), fields(there, node, lang));

@@ -6,7 +6,7 @@ pub use lamplight_scenario::condition::{
 };
 
 use super::facts::{self, Fact, FactName, OF_EVERY_CLIENT, OF_EVERY_NODE, Verb};
-use super::names::RoleNames;
+use super::names::Naming;
 use super::portray::Portray;
 use super::{Lang, Workbench};
 use crate::protocol::NodeId;
@@ -48,7 +48,7 @@ impl Vocabulary {
         }
     }
 
-    pub(crate) fn names<'a>(&'a self, roles: &'a RoleNames) -> Names<'a> {
+    pub(crate) fn names<'a>(&'a self, roles: &'a Naming) -> Names<'a> {
         let Vocabulary { ref facts, ref cluster, verbs, kinds, named, nodes, clients } = *self;
         Names { facts, cluster, verbs, kinds, named, roles, nodes, clients }
     }
@@ -59,7 +59,7 @@ impl Vocabulary {
 /// # Errors
 /// Where it is wrong, and why.
 pub fn parse(text: &str, vocabulary: &Vocabulary) -> Result<Condition, ConditionError> {
-    parse_with_roles(text, vocabulary, &RoleNames::default())
+    parse_with_roles(text, vocabulary, &Naming::default())
 }
 
 /// [`parse`] in a cluster whose nodes also have these names.
@@ -67,7 +67,7 @@ pub fn parse(text: &str, vocabulary: &Vocabulary) -> Result<Condition, Condition
 pub fn parse_with_roles(
     text: &str,
     vocabulary: &Vocabulary,
-    roles: &RoleNames,
+    roles: &Naming,
 ) -> Result<Condition, ConditionError> {
     language::parse(text, vocabulary.names(roles))
 }
@@ -75,11 +75,11 @@ pub fn parse_with_roles(
 /// Reads a condition that a person typed. An error is a sentence, which lists the role names if a node is wanted.
 #[doc(hidden)]
 pub fn read(bench: &dyn Workbench, text: &str, lang: Lang) -> Result<Condition, String> {
-    bench.condition(text).map_err(|error| error.text_with_roles(&bench.role_names(), lang))
+    bench.condition(text).map_err(|error| error.text_with_roles(&bench.naming(), lang))
 }
 
 pub(crate) fn tables<P: Portray>() -> FactTables<P> {
-    (P::FACTS, P::CLUSTER_FACTS, P::result_text, P::READ_FIELD)
+    (P::FACTS, P::CLUSTER_FACTS, P::result_text, P::PROGRAM.and_then(|program| program.read_field))
 }
 
 /// The facts of all parties: first the nodes, then the clients. Of a node that is down there are only those that every

@@ -4,10 +4,11 @@ use std::cell::RefCell;
 
 use super::Lang;
 use super::detail::Detail;
-use super::names::{self, Names, RoleNames, role_names};
+use super::names::{self, Names, Naming, RunNames, run_names};
 use super::portray::Portray;
 use super::telling::{named_happening, named_sentence};
 use crate::lang::{Language, Units};
+use crate::narration;
 use crate::protocol::NodeId;
 use crate::sim::{Address, Recording};
 
@@ -55,7 +56,7 @@ impl Term {
     }
 }
 
-fn terms(query: &str, roles: &RoleNames, lang: Lang) -> Vec<Term> {
+fn terms(query: &str, roles: &Naming, lang: Lang) -> Vec<Term> {
     let (mut words, mut terms) = (query.split_whitespace(), Vec::new());
     while words.clone().next().is_some() {
         let found = roles.longest(&mut words.clone());
@@ -68,29 +69,31 @@ fn terms(query: &str, roles: &RoleNames, lang: Lang) -> Vec<Term> {
 
 /// Names nodes by role and notes which, so that a step is also found by their addresses.
 struct Mentions<'a> {
-    roles: &'a RoleNames,
-    lang: Lang,
-    broken_rules: crate::protocol::RuleSet,
+    names: &'a RunNames,
     nodes: RefCell<Vec<NodeId>>,
 }
 
 impl Names for Mentions<'_> {
     fn lang(&self) -> Lang {
-        self.lang
+        self.names.lang()
     }
 
     fn role(&self, node: NodeId) -> Option<String> {
-        let name = self.roles.get(node, self.lang)?;
+        let name = self.names.role(node)?;
         self.nodes.try_borrow_mut().ok()?.push(node);
-        Some(name.to_owned())
+        Some(name)
     }
 
     fn form(&self, node: NodeId) -> crate::names::Form {
-        self.roles.names(self.lang).form(node)
+        self.names.form(node)
     }
 
     fn broken_rules(&self) -> crate::protocol::RuleSet {
-        self.broken_rules
+        self.names.broken_rules()
+    }
+
+    fn of_run(&self) -> Option<&RunNames> {
+        Some(self.names)
     }
 }
 
@@ -99,13 +102,21 @@ impl Names for Mentions<'_> {
 pub fn find<P: Portray>(
     recording: &Recording<P>,
     query: &str,
-    (from, to): (u32, u32),
+    positions: (u32, u32),
     forward: bool,
     lang: Lang,
 ) -> Option<u32> {
-    let setup = recording.head().setup();
-    let roles = role_names::<P>(setup.nodes, &setup.options);
-    let terms = terms(query, &roles, lang);
+    with_names(recording, query, positions, forward, &run_names(recording.head().setup(), lang))
+}
+
+pub(crate) fn with_names<P: Portray>(
+    recording: &Recording<P>,
+    query: &str,
+    (from, to): (u32, u32),
+    forward: bool,
+    names: &RunNames,
+) -> Option<u32> {
+    let terms = terms(query, names.naming(), names.lang());
     let to = to.min(recording.steps());
     if terms.is_empty() || from == 0 || from > to {
         return None;
@@ -114,15 +125,7 @@ pub fn find<P: Portray>(
     let mut found = None;
     for cursor in from..=to {
         let detail = Detail::next(recording, &mut cluster)?;
-        let said = everything_said(
-            &detail,
-            &Mentions {
-                broken_rules: P::broken_rules(&setup.options),
-                roles: &roles,
-                lang,
-                nodes: RefCell::default(),
-            },
-        );
+        let said = everything_said(&detail, &Mentions { names, nodes: RefCell::default() });
         if terms.iter().all(|term| term.is_in(&said)) {
             found = Some(cursor);
             if forward {
@@ -146,7 +149,7 @@ fn everything_said<P: Portray>(detail: &Detail<P>, names: &Mentions<'_>) -> Stri
     }
     for effect in &detail.effects {
         if let Some(node) = detail.party.and_then(Address::node) {
-            say(&names::phrase(names, &|names| P::named_reason(&effect.why, node, names)));
+            say(&names::phrase(names, &|names| narration::reason::<P>(&effect.why, node, names)));
         }
         say(P::reason_source(&effect.why));
         if let crate::protocol::EffectBody::Send { message, .. } = &effect.body {

@@ -2,7 +2,7 @@
 
 use super::circle::Circle;
 use super::model::{Cell, Field, Inspection, Row, Table, Tone};
-use super::names::{Names, Roles, phrase, sentence};
+use super::names::{Names, phrase, sentence};
 use super::open_run::OpenRun;
 use super::portray::Portray;
 use super::stage::{body_text, face};
@@ -10,6 +10,7 @@ use super::telling::{named_effect, named_happening};
 use super::workbench::Selection;
 use super::{Lang, trace};
 use crate::lang::time;
+use crate::narration;
 use crate::protocol::{NodeId, wal};
 use crate::sim::step::{Body, Event};
 use crate::sim::{Address, Cluster, EventId};
@@ -39,7 +40,7 @@ pub(super) fn inspect<P: Portray>(
         Selection::Party(Address::Node(node)) => node_inspection(run, node, rows, lang),
         Selection::Party(Address::Client(client)) => {
             let client = cluster.clients().get(client.index())?;
-            let names = Roles::in_cluster(cluster.setup(), lang);
+            let names = run.names(lang);
             let mut fields = vec![
                 Field::shown(word!(lang, "completed", "已完成"), client.done.to_string()),
                 Field::shown(word!(lang, "next target", "下次请求的节点"), names.of(client.target)),
@@ -57,10 +58,13 @@ pub(super) fn inspect<P: Portray>(
                 ));
                 fields.push(Field::shown(word!(lang, "since", "始于"), time(outstanding.since_us, lang)));
             }
-            let name = client.id;
-            Some(Inspection { title: say!(lang, "{name} · client", "{name} · 客户端"), fields })
+            let name = names.given(Address::Client(client.id)).map(str::to_owned);
+            Some(Inspection {
+                title: title(name, &client.id.to_string(), word!(lang, "client", "客户端")),
+                fields,
+            })
         }
-        Selection::Message(event) => message_inspection(cluster, event, lang),
+        Selection::Message(event) => message_inspection(cluster, event, &run.names(lang)),
         Selection::Step(cursor) => step_inspection(run, cursor, lang),
         Selection::Key(position) => {
             let circle = run.circle_now()?;
@@ -106,12 +110,12 @@ fn node_inspection<P: Portray>(
         fields.push(Field::new("clock", word!(lang, "clock", "时钟"), value));
     }
     fields.extend(timer_fields(cluster, node, rows, lang));
-    let role_name = P::role_name_among(node, cluster.setup().nodes, options, lang);
-    Some(Inspection { title: node_title(role_name, &name, &role), fields })
+    let role_name = run.names(lang).role(node).filter(|role| *role != name);
+    Some(Inspection { title: title(role_name, &name, &role), fields })
 }
 
 /// `broker 2 · n2 · leader`. The state is left out where it only repeats the role name.
-fn node_title(role_name: Option<String>, address: &str, state: &str) -> String {
+fn title(role_name: Option<String>, address: &str, state: &str) -> String {
     match role_name {
         Some(name) if name == state => format!("{name} · {address}"),
         Some(name) => format!("{name} · {address} · {state}"),
@@ -122,7 +126,6 @@ fn node_title(role_name: Option<String>, address: &str, state: &str) -> String {
 /// Several timers of a kind can run side by side, so their keys are numbered. A folded row has the key of the first.
 fn timer_fields<P: Portray>(cluster: &Cluster<P>, node: NodeId, rows: TimerRows, lang: Lang) -> Vec<Field> {
     let Some(host) = cluster.host(node) else { return Vec::new() };
-    let names = Roles::in_cluster(cluster.setup(), lang);
     let mut counts: SortedMap<&str, usize> = SortedMap::new();
     let mut fields = Vec::new();
     for running in host.timers.iter() {
@@ -137,7 +140,7 @@ fn timer_fields<P: Portray>(cluster: &Cluster<P>, node: NodeId, rows: TimerRows,
                 (alike().min_by_key(|other| other.due_us).unwrap_or(running), alike().count())
             }
         };
-        let timer = phrase(&names, &|names| P::named_timer(shown.timer, names));
+        let timer = P::timer_name(shown.timer, lang);
         let left = time(shown.due_us.saturating_sub(cluster.now_us()), lang);
         let value = match count {
             1 => say!(lang, "in {left}", "{left} 后"),
@@ -160,10 +163,14 @@ fn mark_changes(fields: &mut [Field], before: &[Field]) {
     }
 }
 
-fn message_inspection<P: Portray>(cluster: &Cluster<P>, event: EventId, lang: Lang) -> Option<Inspection> {
+fn message_inspection<P: Portray>(
+    cluster: &Cluster<P>,
+    event: EventId,
+    names: &dyn Names,
+) -> Option<Inspection> {
     let entry = cluster.queue().get(event)?;
     let Event::Message(envelope) = &entry.event else { return None };
-    let names = Roles::in_cluster(cluster.setup(), lang);
+    let lang = names.lang();
     let (_, kind) = face(&envelope.body);
     let mut fields = vec![
         Field::shown(word!(lang, "from", "来自"), names.party(envelope.from)),
@@ -176,7 +183,7 @@ fn message_inspection<P: Portray>(cluster: &Cluster<P>, event: EventId, lang: La
         Body::Peer(message) => fields.extend(P::message_fields(message, lang)),
         body => fields.push(Field::shown(
             word!(lang, "content", "内容"),
-            phrase(&names, &|names| body_text(body, names)),
+            phrase(names, &|names| body_text(body, names)),
         )),
     }
     Some(Inspection { title: format!("{kind} · {}", event.0), fields })
@@ -187,7 +194,7 @@ fn step_inspection<P: Portray>(run: &OpenRun<P>, cursor: u32, lang: Lang) -> Opt
     if *at != cursor {
         return None;
     }
-    let names = Roles::in_cluster(run.history.cluster().setup(), lang);
+    let names = run.names(lang);
     let mut fields = vec![
         Field::shown(word!(lang, "time", "时间"), time(detail.time_us, lang)),
         Field::shown(word!(lang, "input", "输入"), named_happening(&detail.happening, detail.party, &names)),
@@ -196,7 +203,7 @@ fn step_inspection<P: Portray>(run: &OpenRun<P>, cursor: u32, lang: Lang) -> Opt
         fields.push(
             Field::shown(say!(lang, "effect {}", "输出 {}", at + 1), named_effect(effect, &names)).hint(
                 match detail.party.and_then(Address::node) {
-                    Some(node) => sentence(&names, &|names| P::named_reason(&effect.why, node, names)),
+                    Some(node) => sentence(&names, &|names| narration::reason::<P>(&effect.why, node, names)),
                     None => String::new(),
                 },
             ),

@@ -42,6 +42,7 @@ pub mod metrics;
 pub mod moment;
 #[doc(hidden)]
 pub mod names;
+mod narration;
 mod notices;
 mod open_error;
 pub mod open_run;
@@ -53,6 +54,8 @@ pub mod parts;
 pub mod playback;
 pub mod player;
 pub mod portray;
+#[doc(hidden)]
+pub mod program;
 pub mod property;
 mod recovered;
 mod refusal;

@@ -6,6 +6,7 @@ use std::rc::Rc;
 use super::broken_rules::broken_rules;
 use super::circle::Circle;
 use super::model::Tone;
+use super::names::{Names, RunNames, phrase};
 use super::parts::Parts;
 use super::picture::{Block, Card, CardStyle, Label, Picture};
 use super::recovered::RecoveryCache;
@@ -35,12 +36,50 @@ pub struct Moment<'a, P: Portray> {
     cache: &'a RecoveryCache<P>,
     /// `None` shows everything.
     parts: Option<&'a Parts>,
+    names: &'a RunNames,
 }
 
 impl<P: Portray> Moment<'_, P> {
     /// The protocol's options.
     pub fn options(&self) -> &P::Options {
         &self.cluster.setup().options
+    }
+
+    /// What the reader calls a machine: by the script's name for it, by its role, or else by its address.
+    ///
+    /// A [`Card`] of one machine gets a script's name as its title by itself.
+    pub fn name(&self, machine: impl Into<Address>) -> Label {
+        let address = machine.into();
+        self.name_or(address, self.names.party(address))
+    }
+
+    /// The script's name for a machine, or else the picture's own.
+    #[doc(hidden)]
+    pub fn name_or(&self, machine: impl Into<Address>, usual: impl Into<Label>) -> Label {
+        self.names.naming().given_forms(machine.into()).map_or_else(|| usual.into(), Label::of_name)
+    }
+
+    /// Like [`Moment::name_or`], for a text that cannot have several forms and should have at most this many characters.
+    #[doc(hidden)]
+    pub fn brief_name(
+        &self,
+        machine: impl Into<Address>,
+        chars_max: usize,
+        usual: impl Into<String>,
+    ) -> String {
+        self.names.naming().brief(machine.into(), chars_max).map_or_else(|| usual.into(), str::to_owned)
+    }
+
+    /// The whole names, for a headline or a tooltip.
+    #[doc(hidden)]
+    pub fn names(&self) -> &dyn Names {
+        self.names
+    }
+
+    /// A label that mentions machines. Where it does not fit, it gets their shorter names.
+    #[doc(hidden)]
+    pub fn label<L: Into<Label>>(&self, write: impl Fn(&dyn Names) -> L) -> Label {
+        mentioning(self.names, &|names| write(names).into())
     }
 
     /// Makes a block an optional part, which a lesson shows only once it has introduced it. Several blocks can share a name.
@@ -128,6 +167,18 @@ impl<P: Portray> Moment<'_, P> {
     }
 }
 
+fn mentioning(names: &RunNames, write: &dyn Fn(&dyn Names) -> Label) -> Label {
+    let (whole, shortenings) = (write(names), || names.shortenings());
+    let long = |names: &RunNames| phrase(names, &|names| write(names).text);
+    let short = |names: &RunNames| phrase(names, &|names| write(names).short.unwrap_or_default());
+    let forms: Vec<String> = match whole.short.as_deref() {
+        None => shortenings().map(|names| long(&names)).collect(),
+        Some("") => shortenings().map(|names| long(&names)).chain([String::new()]).collect(),
+        Some(_) => [long(names)].into_iter().chain(shortenings().map(|names| short(&names))).collect(),
+    };
+    Label::of_forms(forms)
+}
+
 /// The family's picture.
 pub(crate) fn picture<P: Portray>(
     cluster: &Cluster<P>,
@@ -135,10 +186,12 @@ pub(crate) fn picture<P: Portray>(
     circle: Option<&Circle>,
     cache: &RecoveryCache<P>,
     parts: Option<&Parts>,
-    lang: Lang,
+    names: &RunNames,
 ) -> Option<Picture> {
+    let lang = names.lang();
     let recovered = (0..cluster.setup().nodes).map(|_| OnceCell::new()).collect();
-    let mut picture = P::picture(&Moment { cluster, recording, circle, lang, recovered, cache, parts })?;
+    let mut picture =
+        P::picture(&Moment { cluster, recording, circle, lang, recovered, cache, parts, names })?;
     picture.omits_absent_marks = parts.is_some();
     if !P::RULES.is_empty() {
         let broken = broken_rules(P::RULES, &value_of(&cluster.setup().options));

@@ -1,18 +1,19 @@
 //! A protocol's names for its nodes: by role (`broker 2`) if they have one, and otherwise by address (`n2`).
 
-use lamplight_draw::renaming::{Alias, Renaming};
 pub use lamplight_scenario::names::{
-    Form, Names, WithArticles, around, around_both, as_name, phrase, sentence, with_article,
+    Form, Names, Role, WithArticles, around, around_both, as_name, phrase, sentence, with_article,
 };
-pub use lamplight_scenario::role_names::RoleNames;
-use lamplight_scenario::script::{Guide, MachineName};
+pub use lamplight_scenario::naming::{MachineName, Naming, RunNames};
 
 use super::model::{SpaceTime, Stage, Table};
 use super::{Lang, Portray};
 use crate::protocol::{NodeId, RuleSet};
 use crate::sim::{Address, ClusterSetup};
 
-/// Names nodes by [`Portray::role_name`].
+/// About this many characters fit above a lane of the diagram.
+const LANE_CHARS_MAX: usize = 10;
+
+/// Names nodes by [`Portray::role`], where no run is open. An open run has [`RunNames`], which a script can add to.
 #[derive(Debug)]
 pub struct Roles<'a, P: Portray> {
     options: &'a P::Options,
@@ -43,15 +44,11 @@ impl<P: Portray> Names for Roles<'_, P> {
     }
 
     fn role(&self, node: NodeId) -> Option<String> {
-        match self.nodes {
-            Some(nodes) => P::role_name_among(node, nodes, self.options, self.lang),
-            None => P::role_name(node, self.options, self.lang),
-        }
+        P::role(node, self.nodes, self.options, self.lang).map(|role| role.name)
     }
 
     fn form(&self, node: NodeId) -> Form {
-        let form = |_| P::role_form(node, self.nodes.unwrap_or_default(), self.options, self.lang);
-        self.role(node).map_or(Form::Proper, form)
+        P::role(node, self.nodes, self.options, self.lang).map(|role| role.form).unwrap_or_default()
     }
 
     fn broken_rules(&self) -> RuleSet {
@@ -60,35 +57,37 @@ impl<P: Portray> Names for Roles<'_, P> {
 }
 
 /// The role names of a cluster of `nodes` nodes. A [`Portray::name_of`] that is not the address counts as one.
-pub fn role_names<P: Portray>(nodes: u16, options: &P::Options) -> RoleNames {
-    let own_name =
-        |node, lang| Some(P::name_of(node, options, lang)).filter(|name| *name != node.to_string());
-    RoleNames::new(nodes, &|node, lang| {
-        P::role_name_among(node, nodes, options, lang).or_else(|| own_name(node, lang))
+pub fn naming<P: Portray>(nodes: u16, options: &P::Options) -> Naming {
+    let own_name = |node, lang| {
+        let name = P::name_of(node, options, lang);
+        (name != node.to_string()).then(|| Role::new(name, Form::Verbatim))
+    };
+    Naming::new(nodes, &|node, lang| {
+        P::role(node, Some(nodes), options, lang).or_else(|| own_name(node, lang))
     })
-    .with_groups(RoleNames::new(nodes, &|node, lang| P::group_name(node, nodes, options, lang)))
-    .with_forms(&|node| P::role_form(node, nodes, options, Lang::En))
 }
 
-/// The names that a script gives to machines.
-#[doc(hidden)]
-pub fn renaming(guide: &Guide, roles: &dyn Fn() -> RoleNames, lang: Lang) -> Renaming {
-    let roles = std::cell::LazyCell::new(roles);
-    let alias = |MachineName { address, name }: &MachineName| {
-        let role = address.node().and_then(|node| roles.get(node, lang)).map(str::to_owned);
-        Alias {
-            address: *address,
-            usual: role.into_iter().chain([address.to_string()]).collect(),
-            name: name.clone(),
-        }
-    };
-    Renaming(guide.names.iter().map(alias).collect())
+/// The names of a run without a script.
+pub fn run_names<P: Portray>(setup: &ClusterSetup<P>, lang: Lang) -> RunNames {
+    naming::<P>(setup.nodes, &setup.options).names(lang).with_broken_rules(P::broken_rules(&setup.options))
+}
+
+/// The script's name for a node, with its article, or else a sentence's own words for it.
+pub fn given_or(node: NodeId, names: &dyn Names, usual: &str) -> String {
+    let is_named = names.of_run().is_some_and(|run| run.given(node.into()).is_some());
+    if is_named { with_article(node.into(), names) } else { usual.to_owned() }
+}
+
+/// What a reader calls a machine, unless that is its address.
+fn name(address: Address, naming: &Naming, lang: Lang) -> Option<&str> {
+    let given = || naming.given_forms(address)?.first().map(String::as_str);
+    address.node().map_or_else(given, |node| naming.get(node, lang))
 }
 
 /// The stage with role names for its parties, for a reader. Programs look parties up by the name that they had.
-pub fn named_stage(mut stage: Stage, roles: &RoleNames, lang: Lang) -> Stage {
+pub fn named_stage(mut stage: Stage, roles: &Naming, lang: Lang) -> Stage {
     for party in &mut stage.parties {
-        if let Some(name) = party.address.node().and_then(|node| roles.get(node, lang)) {
+        if let Some(name) = name(party.address, roles, lang) {
             name.clone_into(&mut party.name);
         }
     }
@@ -96,10 +95,13 @@ pub fn named_stage(mut stage: Stage, roles: &RoleNames, lang: Lang) -> Stage {
 }
 
 /// The tables with role names for the rows that are named after a node, for a reader. Programs look rows up by address.
-pub fn named_tables(mut tables: Vec<Table>, roles: &RoleNames, lang: Lang) -> Vec<Table> {
+pub fn named_tables(mut tables: Vec<Table>, roles: &Naming, lang: Lang) -> Vec<Table> {
+    let usual = roles.with_given(&[]);
     for row in tables.iter_mut().flat_map(|table| &mut table.rows) {
-        let node = row.address.and_then(Address::node).filter(|node| row.name == node.to_string());
-        if let Some(name) = node.and_then(|node| roles.get(node, lang)) {
+        let address = row.address.filter(|address| {
+            row.name == address.to_string() || name(*address, &usual, lang) == Some(&row.name)
+        });
+        if let Some(name) = address.and_then(|address| name(address, roles, lang)) {
             name.clone_into(&mut row.name);
         }
     }
@@ -107,10 +109,11 @@ pub fn named_tables(mut tables: Vec<Table>, roles: &RoleNames, lang: Lang) -> Ve
 }
 
 /// Gives each lane of a diagram the role name of its node, or else its party's name on the stage.
-pub fn name_lanes(data: &mut SpaceTime, stage: &Stage, roles: &RoleNames, lang: Lang) {
+pub fn name_lanes(data: &mut SpaceTime, stage: &Stage, roles: &Naming, lang: Lang) {
     lamplight_draw::diagram::name_lanes(data, stage);
     for lane in &mut data.lanes {
-        if let Some(name) = lane.address.node().and_then(|node| roles.get(node, lang)) {
+        let brief = roles.brief(lane.address, LANE_CHARS_MAX);
+        if let Some(name) = brief.or_else(|| name(lane.address, roles, lang)) {
             name.clone_into(&mut lane.name);
         }
     }

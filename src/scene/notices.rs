@@ -1,7 +1,7 @@
 //! Tells the user where an opened run is not the run that was saved.
 
 use super::Lang;
-use super::names::{Roles, sentence};
+use super::names::{Names, Roles, sentence};
 use super::portray::Portray;
 use super::telling;
 use crate::sim::Recording;
@@ -65,8 +65,9 @@ pub(super) fn notices<P: Portray>(
             "由于已没有待处理的事件，有 {early} 项干预被移到了更早的步骤。"
         ));
     }
+    let names = Roles::in_cluster(recording.head().setup(), lang);
     for (index, _) in recording.skipped().iter().take(LISTED_MAX) {
-        let (step, text) = (index + 1, intervention_text(recording, *index, lang));
+        let (step, text) = (index + 1, intervention_text(recording, *index, &names));
         notices.push(say!(lang, "Step {step}: {text}", "第 {step} 步：{text}"));
     }
     if let more @ 1.. = recording.skipped().len().saturating_sub(LISTED_MAX) {
@@ -76,11 +77,14 @@ pub(super) fn notices<P: Portray>(
 }
 
 /// Describes the intervention with this step index, and says so if it was skipped.
-pub(super) fn intervention_text<P: Portray>(recording: &Recording<P>, index: u32, lang: Lang) -> String {
+pub(super) fn intervention_text<P: Portray>(
+    recording: &Recording<P>,
+    index: u32,
+    names: &dyn Names,
+) -> String {
     let Some(act) = recording.interventions().get(&index) else { return String::new() };
-    let names = Roles::in_cluster(recording.head().setup(), lang);
     match recording.skipped().get(&index) {
-        Some(problem) => sentence(&names, &|names| telling::skipped_text::<P>(act, problem, names)),
-        None => telling::named_act::<P>(act, &names),
+        Some(problem) => sentence(names, &|names| telling::skipped_text::<P>(act, problem, names)),
+        None => telling::named_act::<P>(act, names),
     }
 }

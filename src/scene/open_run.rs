@@ -19,8 +19,9 @@ use super::model::{
     BranchView, Cause, Conditions, Cone, Deed, Inspection, Message, Pending, Sentence, SourceSpot, SpaceTime,
     Stage, Table, Tape,
 };
-use super::names::{RoleNames, Roles, role_names};
+use super::names::{MachineName, Names, Naming, RunNames, naming, run_names};
 use super::parts::Parts;
+use super::picture::Label;
 use super::portray::{Layout, Portray};
 use super::recovered::RecoveryCache;
 use super::workbench::{Action, Ahead, Layouts, Refusal, Selection, Workbench};
@@ -63,6 +64,7 @@ pub struct OpenRun<P: Portray> {
     /// How many of the scenario's actions were left out because they name a node or client that was removed.
     pub(super) left_out: usize,
     pub(super) history: History<P>,
+    pub(super) naming: Naming,
     /// The step at the cursor in full, for the branch and cursor that it was made for.
     pub(super) detail: Option<(usize, u32, Detail<P>)>,
     /// What a branch does next, for those who look ahead of what is recorded.
@@ -109,6 +111,7 @@ impl<P: Portray> OpenRun<P> {
             script_notices: Vec::new(),
             unmet: None,
             left_out: 0,
+            naming: naming::<P>(scenario.setup.nodes, &scenario.setup.options),
             history,
             detail: None,
             trial: None,
@@ -148,8 +151,8 @@ impl<P: Portray> OpenRun<P> {
         recording.map(|recording| Evidence::of(recording, self.history.cursor())).unwrap_or_default()
     }
 
-    fn names(&self, lang: Lang) -> Roles<'_, P> {
-        Roles::in_cluster(self.history.cluster().setup(), lang)
+    pub(super) fn names(&self, lang: Lang) -> RunNames {
+        self.naming.names(lang).with_broken_rules(P::broken_rules(&self.history.cluster().setup().options))
     }
 
     fn at_cursor(&self) -> Position<'_, P> {
@@ -261,15 +264,14 @@ struct Position<'a, P: Portray> {
 }
 
 impl<P: Portray> Position<'_, P> {
-    fn stage(&self, lang: Lang) -> Stage {
-        let mut stage = stage::stage(self.cluster, lang);
+    fn stage(&self, names: &RunNames) -> Stage {
+        let mut stage = stage::with_names(self.cluster, names);
         // Once an invariant is violated, no other line says how things stand.
         let cursor = self.cluster.steps();
         let broken =
             self.recording.and_then(|recording| recording.violations().find(|(step, _)| *step < cursor));
         if let Some((_, violation)) = broken {
-            let names = Roles::in_cluster(self.cluster.setup(), lang);
-            stage.headline = telling::named_violation::<P>(violation, &names);
+            stage.headline = telling::named_violation::<P>(violation, names);
         }
         stage
     }
@@ -280,10 +282,12 @@ impl<P: Portray> Position<'_, P> {
         layouts: Layouts,
         recovered: &RecoveryCache<P>,
         parts: Option<&Parts>,
-        lang: Lang,
+        names: &RunNames,
     ) -> Frame {
-        let cluster = self.cluster;
+        let (cluster, lang) = (self.cluster, names.lang());
         let mut annotations = Annotations::default();
+        annotations.names =
+            names.naming().given().map(|(address, forms)| (address, Label::of_name(forms))).collect();
         annotations.violation = self.recording.and_then(|recording| {
             let (step, violation) = recording.violations().find(|(step, _)| *step < cluster.steps())?;
             let party = recording.info(*step).and_then(|info| info.party);
@@ -295,13 +299,14 @@ impl<P: Portray> Position<'_, P> {
             annotations.load = Load { tiers: P::tiers(cluster, lang), charts: P::charts(cluster, lang) };
         }
         if layouts != Layouts::Network {
-            let mut picture = super::moment::picture(cluster, self.recording, circle, recovered, parts, lang);
+            let mut picture =
+                super::moment::picture(cluster, self.recording, circle, recovered, parts, names);
             if let (Some(picture), Some(recording), Ok(mut faults)) =
                 (&mut picture, self.recording, self.faults.try_borrow_mut())
             {
-                picture.faults = faults.labels(recording, self.branch, cluster.steps(), lang);
+                picture.faults = faults.labels(recording, self.branch, cluster.steps(), names);
             }
-            annotations.traffic = Arc::new(playback::still::traffic(cluster, self.recording, lang));
+            annotations.traffic = Arc::new(playback::still::traffic(cluster, self.recording, names));
             annotations.picture = picture.map(Arc::new);
         }
         if layouts != Layouts::Picture || annotations.picture.is_none() {
@@ -313,7 +318,7 @@ impl<P: Portray> Position<'_, P> {
             annotations.zones = P::zones(cluster, lang);
             annotations.pipeline = P::pipeline(cluster);
         }
-        Frame::new(self.stage(lang), annotations)
+        Frame::new(self.stage(names), annotations)
     }
 }
 
@@ -342,7 +347,7 @@ impl<P: Portray> Workbench for OpenRun<P> {
     }
 
     fn omitted_options(&self) -> Vec<(&'static str, super::setting_value::SettingValue)> {
-        P::omitted_options()
+        P::setup_form(Lang::En).omitted
     }
 
     fn option_label(&self, field: &str, lang: Lang) -> Option<&'static str> {
@@ -350,7 +355,7 @@ impl<P: Portray> Workbench for OpenRun<P> {
     }
 
     fn option_groups(&self, lang: Lang) -> Vec<super::option_group::OptionGroup> {
-        P::option_groups(lang)
+        P::setup_form(lang).option_groups
     }
 
     fn look_for(&self, lang: Lang) -> Option<&'static str> {
@@ -441,7 +446,7 @@ impl<P: Portray> Workbench for OpenRun<P> {
     }
 
     fn playback_log(&self, steps: std::ops::Range<u32>, at_least: u32) -> Option<playback::Log> {
-        Some(playback::replay::log(self.history.recording()?, steps, at_least))
+        Some(playback::replay::log(self.history.recording()?, steps, at_least, &self.naming))
     }
 
     fn unscripted_steps(&self, steps: std::ops::Range<u32>) -> Option<Vec<StepInfo>> {
@@ -484,7 +489,7 @@ impl<P: Portray> Workbench for OpenRun<P> {
                 |operation| super::typed::read(&operation, lang, P::parse_operation).map_err(Refusal::Text),
             )
         };
-        let act = self.role_names().parse(action, &parse)?;
+        let act = self.naming.parse(action, &parse)?;
         self.trial = None;
         self.history.act(act)?;
         Ok(())
@@ -502,7 +507,7 @@ impl<P: Portray> Workbench for OpenRun<P> {
     }
 
     fn stage(&self, lang: Lang) -> Stage {
-        self.at_cursor().stage(lang)
+        self.at_cursor().stage(&run_names(self.history.cluster().setup(), lang))
     }
 
     fn frame(&self, lang: Lang) -> Frame {
@@ -511,7 +516,7 @@ impl<P: Portray> Workbench for OpenRun<P> {
 
     fn frame_for(&self, layouts: Layouts, lang: Lang) -> Frame {
         let circle = (layouts != Layouts::Network).then(|| self.circle_now()).flatten();
-        self.at_cursor().frame(circle.as_deref(), layouts, &self.recovered, None, lang)
+        self.at_cursor().frame(circle.as_deref(), layouts, &self.recovered, None, &self.names(lang))
     }
 
     fn frame_with(&self, parts: &Parts, lang: Lang) -> Frame {
@@ -520,7 +525,7 @@ impl<P: Portray> Workbench for OpenRun<P> {
             Layouts::Both,
             &self.recovered,
             Some(parts),
-            lang,
+            &self.names(lang),
         )
     }
 
@@ -533,16 +538,16 @@ impl<P: Portray> Workbench for OpenRun<P> {
             branch: branch as usize,
             faults: &self.compared_faults,
         };
-        Some(position.frame(circle, Layouts::Picture, &self.compared_recovered, None, lang))
+        Some(position.frame(circle, Layouts::Picture, &self.compared_recovered, None, &self.names(lang)))
     }
 
     fn review(&self, cursor: u32, lang: Lang) -> super::verdict::Review {
-        let review = |recording| super::verdict::review(recording, cursor, lang);
+        let review = |recording| super::verdict::named_review(recording, cursor, &self.names(lang));
         self.history.recording().map(review).unwrap_or_default()
     }
 
     fn accesses(&self) -> Option<serde_json::Value> {
-        Some(P::ACCESSES?(self.history.recording()?))
+        Some(P::PROGRAM?.accesses?(self.history.recording()?))
     }
 
     fn story(&mut self, request: super::story::StoryRequest, lang: Lang) -> Option<super::story::Story> {
@@ -626,7 +631,7 @@ impl<P: Portray> Workbench for OpenRun<P> {
     }
 
     fn find(&self, query: &str, positions: (u32, u32), forward: bool, lang: Lang) -> Option<u32> {
-        find::find(self.history.recording()?, query, positions, forward, lang)
+        find::with_names(self.history.recording()?, query, positions, forward, &self.names(lang))
     }
 
     fn find_ahead(&mut self, query: &str, from: u32, lang: Lang) -> Ahead<u32> {
@@ -635,7 +640,7 @@ impl<P: Portray> Workbench for OpenRun<P> {
         let mut trial = on_trial(self.trial.take(), branch, recording);
         let to = from.saturating_add(SEARCHED_AT_ONCE - 1);
         let is_over = trial.record_until(u64::MAX, to.saturating_sub(trial.steps())).is_err();
-        let ahead = match find::find(&trial, query, (from, to), true, lang) {
+        let ahead = match find::with_names(&trial, query, (from, to), true, &self.names(lang)) {
             Some(cursor) => Ahead::There(cursor),
             None if is_over || trial.steps() < to => Ahead::Nothing,
             None => Ahead::NotYet,
@@ -661,8 +666,13 @@ impl<P: Portray> Workbench for OpenRun<P> {
         Vocabulary::in_cluster(self.history.cluster().setup())
     }
 
-    fn role_names(&self) -> RoleNames {
-        role_names::<P>(self.nodes(), &self.history.cluster().setup().options)
+    fn naming(&self) -> Naming {
+        self.naming.clone()
+    }
+
+    fn set_names(&mut self, names: &[MachineName]) {
+        self.naming = self.naming.with_given(names);
+        self.told = Told::default();
     }
 
     fn until(&mut self, condition: &Condition, from: u32, steps_max: u32) -> Option<u32> {
@@ -686,7 +696,7 @@ impl<P: Portray> Workbench for OpenRun<P> {
     }
 
     fn pending(&self, count: usize, lang: Lang) -> Vec<Pending> {
-        stage::pending(self.history.cluster(), count, lang)
+        stage::named_pending(self.history.cluster(), count, &self.names(lang))
     }
 
     fn space_time(&self, from_us: u64, to_us: u64, arrows: usize) -> SpaceTime {
@@ -748,7 +758,8 @@ impl<P: Portray> Workbench for OpenRun<P> {
 
     fn compare(&mut self, other: u32, lang: Lang) -> Option<Comparison> {
         let circle = self.circle_now();
-        compare::compare(&mut self.history, circle, other as usize, lang)
+        let names = self.names(lang);
+        compare::with_names(&mut self.history, circle, other as usize, &names)
     }
 
     fn deeds(&self, lang: Lang) -> Vec<Deed> {
@@ -758,7 +769,7 @@ impl<P: Portray> Workbench for OpenRun<P> {
             .map(|(index, _)| Deed {
                 step: index + 1,
                 time_us: recording.time_at(index + 1),
-                text: notices::intervention_text(recording, *index, lang),
+                text: notices::intervention_text(recording, *index, &self.names(lang)),
             })
             .collect()
     }
@@ -801,7 +812,9 @@ impl<P: Portray> Workbench for OpenRun<P> {
 
     fn account(&self, from: u32, to: u32, lang: Lang) -> Vec<Account> {
         let recording = self.history.recording();
-        recording.map(|recording| account::account(recording, from, to, lang)).unwrap_or_default()
+        recording
+            .map(|recording| account::with_names(recording, from, to, &self.names(lang)))
+            .unwrap_or_default()
     }
 
     fn warnings(&self, lang: Lang) -> Vec<String> {

@@ -2,6 +2,19 @@
 
 use serde::{Deserialize, Serialize};
 
+use crate::setting_value::SettingValue;
+
+/// What a protocol says about its options besides their labels.
+#[derive(Default)]
+pub struct SetupForm {
+    /// The options that a scenario file leaves out while they have these defaults. The setup dialog offers them too.
+    pub omitted: Vec<(&'static str, SettingValue)>,
+    /// Headings for a long setup dialog. Options that are in no group come first.
+    pub option_groups: Vec<OptionGroup>,
+    /// The breakable rules by topic, for a long list. Rules that are in no group come first.
+    pub rule_groups: Vec<OptionGroup>,
+}
+
 /// Options, or the switches of `break_rules`, that a dialog shows under one heading.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
 pub struct OptionGroup {

@@ -16,7 +16,7 @@ use super::model::Prompt;
 use super::model::{Cell, Field, Inspection, Outline, Quorum, Table, Tone};
 #[doc(inline)]
 pub use super::moment::Moment;
-use super::names::{Form, Names};
+use super::names::{Names, Role};
 use super::picture::Picture;
 #[doc(inline)]
 pub use super::playback::{Because, Cue, Decision, Parties};
@@ -97,31 +97,18 @@ pub trait Portray: Presets {
     #[doc(hidden)]
     const ROUTINE_KINDS: &'static [&'static str] = &[];
 
-    /// Whether the nodes run a user's program. Any of its steps may hold the mistake, so none is routine, and a story
-    /// leaves out less.
+    /// Set if the nodes run a user's program.
     #[doc(hidden)]
-    const RUNS_PROGRAM: bool = false;
-
-    /// Reads that program's fields for conditions.
-    #[doc(hidden)]
-    const READ_FIELD: Option<crate::facts::ReadField<Self>> = None;
+    const PROGRAM: Option<super::program::Program<Self>> = None;
 
     /// Finds the failures that the monitor does not. A protocol that is `Checkable` sets it to
     /// `Some(lamplight_check::replay::findings)`.
     #[doc(hidden)]
     const CHECKER: Option<lamplight_check::replay::RunChecker<Self>> = None;
 
-    /// The clients' reads and writes, for the widget's `history` view.
-    #[doc(hidden)]
-    const ACCESSES: Option<fn(&lamplight_sim::Recording<Self>) -> serde_json::Value> = None;
-
     /// The topics by which a story finds its steps, and the clients' terms for its harm.
     #[doc(hidden)]
     const STORY: super::story::Hints<Self> = super::story::Hints::NONE;
-
-    /// The steps of a user's program that the story of a failure points at.
-    #[doc(hidden)]
-    const EVIDENCE: Option<super::story::FindEvidence<Self>> = None;
 
     /// The timer at which a node generates a request of its own, if it is a load generator.
     #[doc(hidden)]
@@ -191,21 +178,15 @@ pub trait Portray: Presets {
         Self::summary(lang)
     }
 
-    /// The options that a scenario file leaves out while they have these defaults. The setup dialog offers them too.
+    /// What the setup dialog and the list of breakable rules need besides labels.
     #[doc(hidden)]
-    fn omitted_options() -> Vec<(&'static str, super::setting_value::SettingValue)> {
-        Vec::new()
+    fn setup_form(_lang: Lang) -> super::option_group::SetupForm {
+        super::option_group::SetupForm::default()
     }
 
     /// The label of a field of the options, for the setup dialog. Without one, the dialog shows the field name.
     fn option_label(_field: &str, _lang: Lang) -> Option<&'static str> {
         None
-    }
-
-    /// Headings for a long setup dialog. Options that are in no group come first.
-    #[doc(hidden)]
-    fn option_groups(_lang: Lang) -> Vec<super::option_group::OptionGroup> {
-        Vec::new()
     }
 
     /// What is contradictory in a valid setup: one line each, starting with the field's name. The run still opens.
@@ -222,12 +203,6 @@ pub trait Portray: Presets {
     /// [`RuleName::meaning`](crate::protocol::rules::RuleName::meaning), which is English.
     fn rule_text(_name: &str, _lang: Lang) -> Option<&'static str> {
         None
-    }
-
-    /// The breakable rules by topic, for a long list. Rules that are in no group come first.
-    #[doc(hidden)]
-    fn rule_groups(_lang: Lang) -> Vec<super::option_group::OptionGroup> {
-        Vec::new()
     }
 
     /// The rules that these options break, for a [`Portray::named_reason`] that reads [`Names::broken_rules`].
@@ -252,7 +227,7 @@ pub trait Portray: Presets {
     fn pill(
         _body: &crate::sim::step::Body<Self>,
         _setup: &crate::sim::ClusterSetup<Self>,
-        _lang: Lang,
+        _names: &dyn Names,
     ) -> Option<crate::playback::traffic::TokenLabel> {
         None
     }
@@ -348,10 +323,14 @@ pub trait Portray: Presets {
         Self::role_name(node, options, lang)
     }
 
-    /// The grammar of [`Portray::role_name_among`].
+    /// A node's role name with its grammar and its replica group. `nodes` is the size of the cluster, if that is known.
     #[doc(hidden)]
-    fn role_form(_node: NodeId, _nodes: u16, _options: &Self::Options, _lang: Lang) -> Form {
-        Form::Proper
+    fn role(node: NodeId, nodes: Option<u16>, options: &Self::Options, lang: Lang) -> Option<Role> {
+        let name = match nodes {
+            Some(nodes) => Self::role_name_among(node, nodes, options, lang),
+            None => Self::role_name(node, options, lang),
+        };
+        name.map(Role::proper)
     }
 
     /// [`Portray::headline_text`] with these names for nodes.
@@ -378,12 +357,6 @@ pub trait Portray: Presets {
         Self::answer_text(answer, names.lang())
     }
 
-    /// [`Portray::timer_name`] with these names for nodes.
-    #[doc(hidden)]
-    fn named_timer(timer: Self::Timer, names: &dyn Names) -> String {
-        Self::timer_name(timer, names.lang())
-    }
-
     /// [`Portray::violation_text`] with these names for nodes.
     #[doc(hidden)]
     fn named_violation(violation: &ViolationOf<Self>, names: &dyn Names) -> (String, String) {
@@ -400,12 +373,6 @@ pub trait Portray: Presets {
     /// A story follows causes through the messages inside a group, and does not draw them. It tells the steps whose
     /// [weight](Portray::reason_weight) is at least 9, so give that to changes of the replicated state.
     fn replica_group(_node: NodeId, _nodes: u16, _options: &Self::Options) -> Option<u16> {
-        None
-    }
-
-    /// The name of a node's [replica group](Portray::replica_group), by which scripts and conditions refer to it: `shard 1`.
-    #[doc(hidden)]
-    fn group_name(_node: NodeId, _nodes: u16, _options: &Self::Options, _lang: Lang) -> Option<String> {
         None
     }
 
@@ -587,12 +554,6 @@ pub trait Portray: Presets {
     /// The sentence of a whole step, in place of that of its leading reason.
     #[doc(hidden)]
     fn step_text(_detail: &super::detail::Detail<Self>, _names: &dyn Names) -> Option<String> {
-        None
-    }
-
-    /// The lines that ran in a step, if they are not the Rust lines that emitted its effects.
-    #[doc(hidden)]
-    fn step_source(_detail: &super::detail::Detail<Self>) -> Option<Vec<super::model::SourceSpot>> {
         None
     }
 

@@ -3,6 +3,7 @@
 use crate::detail::Detail;
 use crate::lang::Lang;
 use crate::names::{self, Roles};
+use crate::narration;
 use crate::portray::Portray;
 use crate::say;
 use crate::sim::{ClusterSetup, Happening, InputKind};
@@ -15,7 +16,7 @@ pub(crate) fn refusal<P: Portray>(step: &Detail<P>, setup: &ClusterSetup<P>, lan
     let is_ignored = step.effects.is_empty() && step.before == step.after;
     (refusal.is_some() || is_ignored).then(|| {
         names::sentence(&Roles::in_cluster(setup, lang), &|names| match refusal {
-            Some(effect) => P::named_reason(&effect.why, node, names),
+            Some(effect) => narration::reason::<P>(&effect.why, node, names),
             None => {
                 say!(
                     lang,

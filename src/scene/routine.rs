@@ -47,7 +47,7 @@ impl<P: Portray> Watcher<P> for Classifier<'_, P> {
         let Step { index, party, .. } = *step;
         let is_event = self.recording.info(index).is_some_and(|info| info.flags.is_worth_watching());
         self.seen.retain(|seen| !is_event && index.saturating_sub(seen.index) <= REMEMBERED_STEPS);
-        let mut is_new = P::RUNS_PROGRAM && !step.effects.is_empty();
+        let mut is_new = P::PROGRAM.is_some() && !step.effects.is_empty();
         if let Some(activity) = activity(step) {
             let is_light = matches!(activity, Activity::Effect { weight, .. } if weight < WEIGHT_PER_PARTY);
             let party = party.filter(|_| !is_light);

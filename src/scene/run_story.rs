@@ -19,7 +19,7 @@ impl<P: Portray> OpenRun<P> {
             });
         let scenario = self.to_scenario();
         let at_point = |recording: &Recording<P>| bad_outcome(&scenario, recording, lang);
-        story::tell(&scenario, self.history.recording()?, request, unmet, &at_point, lang)
+        story::tell(&scenario, self.history.recording()?, request, unmet, &at_point, &self.names(lang))
     }
 }
 

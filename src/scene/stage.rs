@@ -2,10 +2,11 @@
 
 use super::Lang;
 use super::model::{Cut, Fate, Message, Outline, Party, Pending, Stage, TimerArc, Tone};
-use super::names::{Names, Roles, phrase, sentence};
+use super::names::{Names, Roles, RunNames, phrase, run_names, sentence};
 use super::portray::{Face, Layout, Portray};
 use super::turn;
 use crate::lang::{Units, time};
+use crate::narration;
 use crate::protocol::NodeId;
 use crate::sim::cluster::kind_code;
 use crate::sim::queue::Entry;
@@ -28,28 +29,35 @@ pub const CIRCLE_RADIUS: f32 = 0.285;
 
 /// The cluster, drawn.
 pub fn stage<P: Portray>(cluster: &Cluster<P>, lang: Lang) -> Stage {
+    with_names(cluster, &run_names(cluster.setup(), lang))
+}
+
+/// [`stage`] with the names of an open run.
+pub(crate) fn with_names<P: Portray>(cluster: &Cluster<P>, names: &RunNames) -> Stage {
     let setup = cluster.setup();
     let mut parties: Vec<Party> =
-        (0..setup.nodes).map(|node| node_party(cluster, NodeId(node), lang)).collect();
+        (0..setup.nodes).map(|node| node_party(cluster, NodeId(node), names)).collect();
     let clients = (0..cluster.clients().len()).filter(|at| takes_part(cluster, *at));
-    parties.extend(clients.map(|at| client_party(cluster, at, lang)));
+    parties.extend(clients.map(|at| client_party(cluster, at, names)));
     for party in &mut parties {
+        if let Some(name) = names.given(party.address) {
+            name.clone_into(&mut party.name);
+        }
         let position = P::position(party.address, setup.nodes, &setup.options);
         if let Some(position) = position.filter(|(x, y)| x.is_finite() && y.is_finite()) {
             (party.x, party.y) = position;
         }
     }
-    let names = Roles::in_cluster(setup, lang);
     let mut messages = traffic(cluster);
     for entry in cluster.queue().iter() {
         // A search among those that are drawn, which stand in the order of their numbers.
         let at = messages.binary_search_by_key(&entry.id, |message| message.id);
         if let Some(message) = at.ok().and_then(|at| messages.get_mut(at)) {
-            message.description = phrase(&names, &|names| description(entry, message.fate, names));
+            message.description = phrase(names, &|names| description(entry, message.fate, names));
         }
     }
     Stage {
-        headline: sentence(&names, &|names| P::named_headline(&P::headline(cluster), names)),
+        headline: sentence(names, &|names| narration::headline::<P>(&P::headline(cluster), names)),
         parties,
         cuts: cuts(cluster),
         quorums: P::quorums(cluster.nodes(), &setup.options),
@@ -144,8 +152,8 @@ fn distance((ax, ay): (f32, f32), (bx, by): (f32, f32)) -> f32 {
     (across * across + down * down).sqrt()
 }
 
-fn node_party<P: Portray>(cluster: &Cluster<P>, node: NodeId, lang: Lang) -> Party {
-    let setup = cluster.setup();
+fn node_party<P: Portray>(cluster: &Cluster<P>, node: NodeId, names: &RunNames) -> Party {
+    let (setup, lang) = (cluster.setup(), names.lang());
     let (x, y) = node_place(P::layout(&setup.options), node.0, setup.nodes);
     let name = P::name_of(node, &setup.options, lang);
     let host = cluster.host(node);
@@ -195,7 +203,7 @@ fn node_party<P: Portray>(cluster: &Cluster<P>, node: NodeId, lang: Lang) -> Par
             .min_by_key(|(rank, running)| (*rank, running.due_us));
         party.timer = drawn.map(|(_, running)| TimerArc { set_us: running.set_us, due_us: running.due_us });
     }
-    let mut description = match P::role_name_among(node, setup.nodes, &setup.options, lang) {
+    let mut description = match names.role(node).filter(|role| *role != name) {
         Some(role_name) if role_name != party.role => format!("{role_name}: {name}, {}", party.role),
         _ => format!("{name}, {}", party.role),
     };
@@ -223,23 +231,24 @@ pub(crate) fn short_time(us: u64, lang: Lang) -> String {
     }
 }
 
-fn client_party<P: Portray>(cluster: &Cluster<P>, at: usize, lang: Lang) -> Party {
-    let setup = cluster.setup();
+fn client_party<P: Portray>(cluster: &Cluster<P>, at: usize, names: &RunNames) -> Party {
+    let (setup, lang) = (cluster.setup(), names.lang());
     let number = at as u16;
     let (x, y) = client_place(P::layout(&setup.options), number, setup.clients, setup.nodes);
     let client = cluster.clients().get(at);
     let waits = client.and_then(|client| client.outstanding.as_ref());
-    let name = format!("c{}", at + 1);
+    let address = Address::Client(crate::protocol::ClientId(number));
+    let name = names.party(address);
     let role = match waits {
         Some(outstanding) => {
-            let command = P::command_text(&outstanding.command);
+            let command = narration::command::<P>(&outstanding.command, names);
             say!(lang, "sent “{command}”", "已发送“{command}”")
         }
         None => word!(lang, "idle", "空闲").to_owned(),
     };
     let done = client.map_or(0, |client| client.done);
     Party {
-        address: Address::Client(crate::protocol::ClientId(number)),
+        address,
         description: say!(lang, "client {name}, {role}, {done} done", "客户端 {name}，{role}，已完成 {done}"),
         name,
         x,
@@ -282,13 +291,13 @@ pub(super) fn tone_of_code<P: Portray>(code: u8) -> Tone {
 pub(super) fn body_text<P: Portray>(body: &Body<P>, names: &dyn Names) -> String {
     let lang = names.lang();
     match body {
-        Body::Peer(message) => P::named_message(message, names),
+        Body::Peer(message) => narration::message::<P>(message, names),
         Body::Request { command, .. } => {
-            let command = P::command_text(command);
+            let command = narration::command::<P>(command, names);
             say!(lang, "request: {command}", "请求：{command}")
         }
         Body::Answer { answer, .. } => {
-            let answer = P::named_answer(answer, names);
+            let answer = narration::answer::<P>(answer, names);
             say!(lang, "response: {answer}", "响应：{answer}")
         }
     }
@@ -383,6 +392,14 @@ pub fn next_due_us<P: Portray>(cluster: &Cluster<P>) -> Option<u64> {
 
 /// What a person can choose to happen next, the earliest first.
 pub fn pending<P: Portray>(cluster: &Cluster<P>, count: usize, lang: Lang) -> Vec<Pending> {
+    named_pending(cluster, count, &Roles::in_cluster(cluster.setup(), lang))
+}
+
+pub(crate) fn named_pending<P: Portray>(
+    cluster: &Cluster<P>,
+    count: usize,
+    names: &dyn Names,
+) -> Vec<Pending> {
     let mut due: Vec<(u64, EventId, &Event<P>)> = cluster
         .queue()
         .iter()
@@ -390,8 +407,7 @@ pub fn pending<P: Portray>(cluster: &Cluster<P>, count: usize, lang: Lang) -> Ve
         .collect();
     due.sort_by(|(a_us, a, _), (b_us, b, _)| (a_us, a).cmp(&(b_us, b)));
     due.truncate(count);
-    let names = Roles::in_cluster(cluster.setup(), lang);
-    due.into_iter().filter_map(|(due_us, id, event)| pending_view(due_us, id, event, &names)).collect()
+    due.into_iter().filter_map(|(due_us, id, event)| pending_view(due_us, id, event, names)).collect()
 }
 
 fn pending_view<P: Portray>(
@@ -413,7 +429,7 @@ fn pending_view<P: Portray>(
                 format!("{} → {who}: {}", names.party(envelope.from), body_text(&envelope.body, names))
             }
             Event::Timer { timer, .. } => {
-                let timer = P::named_timer(*timer, names);
+                let timer = P::timer_name(*timer, lang);
                 say!(lang, "{who}: {timer} timer", "{who}：{timer}定时器")
             }
             Event::Sync { .. } => say!(lang, "{who}: fsync completes", "{who}：fsync 完成"),

@@ -1,6 +1,6 @@
 //! The stage as a static picture that stands alone: no style sheet, no script, no font of its own.
 
-use lamplight_draw::{KEYS_CLASS, circle_alone};
+use lamplight_draw::circle_alone;
 
 use super::Workbench;
 use super::circle::Circle;
@@ -89,7 +89,7 @@ fn render_on((width, height): (f64, f64), font: Font, bench: &dyn Workbench, lan
 
 fn omit_keys(list: &mut DisplayList) {
     for layer in &mut list.layers {
-        layer.items.retain(|item| item.class != KEYS_CLASS);
+        layer.items.retain(|item| !item.is_dispensable);
     }
 }
 

@@ -9,6 +9,7 @@ use super::model::{Sentence, SourceSpot};
 use super::names::{self, Form, Names, Roles, as_name};
 use super::portray::{Portray, ViolationOf};
 use crate::lang::{plural, time};
+use crate::narration;
 use crate::protocol::{Effect, EffectBody, Input, NodeId};
 use crate::sim::{
     Address, Doer, Happening, InputKind, Intervention, InterventionOf, Jitter, LinkOptions, Problem, Unsynced,
@@ -37,12 +38,12 @@ pub(crate) fn named_sentence<P: Portray>(detail: &Detail<P>, names: &dyn Names) 
     let text = names::sentence(names, &|names| {
         let gap = word!(names.lang(), " ", "");
         let node = detail.party.and_then(Address::node);
-        let reason = leading.zip(node).map(|(effect, node)| P::named_reason(&effect.why, node, names));
-        let text = P::step_text(detail, names).unwrap_or_else(|| match (&detail.happening, reason) {
+        let reason = leading.zip(node).map(|(effect, node)| narration::reason::<P>(&effect.why, node, names));
+        let text = narration::step::<P>(detail, names).unwrap_or_else(|| match (&detail.happening, reason) {
             (Happening::Input { .. } | Happening::Boot, Some(reason)) => reason,
             (Happening::Answered { command, .. }, _) if detail.cause.is_none() => {
                 let client = detail.party.map(|party| names.party(party)).unwrap_or_default();
-                let command = P::command_text(command);
+                let command = narration::command::<P>(command, names);
                 say!(
                     names.lang(),
                     "{client} gets no response to “{command}”, and gives up.",
@@ -56,7 +57,9 @@ pub(crate) fn named_sentence<P: Portray>(detail: &Detail<P>, names: &dyn Names) 
             (happening, Some(reason)) => plain_happening::<P>(happening, detail.party, names) + gap + &reason,
         });
         match &detail.violation {
-            Some(violation) => violated(P::named_violation(violation, names), names.lang()) + gap + &text,
+            Some(violation) => {
+                violated(narration::violation::<P>(violation, names), names.lang()) + gap + &text
+            }
             None => text,
         }
     });
@@ -80,7 +83,7 @@ pub fn violation_text<P: Portray>(violation: &ViolationOf<P>, lang: Lang) -> Str
 /// [`violation_text`] with these names for nodes.
 #[doc(hidden)]
 pub fn named_violation<P: Portray>(violation: &ViolationOf<P>, names: &dyn Names) -> String {
-    names::sentence(names, &|names| violated(P::named_violation(violation, names), names.lang()))
+    names::sentence(names, &|names| violated(narration::violation::<P>(violation, names), names.lang()))
 }
 
 fn violated((name, facts): (String, String), lang: Lang) -> String {
@@ -94,8 +97,8 @@ fn violated((name, facts): (String, String), lang: Lang) -> String {
 
 /// The lines that acted in a step, the leading one first, each once.
 pub fn source_spots<P: Portray>(detail: &Detail<P>) -> Vec<SourceSpot> {
-    if let Some(spots) = P::step_source(detail) {
-        return spots;
+    if let Some(program) = P::PROGRAM {
+        return (program.step_source)(detail);
     }
     let mut spots: Vec<SourceSpot> = Vec::new();
     let leading = leading_effect(&detail.effects);
@@ -145,7 +148,7 @@ fn plain_happening<P: Portray>(
             (None, _) => say!(lang, "{who} continues.", "{who} 继续运行。"),
         },
         Happening::Ask { command, node, retries, .. } => {
-            let (command, node) = (P::command_text(command), names.of(*node));
+            let (command, node) = (narration::command::<P>(command, names), names.of(*node));
             match retries {
                 0 => say!(
                     lang,
@@ -160,7 +163,8 @@ fn plain_happening<P: Portray>(
             }
         }
         Happening::Answered { command, answer, .. } => {
-            let (command, answer) = (P::command_text(command), P::named_answer(answer, names));
+            let (command, answer) =
+                (narration::command::<P>(command, names), narration::answer::<P>(answer, names));
             say!(
                 lang,
                 "{who} receives the response to {command}: {answer}.",
@@ -190,15 +194,16 @@ fn input_text<P: Portray>(input: &Input<P>, who: &str, names: &dyn Names) -> Str
     let lang = names.lang();
     match input {
         Input::Message { from, message } => {
-            let (from, message) = (names.of(*from), P::named_message(message, names));
+            let (from, message) = (names.of(*from), narration::message::<P>(message, names));
             say!(lang, "{who} receives “{message}” from {from}.", "{who} 收到 {from} 发来的“{message}”。")
         }
         Input::Timer(timer) => {
-            let timer = P::named_timer(*timer, names);
+            let timer = P::timer_name(*timer, lang);
             say!(lang, "{who}'s {timer} timer expires.", "{who} 的{timer}定时器到期。")
         }
         Input::Request { client, command, .. } => {
-            let command = P::command_text(command);
+            let (client, command) =
+                (names.party(Address::Client(*client)), narration::command::<P>(command, names));
             say!(
                 lang,
                 "{who} receives a request from {client}: {command}.",
@@ -207,7 +212,7 @@ fn input_text<P: Portray>(input: &Input<P>, who: &str, names: &dyn Names) -> Str
         }
         Input::Synced(_) => say!(lang, "{who}'s writes are durable.", "{who} 的写入已持久化。"),
         Input::Operation(operation) => {
-            let operation = P::operation_text(operation);
+            let operation = narration::operation::<P>(operation, names);
             say!(
                 lang,
                 "An operator sends {who} the command “{operation}”.",
@@ -386,11 +391,12 @@ fn plain_act<P: Portray>(act: &InterventionOf<P>, names: &dyn Names) -> String {
             say!(lang, "{node} loses its disk.", "{node} 的磁盘丢失。")
         }
         I::Command { client, command } => {
-            let command = P::command_text(command);
+            let (client, command) =
+                (party(&Address::Client(*client)), narration::command::<P>(command, names));
             say!(lang, "{client} is given a command: {command}.", "{client} 接到命令：{command}。")
         }
         I::Operation { node, operation } => {
-            let (node, operation) = (name(node), P::operation_text(operation));
+            let (node, operation) = (name(node), narration::operation::<P>(operation, names));
             say!(
                 lang,
                 "An operator sends {node} the command “{operation}”.",
@@ -541,15 +547,15 @@ fn plain_effect<P: Portray>(effect: &Effect<P>, names: &dyn Names) -> String {
     let lang = names.lang();
     match &effect.body {
         EffectBody::Send { to, message } => {
-            let (to, message) = (names.of(*to), P::named_message(message, names));
+            let (to, message) = (names.of(*to), narration::message::<P>(message, names));
             say!(lang, "sends {message} to {to}", "向 {to} 发送 {message}")
         }
         EffectBody::SetTimer { timer, after_us } => {
-            let (timer, after) = (P::named_timer(*timer, names), time(*after_us, lang));
+            let (timer, after) = (P::timer_name(*timer, lang), time(*after_us, lang));
             say!(lang, "sets the {timer} timer to {after}", "设置{timer}定时器：{after}")
         }
         EffectBody::CancelTimer { timer } => {
-            let timer = P::named_timer(*timer, names);
+            let timer = P::timer_name(*timer, lang);
             say!(lang, "cancels the {timer} timer", "取消{timer}定时器")
         }
         EffectBody::Append { record } => {
@@ -562,7 +568,8 @@ fn plain_effect<P: Portray>(effect: &Effect<P>, names: &dyn Names) -> String {
         }
         EffectBody::Sync { .. } => word!(lang, "calls fsync", "调用 fsync").to_owned(),
         EffectBody::Reply { client, answer, .. } => {
-            let answer = P::named_answer(answer, names);
+            let (client, answer) =
+                (names.party(Address::Client(*client)), narration::answer::<P>(answer, names));
             say!(lang, "replies to {client}: {answer}", "响应 {client}：{answer}")
         }
         EffectBody::Note => word!(lang, "records a note", "记录说明").to_owned(),

@@ -2,7 +2,6 @@
 
 mod failure;
 #[doc(hidden)]
-pub mod roles;
 pub mod wording;
 
 use lamplight_check::evidence::in_language;
@@ -11,7 +10,8 @@ use lamplight_check::replay::{Checker, Finding, Findings, Gap};
 pub use lamplight_check::rule::CheckedRule;
 
 pub use self::failure::{Verdict, VerdictKind};
-use super::names::Roles;
+use super::names::{Names, Roles};
+pub use super::narration::{named_evidence, named_findings};
 use super::{Lang, Portray, telling};
 use crate::sim::{Cluster, Recording};
 
@@ -78,8 +78,12 @@ pub fn verdicts<P: Portray>(recording: &Recording<P>, steps: u32, lang: Lang) ->
 
 /// Replays the first `steps` steps past all checkers.
 pub fn review<P: Portray>(recording: &Recording<P>, steps: u32, lang: Lang) -> Review {
-    let setup = recording.head().setup();
-    let (properties, names) = (P::properties(setup, lang), Roles::in_cluster(setup, lang));
+    named_review(recording, steps, &Roles::in_cluster(recording.head().setup(), lang))
+}
+
+pub(crate) fn named_review<P: Portray>(recording: &Recording<P>, steps: u32, names: &dyn Names) -> Review {
+    let (setup, lang) = (recording.head().setup(), names.lang());
+    let properties = P::properties(setup, lang);
     let mut verdicts: Vec<Verdict> = Vec::new();
     for (index, violation) in recording.violations().take_while(|(index, _)| *index < steps) {
         let property = P::violation_text(violation, lang).0;
@@ -88,7 +92,7 @@ pub fn review<P: Portray>(recording: &Recording<P>, steps: u32, lang: Lang) -> R
                 kind: VerdictKind::Invariant,
                 rule: None,
                 step: index + 1,
-                explanation: telling::named_violation::<P>(violation, &names),
+                explanation: telling::named_violation::<P>(violation, names),
                 evidence: None,
                 is_harm: properties.iter().any(|known| known.name == property && known.is_client_visible),
                 related_steps: Vec::new(),
@@ -99,7 +103,7 @@ pub fn review<P: Portray>(recording: &Recording<P>, steps: u32, lang: Lang) -> R
     let mut watch = HazardWatch::default();
     let check = P::CHECKER.unwrap_or(replay_unchecked);
     let findings = in_language(lang, || check(recording, steps, &mut |cluster| watch.step(cluster, lang)));
-    let findings = roles::named_findings(findings, setup.nodes, &names);
+    let findings = named_findings(findings, setup.nodes, names);
     let history = wording::history_name(&properties);
     for finding in findings.found {
         // At the same step, an invariant comes first.

@@ -19,7 +19,7 @@ use super::model::{
     BranchView, Cause, Conditions, Cone, Deed, Inspection, Message, Pending, Sentence, SourceSpot, SpaceTime,
     Stage, Table, Tape,
 };
-use super::names::RoleNames;
+use super::names::Naming;
 // Public because release 5588e95 defined it here.
 #[doc(hidden)]
 pub use super::model::Prompt;
@@ -335,10 +335,14 @@ pub trait Workbench {
     /// The names that a condition over this run can use.
     fn vocabulary(&self) -> Vocabulary;
 
-    /// The role names of its nodes.
+    /// Sets the names that a script gives to its machines. Only [`Workbench::stage`], facts and saved forms keep addresses.
     #[doc(hidden)]
-    fn role_names(&self) -> RoleNames {
-        RoleNames::default()
+    fn set_names(&mut self, _names: &[super::names::MachineName]) {}
+
+    /// The names of its machines.
+    #[doc(hidden)]
+    fn naming(&self) -> Naming {
+        Naming::default()
     }
 
     /// Reads a condition over this run.
@@ -346,7 +350,7 @@ pub trait Workbench {
     /// # Errors
     /// What is wrong with it, and where.
     fn condition(&self, text: &str) -> Result<Condition, ConditionError> {
-        super::condition::parse_with_roles(text, &self.vocabulary(), &self.role_names())
+        super::condition::parse_with_roles(text, &self.vocabulary(), &self.naming())
     }
 
     /// The first cursor position at or after `from` at which a condition holds, among the `steps_max` that follow.

@@ -37,10 +37,10 @@ pub(crate) fn picture<P: Protocol>(moment: &Moment<'_, Node<P>>) -> Picture {
         Vec::from_iter(values.map(|(index, it)| Column { header: it.name.into(), texts: texts(*index) }));
     let mut tables = Vec::new();
     if !values.is_empty() {
-        tables.push(Lanes { focus: Some(0), ..table("", &values) }.block());
+        tables.push(Lanes { focus: Some(0), ..table(moment, "", &values) }.block());
     }
     for (index, field) in collections.into_iter().take(COLLECTIONS_MAX) {
-        let block = table(field.name, &elements(&texts(index))).block();
+        let block = table(moment, field.name, &elements(&texts(index))).block();
         tables.push(match tables.len() {
             0 => block,
             1 => block.secondary(),
@@ -86,13 +86,16 @@ fn clients<P: Protocol>(moment: &Moment<'_, Node<P>>) -> Option<Block> {
     let card =
         Card::new(all.iter().map(|client| Address::Client(client.id)), word!(lang, "clients", "客户端"));
     let lines = all.iter().take(CLIENT_LINES_MAX).map(|client| {
-        Text::new(match (client.id, &client.outstanding, moment.cluster.result(client.id)) {
-            (id, Some(request), _) => say!(lang, "{id} sent {}", "{id} 已发送 {}", request.command.text()),
-            (id, None, Some(answer)) => {
-                say!(lang, "{id} got {}", "{id} 得到 {}", Node::<P>::answer_text(answer, lang))
+        Text::new(moment.label(|names| {
+            let id = names.party(Address::Client(client.id));
+            match (&client.outstanding, moment.cluster.result(client.id)) {
+                (Some(request), _) => say!(lang, "{id} sent {}", "{id} 已发送 {}", request.command.text()),
+                (None, Some(answer)) => {
+                    say!(lang, "{id} got {}", "{id} 得到 {}", Node::<P>::answer_text(answer, lang))
+                }
+                (None, None) => say!(lang, "{id} is idle", "{id} 空闲"),
             }
-            (id, None, None) => say!(lang, "{id} is idle", "{id} 空闲"),
-        })
+        }))
     });
     (!all.is_empty()).then(|| lines.fold(card.style(CardStyle::Supporting), Card::with).block())
 }
@@ -144,12 +147,12 @@ fn tile(column: &Column, node: NodeId) -> Option<Tile> {
     Some(Tile::new(label, fill, tone).hint(clipped(text, SENTENCE_CHARS_MAX)))
 }
 
-fn table(title: &str, columns: &[Column]) -> Lanes {
+fn table<P: Protocol>(moment: &Moment<'_, Node<P>>, title: &str, columns: &[Column]) -> Lanes {
     let nodes = (0..).map(NodeId).take(columns.first().map_or(0, |column| column.texts.len()));
     let rows = Vec::from_iter(nodes.map(|node| {
         Lane::new(
             Some(Address::Node(node)),
-            node.to_string(),
+            moment.name(node),
             columns.iter().map(|it| tile(it, node)).collect(),
         )
     }));

@@ -9,6 +9,7 @@ use lamplight_scene::moment::Moment;
 use lamplight_scene::names::Names;
 use lamplight_scene::picture::Picture;
 use lamplight_scene::portray::{Face, Portrait};
+use lamplight_scene::program::Program;
 use lamplight_scene::property::Property;
 use lamplight_scene::{Lang, Portray, say, word};
 use lamplight_sim::{Cluster, ClusterSetup};
@@ -58,12 +59,21 @@ fn client_property<P: Protocol>(lang: Lang) -> Option<Property> {
     })
 }
 
+/// The protocol's name keeps the files of several engines apart on one site.
+fn step_source<P: Protocol>(detail: &Detail<Node<P>>) -> Vec<SourceSpot> {
+    let mut lines = Vec::from_iter(detail.effects.iter().filter_map(|effect| effect.why.source()));
+    lines.dedup();
+    let path = |file: &str| format!("{}/{}", P::NAME, file.replace('\\', "/"));
+    lines.iter().map(|at| SourceSpot { file: path(at.file()).into(), line: at.line() }).collect()
+}
+
 impl<P: Protocol> Portray for Node<P> {
     type Headline = Headline;
 
     const FACTS: &[FactOf<Self>] = Self::OWN_FACTS;
     const VERBS: &[FactVerb] = facts::VERBS;
-    const RUNS_PROGRAM: bool = true;
+    const PROGRAM: Option<Program<Self>> =
+        Some(Program { step_source, read_field: None, accesses: None, evidence: None });
     const CHECKER: Option<RunChecker<Self>> = Some(findings);
 
     fn title(_: Lang) -> &'static str {
@@ -93,14 +103,6 @@ impl<P: Protocol> Portray for Node<P> {
 
     fn step_text(detail: &Detail<Self>, names: &dyn Names) -> Option<String> {
         sentence::step(detail, names.lang())
-    }
-
-    /// The protocol's name keeps the files of several engines apart on one site.
-    fn step_source(detail: &Detail<Self>) -> Option<Vec<SourceSpot>> {
-        let mut lines = Vec::from_iter(detail.effects.iter().filter_map(|effect| effect.why.source()));
-        lines.dedup();
-        let path = |file: &str| format!("{}/{}", P::NAME, file.replace('\\', "/"));
-        Some(lines.iter().map(|at| SourceSpot { file: path(at.file()).into(), line: at.line() }).collect())
     }
 
     fn face(kind: u8) -> Face {

@@ -78,7 +78,7 @@ impl Space {
         let Some(goal) = &self.goal else { return true };
         let means_the_same = || {
             let vocabulary = subject.vocabulary(setup.nodes, setup.clients);
-            parse_with_roles(&goal.text, &vocabulary, &subject.role_names(setup))
+            parse_with_roles(&goal.text, &vocabulary, &subject.naming(setup))
                 .is_ok_and(|again| again == goal.condition)
         };
         setup.nodes >= goal.nodes_min

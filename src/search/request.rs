@@ -7,7 +7,7 @@ use crate::lang::Lang;
 use crate::protocol::RuleSet;
 use crate::say;
 use crate::scene::condition;
-use crate::scene::names::RoleNames;
+use crate::scene::names::Naming;
 use crate::scene::scenario::slips;
 use crate::sim::limits::{CLIENTS_MAX, NODES_MAX};
 use crate::sim::random::Stream;
@@ -102,7 +102,7 @@ impl SearchRequest {
         broken.0 |= example.broken(subject.rules()).0;
         let nodes = if base.is_some() || self.nodes.is_some() { example.nodes } else { NODES_MAX };
         let clients = if base.is_some() { example.clients } else { CLIENTS_MAX };
-        let roles = subject.role_names(&example);
+        let roles = subject.naming(&example);
         let goal = self
             .condition
             .as_deref()
@@ -118,7 +118,7 @@ impl SearchRequest {
 fn goal(
     subject: &dyn Subject,
     text: &str,
-    roles: &RoleNames,
+    roles: &Naming,
     nodes: u16,
     clients: u16,
     lang: Lang,

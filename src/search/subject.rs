@@ -13,7 +13,7 @@ use crate::lang::{Lang, Language};
 use crate::meter::Meter;
 use crate::protocol::{ClientId, NodeId, RuleName, RuleSet};
 use crate::scene::condition::Vocabulary;
-use crate::scene::names::{Names, RoleNames};
+use crate::scene::names::{Names, Naming};
 use crate::scene::{Condition, Prompt};
 use crate::sim::network::Network;
 use crate::sim::random::Stream;
@@ -240,13 +240,13 @@ pub(crate) trait Simulation {
     fn act_text(&self, act: &Act, lang: Lang) -> String;
     /// A pending message's contents, or a timer's name.
     fn event_text(&self, event: EventId, names: &dyn Names) -> Option<String>;
-    fn role_names(&self) -> RoleNames;
+    fn naming(&self) -> Naming;
 }
 
 /// The limits of an exhaustive exploration.
 pub(crate) struct Bounds {
     pub nodes: u16,
-    pub roles: RoleNames,
+    pub roles: Naming,
     /// Each request's receiver and text.
     pub requests: Vec<(NodeId, String)>,
     /// The only timer that can fire, and its node.
@@ -287,7 +287,7 @@ pub(crate) trait Subject {
     fn rule_groups(&self, lang: Lang) -> Vec<crate::scene::option_group::OptionGroup>;
     fn examples(&self, lang: Lang) -> Vec<Prompt>;
     fn vocabulary(&self, nodes: u16, clients: u16) -> Vocabulary;
-    fn role_names(&self, setup: &Setup) -> RoleNames;
+    fn naming(&self, setup: &Setup) -> Naming;
     /// The name of the guarantee to clients.
     fn history_name(&self, setup: &Setup, lang: Lang) -> Option<&'static str>;
     /// How many steps under faults make a run long enough.

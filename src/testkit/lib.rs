@@ -18,6 +18,7 @@ pub mod generated;
 pub mod headlines;
 pub mod layout;
 pub mod monkey;
+pub mod names;
 pub mod narration;
 pub mod pictures;
 pub mod playback;
@@ -117,6 +118,11 @@ macro_rules! conformance {
             #[test]
             fn role_names_are_unambiguous() {
                 $crate::narration::role_names_are_unambiguous::<$protocol>();
+            }
+
+            #[test]
+            fn named_machines_never_go_by_their_addresses() {
+                $crate::names::check::<$protocol>();
             }
 
             #[test]

@@ -7,7 +7,7 @@
 use lamplight_check::Checkable;
 use lamplight_protocol::{EffectBody, NodeId};
 use lamplight_scene::condition::{Vocabulary, parse, parse_with_roles};
-use lamplight_scene::names::role_names;
+use lamplight_scene::names::naming;
 use lamplight_scene::{Lang, Portray};
 use lamplight_sim::{Cluster, Doer, Scratch, Step, Watcher};
 
@@ -104,11 +104,11 @@ pub fn is_true_in<P: Portray + Checkable, H: Reading<P>>(runs: &[Counterexample<
 pub fn role_names_are_unambiguous<P: Portray>() {
     for preset in P::presets() {
         let (id, setup) = (format!("{}/{}", P::NAME, preset.name), (preset.setup)());
-        let roles = role_names::<P>(setup.nodes, &setup.options);
+        let roles = naming::<P>(setup.nodes, &setup.options);
         let vocabulary = Vocabulary::of::<P>(setup.nodes, setup.clients);
         for node in (0..setup.nodes).map(NodeId) {
             for lang in Lang::ALL {
-                let name = P::role_name_among(node, setup.nodes, &setup.options, lang);
+                let name = P::role(node, Some(setup.nodes), &setup.options, lang).map(|role| role.name);
                 assert_eq!(name.as_deref(), roles.get(node, lang), "{id}: {node} has a name in one language");
                 assert!(
                     name.as_ref().is_none_or(|name| roles.find(name) == Some(node)),

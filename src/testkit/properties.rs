@@ -3,7 +3,7 @@
 use lamplight_check::Checkable;
 use lamplight_check::run::Finding;
 use lamplight_scene::condition::{Vocabulary, parse_with_roles};
-use lamplight_scene::names::role_names;
+use lamplight_scene::names::naming;
 use lamplight_scene::property::PropertyKind;
 use lamplight_scene::{Lang, Portray};
 
@@ -44,7 +44,7 @@ pub fn are_described<P: Portray>() {
 
     let setup = (P::presets()[0].setup)();
     let vocabulary = Vocabulary::of::<P>(setup.nodes, setup.clients);
-    let roles = role_names::<P>(setup.nodes, &setup.options);
+    let roles = naming::<P>(setup.nodes, &setup.options);
     let examples = P::example_conditions(Lang::Zh);
     assert!(!examples.is_empty(), "{}: no example conditions", P::NAME);
     for prompt in examples {

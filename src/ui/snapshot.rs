@@ -13,7 +13,7 @@ use crate::scene::metrics::Metrics;
 use crate::scene::model::{
     BranchView, Cause, Conditions, Cone, Deed, Inspection, Pending, Sentence, SourceSpot, Stage, Table, Tape,
 };
-use crate::scene::names::{Names, RoleNames, named_stage};
+use crate::scene::names::{Names, Naming, named_stage};
 use crate::scene::settings::Setting;
 use crate::scene::{Lang, Prompt, Selection};
 use crate::sim::Address;
@@ -129,7 +129,7 @@ pub(crate) struct Snapshot {
     /// What the stage shows in addition.
     pub annotations: Annotations,
     /// The role names of the nodes.
-    pub roles: Rc<RoleNames>,
+    pub roles: Rc<Naming>,
     /// The run that they are of.
     roles_of: Rc<Facts>,
     /// The circle of keys, where there is one.
@@ -182,7 +182,7 @@ impl Snapshot {
         }
         if !Rc::ptr_eq(&self.roles_of, &run.facts()) {
             self.roles_of = run.facts();
-            self.roles = Rc::new(run.role_names().await);
+            self.roles = Rc::new(run.naming().await);
         }
         self.refresh_figures(run);
     }

@@ -67,8 +67,8 @@ pub(crate) enum Call {
         other: u32,
         lang: Lang,
     },
-    /// The reply is a [`RoleNames`](crate::scene::names::RoleNames).
-    RoleNames,
+    /// The reply is a [`Naming`](crate::scene::names::Naming).
+    Naming,
     Experiment(ExperimentCall),
     /// The reply is a [`Story`](crate::scene::story::Story), if there is one.
     Story(StoryRequest, Lang),

@@ -132,7 +132,7 @@ impl Host {
                 Ok(self.reply(&story))
             }
             Call::CheckerFailure(lang) => Ok(self.reply(&super::story::checker_failure(self.bench()?, lang))),
-            Call::RoleNames => Ok(self.reply(&self.bench()?.role_names())),
+            Call::Naming => Ok(self.reply(&self.bench()?.naming())),
             Call::Experiment(call) => self.serve_experiment(call),
             Call::RealDefaults => Ok(self.reply(&self.bench()?.real_defaults())),
             Call::OptionGroups { lang } => Ok(self.reply(&self.bench()?.option_groups(lang))),
@@ -399,7 +399,7 @@ impl Host {
             circle: circle.map(|circle| self.placements.write(&circle)),
             story: story.iter().map(|(from, to)| bench.sentences(*from, *to, *lang)).collect(),
             tables: table
-                .map(|shown| named_tables(bench.tables(shown as usize, *lang), &bench.role_names(), *lang)),
+                .map(|shown| named_tables(bench.tables(shown as usize, *lang), &bench.naming(), *lang)),
             pending: pending.map(|count| bench.pending(count as usize, *lang)),
             inspected: inspect
                 .iter()
@@ -445,7 +445,7 @@ pub(super) fn apply(player: &mut Player, command: Command, lang: Lang) -> Result
     }
     player.apply(command, lang).map_err(|refusal| match refusal {
         Refusal::Text(text) => text,
-        Refusal::Cluster(problem) => named_problem(&problem, &player.bench().role_names().names(lang)),
+        Refusal::Cluster(problem) => named_problem(&problem, &player.bench().naming().names(lang)),
     })
 }
 

@@ -10,7 +10,7 @@ use crate::scene::draw::diagram::{Diagram, Extent, Filter, FlowQuery, Window, in
 use crate::scene::draw::svg::{Theme, document};
 use crate::scene::draw::{DisplayList, Layer, Scale, StageLayout, View};
 use crate::scene::ink::escape;
-use crate::scene::names::{name_lanes, named_tables, renaming};
+use crate::scene::names::{name_lanes, named_tables};
 use crate::scene::parts::Parts;
 use crate::scene::playback::Playback;
 use crate::scene::script::Guide;
@@ -114,10 +114,10 @@ impl Host {
             Picture::Stage => {
                 json(&stage(bench, &mut self.layout, &self.playback, &self.guide, request, acting, lang))
             }
-            Picture::Diagram => json(&diagram(bench, &self.guide, &request, acting, lang)),
+            Picture::Diagram => json(&diagram(bench, &request, acting, lang)),
             Picture::Table => {
                 let position = request.table.into();
-                json(&named_tables(bench.tables(position, lang), &bench.role_names(), lang).get(position))
+                json(&named_tables(bench.tables(position, lang), &bench.naming(), lang).get(position))
             }
             Picture::Key => {
                 let position = bench.circle().and_then(|circle| {
@@ -178,8 +178,12 @@ fn stage(
     if request.in_beat {
         playback.animate(&mut frame, bench.cursor());
     }
+    let naming = bench.naming();
     let pointed = frame.stage.parties.iter().filter(|party| {
-        request.pointed.contains(&party.name) || request.pointed.contains(&party.address.to_string())
+        let is_meant = |name: &String| naming.find(name).map(Address::Node) == Some(party.address);
+        request.pointed.iter().any(is_meant)
+            || request.pointed.contains(&party.name)
+            || request.pointed.contains(&party.address.to_string())
     });
     let mut view = View::new(request.width.into(), request.height.into(), lang);
     view.composed = request.composed.unwrap_or(request.height >= PICTURE_HEIGHT_MIN);
@@ -193,7 +197,6 @@ fn stage(
     view.pointed_events = request.pointed;
     view.known_revisions = request.revisions;
     view.scales = request.scales;
-    renaming(guide, &|| bench.role_names(), lang).frame(&mut frame);
     let circle = bench.circle();
     let mut list = layout.redraw(&frame, circle.as_deref(), &view);
     list.label.clone_from(&frame.stage.headline);
@@ -201,20 +204,12 @@ fn stage(
 }
 
 /// The window that the workbench shows while it follows the cursor.
-fn diagram(
-    bench: &dyn Workbench,
-    guide: &Guide,
-    request: &Request,
-    acting: Option<Address>,
-    lang: Lang,
-) -> DisplayList {
+fn diagram(bench: &dyn Workbench, request: &Request, acting: Option<Address>, lang: Lang) -> DisplayList {
     let (size, now_us) = ((request.width.into(), request.height.into()), bench.now_us());
     let rows = initial_rows(size.1);
     let extent = Extent::Around { time_us: now_us, rows_before: rows, rows_after: rows };
     let mut flow = bench.flow(&FlowQuery::new(extent, request.filter, now_us));
-    name_lanes(&mut flow.data, &bench.stage(lang), &bench.role_names(), lang);
-    let renaming = renaming(guide, &|| bench.role_names(), lang);
-    flow.data.lanes.iter_mut().for_each(|lane| renaming.text(&mut lane.name));
+    name_lanes(&mut flow.data, &bench.stage(lang), &bench.naming(), lang);
     let mut window = Window::default();
     window.present(now_us);
     window.take(flow, size.1);
@@ -229,7 +224,7 @@ fn poster(mut list: DisplayList, description: &str) -> String {
     let segments =
         |layer: &Layer| layer.items.iter().filter_map(|item| Some(item.outline(0)?.segments().len())).sum();
     for layer in list.layers.iter_mut().filter(|layer| POSTER_SEGMENTS_MAX < segments(layer)) {
-        layer.items.retain(|item| item.class != "keys");
+        layer.items.retain(|item| !item.is_dispensable);
     }
     let root_end = format!(r#" style="color-scheme:light dark"><desc>{}</desc>"#, escape(description));
     document(&list, Theme::Themed).replacen('>', &root_end, 1)

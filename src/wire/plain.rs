@@ -10,7 +10,6 @@ use super::request::Export;
 use crate::scene::export::diagram;
 use crate::scene::facts::{Fact, FactValue};
 use crate::scene::model::{Sentence, Stage};
-use crate::scene::names::renaming;
 use crate::scene::registry::run_script;
 use crate::scene::script::{Expectation, ScriptError, Stop};
 use crate::scene::settings::{Setting, SettingValue};
@@ -177,10 +176,7 @@ impl Host {
     pub fn figure_json(&mut self, lang: Lang) -> Result<String, Why> {
         let bench = self.player.as_mut().ok_or_else(|| Wrong::NoRun.to_string())?.bench_mut();
         let cursor = bench.cursor();
-        let mut sentence = bench.sentence(cursor, lang);
-        if let Some(sentence) = &mut sentence {
-            renaming(&self.guide, &|| bench.role_names(), lang).text(&mut sentence.text);
-        }
+        let sentence = bench.sentence(cursor, lang);
         json(&Figure {
             place: Place {
                 protocol: bench.protocol(),

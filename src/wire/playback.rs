@@ -6,7 +6,6 @@ use super::host::Host;
 use super::plain::{Why, json};
 use super::reply::Wrong;
 use crate::scene::Lang;
-use crate::scene::names::renaming;
 use crate::scene::playback::{Advance, Manner};
 
 #[derive(Deserialize)]
@@ -41,12 +40,6 @@ impl Host {
         if self.playback.advance(bench, request.elapsed_us.into()) == Advance::Over {
             self.playback.reset();
         }
-        let mut shot = self.playback.shot();
-        if let Some(shot) = &mut shot {
-            let renaming = renaming(&self.guide, &|| bench.role_names(), lang);
-            renaming.text(&mut shot.caption.action);
-            renaming.text(&mut shot.caption.outcome);
-        }
-        json(&Reply { step: bench.cursor(), shot })
+        json(&Reply { step: bench.cursor(), shot: self.playback.shot() })
     }
 }

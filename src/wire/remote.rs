@@ -357,8 +357,8 @@ impl Remote {
 
     /// The role names of the run's nodes. They stay the same while it is open.
     #[doc(hidden)]
-    pub async fn role_names(&self) -> crate::scene::names::RoleNames {
-        self.call(Call::RoleNames).await.unwrap_or_default()
+    pub async fn naming(&self) -> crate::scene::names::Naming {
+        self.call(Call::Naming).await.unwrap_or_default()
     }
 
     /// How the run came to a step or to its failure. `None` if it has no such step, or no failure.

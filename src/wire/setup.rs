@@ -61,7 +61,13 @@ impl Host {
         lang: Lang,
     ) -> Result<Opened, Rebuilt> {
         match rebuilt {
-            Ok(bench) => Ok(self.show(begun(bench, "custom"), None)),
+            Ok(mut bench) => {
+                let names = std::mem::take(&mut self.guide.names);
+                bench.set_names(&names);
+                let opened = self.show(begun(bench, "custom"), None);
+                self.guide.names = names;
+                Ok(opened)
+            }
             Err(SourceError::File(FileError::Invalid(wrong))) => Err(Rebuilt::Settings(
                 wrong
                     .iter()

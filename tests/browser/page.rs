@@ -82,7 +82,7 @@ async fn a_crash_is_drawn_recorded_and_undone_by_stepping_back() {
     for subject in subjects() {
         let (page, mut reference) = mount(subject).await;
         let tooltip = page.click("Crash").await;
-        let roles = reference.role_names();
+        let roles = reference.naming();
         let name = |node| roles.get(node, Lang::En).map_or_else(|| NodeId::to_string(&node), str::to_owned);
         let is_named = |node: &NodeId| tooltip.contains(&format!("Crash {};", name(*node)));
         let node = (0..reference.nodes()).map(NodeId).find(is_named).unwrap();

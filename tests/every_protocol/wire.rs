@@ -43,8 +43,7 @@ fn what_is_seen_through_the_wire_is_what_the_run_is() {
             };
             let (panels, circle) = now(remote.panels(wanted)).unwrap();
             assert_eq!(panels.story, vec![bench.sentences(1, cursor, lang)]);
-            let tables =
-                lamplight_scene::names::named_tables(bench.tables(0, lang), &bench.role_names(), lang);
+            let tables = lamplight_scene::names::named_tables(bench.tables(0, lang), &bench.naming(), lang);
             assert_eq!(panels.tables.unwrap(), tables);
             assert_eq!(panels.pending.unwrap(), bench.pending(50, lang));
             assert_eq!(panels.inspected.map(|(_, fields)| fields), bench.inspect_folded(node, lang));

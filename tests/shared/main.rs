@@ -21,6 +21,7 @@ mod flow;
 mod guide;
 mod inspect;
 mod link;
+mod names;
 mod open_run;
 mod plan;
 mod playback;

@@ -3,6 +3,7 @@
 use super::glyphs::{SMALL, SMALL_BOLD};
 use super::{annex, queues};
 use crate::area::Area;
+use crate::kit::picture::Label;
 use crate::kit::tiers::Queue;
 use crate::list::{Anchor, Font, Item};
 use crate::model::Party;
@@ -20,12 +21,12 @@ const GAP: f64 = 5.0;
 const LANE_WIDTH_MIN: f64 = 18.0;
 
 /// The items on a body that is centered on the origin.
-pub(super) fn card(party: &Party, body: Area, queue: Option<&Queue>) -> Vec<Item> {
+pub(super) fn card(party: &Party, given: Option<&Label>, body: Area, queue: Option<&Queue>) -> Vec<Item> {
     let (half_width, height) = (body.half.0, 2.0 * body.half.1);
     let width = 2.0 * (half_width - (half_width * 0.12).clamp(3.5, 8.0)).max(0.5);
     let inner = height - 2.0 * (height * 0.1 - 1.5).clamp(0.5, 5.0);
     let lines = (inner / LINE_MIN).floor();
-    let mut card = Card { party, width, items: Vec::new() };
+    let mut card = Card { party, given, width, items: Vec::new() };
     match queue {
         Some(queue) if lines >= 2.0 => card.stacked(queue, inner),
         Some(queue) => card.inline(queue, height, lines >= 1.0),
@@ -42,6 +43,8 @@ fn shortened(text: &str, room: f64) -> String {
 
 struct Card<'a> {
     party: &'a Party,
+    /// The script's name for it.
+    given: Option<&'a Label>,
     /// The width inside the padding.
     width: f64,
     items: Vec<Item>,
@@ -105,8 +108,11 @@ impl Card<'_> {
         let (name, address) = (self.party.name.as_str(), self.party.address.to_string());
         let large = if line >= 14.0 && self.width >= 90.0 { Font::bold(12.5) } else { SMALL_BOLD };
         let number = address.trim_start_matches('n');
-        let forms = [(name, large), (name, SMALL_BOLD), (&address, SMALL_BOLD), (number, SMALL_BOLD)];
-        let Some((text, font)) = forms.into_iter().find(|(text, font)| font.width(text) <= room) else {
+        let usual = Label::of_forms([name, &address, number].map(str::to_owned).into());
+        let small = self.given.unwrap_or(&usual).forms().map(|form| (form, SMALL_BOLD));
+        let Some((text, font)) =
+            [(name, large)].into_iter().chain(small).find(|(text, font)| font.width(text) <= room)
+        else {
             return 0.0;
         };
         let item = Item::text((x, y + 0.35 * font.size), text, font, anchor).key("name").class("name");

@@ -15,8 +15,6 @@ use crate::say;
 use crate::view::View;
 use crate::{Selection, turn};
 
-/// The class of the items that show keys.
-pub const KEYS: &str = "keys";
 /// The width of a range, and of one that changes its owner.
 const BAND: f64 = 8.0;
 const BAND_MOVED: f64 = 14.0;
@@ -164,7 +162,11 @@ impl HashRing {
                 false => path.arc(self.key_position(key), size, 0.0, 1.0),
             });
         }
-        solid.filled().chain(hollow.stroked(1.2)).map(|item| item.class(KEYS)).collect()
+        solid
+            .filled()
+            .chain(hollow.stroked(1.2))
+            .map(|item| Item { is_dispensable: true, ..item.class("keys") })
+            .collect()
     }
 
     /// The space for text inside the keys.
@@ -186,15 +188,12 @@ impl HashRing {
         let index = view.hovered_key.or(selected).and_then(|position| placed.find(position));
         let mut items = self.owner_names(placed, parties, occupied.to_vec());
         if let Some((index, key)) = index.and_then(|index| Some((index, placed.keys.get(index)?))) {
-            let mut lines = vec![position_text(key.position), placed.walk_text(index)];
+            let name = |node| node_name(node, parties);
+            let replicas = Vec::from_iter(placed.owners_of(index).iter().copied().map(name));
+            let mut lines = vec![position_text(key.position), replicas.join(" → ")];
             if key.owners.moves() {
-                lines.push(say!(
-                    view.lang,
-                    "moves {} → {}",
-                    "迁移 {} → {}",
-                    key.owners.before,
-                    key.owners.then
-                ));
+                let (from, to) = (name(key.owners.before), name(key.owners.then));
+                lines.push(say!(view.lang, "moves {from} → {to}", "迁移 {from} → {to}"));
             }
             items.push(self.summary(&key.name, 15.0, &lines).tooltip(circle.key_text(index)));
             items.push(self.preference_list(placed, index, key));
@@ -210,8 +209,7 @@ impl HashRing {
     fn owner_names(self, placed: &Placed, parties: &[Party], mut occupied: Vec<Area>) -> Vec<Item> {
         let mut items = Vec::new();
         for owner in names(&placed.ranges).iter().map(|range| range.owners.then) {
-            let party = parties.iter().find(|party| party.address.node() == Some(owner));
-            let name = party.map_or_else(|| owner.to_string(), |party| party.name.clone());
+            let name = node_name(owner, parties);
             let ranges = placed.ranges.iter().filter(|range| range.owners.then == owner);
             let spots = ranges.flat_map(|range| {
                 [0.2, 0.8, 0.5].map(|part| {
@@ -305,4 +303,9 @@ pub fn circle_alone(circle: &Circle, side: f64, radius: f64, lang: crate::lang::
     let view = View::new(side, side, lang);
     let layers = ring.layers(circle, &view.known_revisions);
     layers.into_iter().flat_map(|layer| layer.items).chain(ring.labels(circle, &[], &view, &[])).collect()
+}
+
+fn node_name(node: NodeId, parties: &[Party]) -> String {
+    let party = parties.iter().find(|party| party.address.node() == Some(node));
+    party.map_or_else(|| node.to_string(), |party| party.name.clone())
 }

@@ -9,6 +9,7 @@ use super::marks::perimeter;
 use crate::area::Area;
 use crate::circle::Circle;
 use crate::frame::Frame;
+use crate::kit::picture::Label;
 use crate::list::{Font, Item};
 use crate::model::{Party, Stage, Tone};
 use crate::motion::{Effect, Motion};
@@ -106,7 +107,12 @@ pub(super) fn parties(
             items.extend(contents);
             description += &more;
         } else if body.half.1 >= LABELLED_MIN {
-            items.extend(inscription(party, body, layout.detail.status));
+            items.extend(inscription(
+                party,
+                frame.annotations.given_name(address),
+                body,
+                layout.detail.status,
+            ));
             items.extend(annex::annex(party, slot, &layout.detail));
         }
         if body.half.1 >= LABELLED_MIN {
@@ -142,21 +148,20 @@ pub(super) fn initial(role: &str) -> String {
 }
 
 /// The text inside a body.
-fn inscription(party: &Party, body: Area, status: Status) -> Vec<Item> {
+fn inscription(party: &Party, given: Option<&Label>, body: Area, status: Status) -> Vec<Item> {
     let half = body.half.1;
-    let line = |y: f64, text: &str, font: Font| {
-        // The width of the body at the edge of the line that is further from the centre.
+    // The width of the body at the edge of the line that is further from the centre.
+    let width = |y: f64, font: Font| {
         let into_corner = (y.abs() + 0.4 * font.size - (half - body.corner)).clamp(0.0, body.corner);
-        let width =
-            2.0 * (body.half.0 - body.corner + (body.corner.powi(2) - into_corner.powi(2)).sqrt()) - 2.0;
-        label((0.0, y), font.fit(text, width), font)
+        2.0 * (body.half.0 - body.corner + (body.corner.powi(2) - into_corner.powi(2)).sqrt()) - 2.0
     };
+    let line = |y: f64, text: &str, font: Font| label((0.0, y), font.fit(text, width(y, font)), font);
     let name = |y: f64, size: f64| {
-        line(y, &party.name, Font::bold(size)).class("name").fill(if party.up {
-            Paint::Ink
-        } else {
-            Paint::Muted
-        })
+        let forms = given.into_iter().flat_map(Label::forms);
+        let mut forms = forms.flat_map(|form| [(form, Font::bold(size)), (form, glyphs::SMALL_BOLD)]);
+        let fitting = forms.find(|(form, font)| font.width(form) <= width(y, *font));
+        let (text, font) = fitting.unwrap_or((&party.name, Font::bold(size)));
+        line(y, text, font).class("name").fill(if party.up { Paint::Ink } else { Paint::Muted })
     };
     let figure = |y: f64, text: &str| line(y, text, SMALL).class("figure").fill(Paint::Muted);
     match status {
@@ -170,7 +175,7 @@ fn inscription(party: &Party, body: Area, status: Status) -> Vec<Item> {
             vec![name(-5.0, 13.0), figure(8.5, &initial(&party.role))]
         }
         // The number alone is more useful than a truncated name.
-        _ if half < 14.0 && party.name.len() > 2 => {
+        _ if half < 14.0 && given.is_none() && party.name.len() > 2 => {
             vec![line(0.0, party.name.trim_start_matches('n'), glyphs::SMALL_BOLD).class("name")]
         }
         _ => vec![name(0.0, (half * 0.75).clamp(11.0, 16.0).round())],

@@ -216,7 +216,10 @@ impl Arrangement for Tiers {
     fn contents(&self, party: &Party, body: Area, frame: &Frame, lang: Lang) -> (Vec<Item>, String) {
         let queue = queue_of(party.address, frame);
         let description = queue.filter(|_| party.up).map(|queue| queues::description(queue, lang));
-        (cards::card(party, body, queue), description.unwrap_or_default())
+        (
+            cards::card(party, frame.annotations.given_name(party.address), body, queue),
+            description.unwrap_or_default(),
+        )
     }
 
     fn labels(&self) -> Vec<Item> {

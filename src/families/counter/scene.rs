@@ -4,6 +4,7 @@ use lamplight_check::replay::{RunChecker, findings};
 use lamplight_protocol::NodeId;
 use lamplight_scene::facts::{FactKind, FactOf, FactValue};
 use lamplight_scene::model::{Field, Prompt, Tone};
+use lamplight_scene::names::Names;
 use lamplight_scene::picture::{Label, Part, Peer, Picture, Symbol};
 use lamplight_scene::portray::{Cue, Moment, Parties, Portrait, Portray};
 use lamplight_scene::property::Property;
@@ -168,8 +169,15 @@ impl Portray for Counter {
     }
 
     fn answer_text(reply: &Reply, lang: Lang) -> String {
+        Self::named_answer(reply, &lang)
+    }
+
+    fn named_answer(reply: &Reply, names: &dyn Names) -> String {
+        let lang = names.lang();
         match reply {
-            Reply::Added(node, own) => say!(lang, "increment {own} at {node}", "{node} 的第 {own} 次递增"),
+            Reply::Added(node, own) => {
+                say!(lang, "increment {own} at {}", "{} 的第 {own} 次递增", names.of(*node))
+            }
             Reply::Sum(sum) => sum.to_string(),
             Reply::Unavailable => say!(lang, "unavailable", "不可用"),
         }

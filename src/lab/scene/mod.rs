@@ -12,16 +12,14 @@ use std::sync::Arc;
 use lamplight_check::replay::RunChecker;
 use lamplight_protocol::{NodeId, Standing, Watched};
 use lamplight_scene::detail::Detail;
-use lamplight_scene::facts::{
-    FactKind, FactOf, FactValue, ReadField, SHOWN_FIELDS, Verb as FactVerb, VerbTest,
-};
+use lamplight_scene::facts::{FactKind, FactOf, FactValue, SHOWN_FIELDS, Verb as FactVerb, VerbTest};
 use lamplight_scene::model::{Cell, Field, Prompt, SourceSpot, Tone};
 use lamplight_scene::moment::Moment;
 use lamplight_scene::names::Names;
 use lamplight_scene::picture::Picture;
 use lamplight_scene::playback::traffic::TokenLabel;
 use lamplight_scene::portray::{Face, Portrait, Portray};
-use lamplight_scene::story::FindEvidence;
+use lamplight_scene::program::Program;
 use lamplight_scene::{Lang, property, say, word};
 use lamplight_sim::step;
 use lamplight_sim::{Cluster, ClusterSetup};
@@ -115,13 +113,17 @@ impl Portray for Foreign {
             },
         ),
     ];
-    const READ_FIELD: Option<ReadField<Self>> = Some(fields::read);
     const VERBS: &'static [FactVerb] =
         &[FactVerb { one: "leads", many: "lead", fact: "is_leader", test: VerbTest::Flag(true) }];
-    const RUNS_PROGRAM: bool = true;
-    const EVIDENCE: Option<FindEvidence<Self>> = Some(evidence::find);
-    const ACCESSES: Option<fn(&lamplight_sim::Recording<Self>) -> serde_json::Value> =
-        Some(crate::timeline::accesses);
+    const PROGRAM: Option<Program<Self>> = Some(Program {
+        step_source: |detail| {
+            let lines = sentence::ran(detail).into_iter().flat_map(|node| &node.entry.output.lines);
+            lines.map(|line| SourceSpot { file: FILE.into(), line: *line }).collect()
+        },
+        read_field: Some(fields::read),
+        accesses: Some(crate::timeline::accesses),
+        evidence: Some(evidence::find),
+    });
     const CHECKER: Option<RunChecker<Self>> =
         Some(|recording, steps, _| match &recording.head().setup().options.tape {
             Some(tape) => crate::maelstrom::check::findings(tape, recording, steps),
@@ -196,11 +198,6 @@ impl Portray for Foreign {
         (timer != crate::tape::WAKE).then_some(0)
     }
 
-    fn step_source(detail: &Detail<Self>) -> Option<Vec<SourceSpot>> {
-        let lines = sentence::ran(detail).into_iter().flat_map(|node| &node.entry.output.lines);
-        Some(lines.map(|line| SourceSpot { file: FILE.into(), line: *line }).collect())
-    }
-
     fn message_gist(message: &Message, _: Lang) -> String {
         let Message { body, figure, .. } = message;
         // A request and its reply have the same number.
@@ -211,7 +208,7 @@ impl Portray for Foreign {
         }
     }
 
-    fn pill(body: &step::Body<Self>, setup: &ClusterSetup<Self>, lang: Lang) -> Option<TokenLabel> {
+    fn pill(body: &step::Body<Self>, setup: &ClusterSetup<Self>, names: &dyn Names) -> Option<TokenLabel> {
         let body = match body {
             step::Body::Peer(Message { body, .. })
             | step::Body::Request { command: body, .. }
@@ -219,7 +216,7 @@ impl Portray for Foreign {
             step::Body::Answer { .. } => return None,
         };
         let figure = &opening(setup, NodeId(0))?.figure;
-        figure.is_drawn().then(|| cards::values::pill(figure, body, lang))
+        figure.is_drawn().then(|| cards::values::pill(figure, body, names.lang()))
     }
 
     fn face(kind: u8) -> Face {

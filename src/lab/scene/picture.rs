@@ -36,12 +36,12 @@ pub(super) fn picture(moment: &Moment) -> Picture {
     }
     let (values, collections): (Vec<_>, Vec<_>) =
         fields.into_iter().partition(|(_, it)| matches!(it, Shown::Value(_)));
-    let mut side = Vec::from_iter((!values.is_empty()).then(|| value_table(&views, &values).block()));
+    let mut side = Vec::from_iter((!values.is_empty()).then(|| value_table(moment, &views, &values).block()));
     for (position, (name, shown)) in collections.iter().take(TABLES_MAX).enumerate() {
         let table = if matches!(shown, Shown::List { .. }) {
-            list_table(&views, name)
+            list_table(moment, &views, name)
         } else {
-            keyed_table(&views, name)
+            keyed_table(moment, &views, name)
         }
         .block();
         side.push(match position {
@@ -110,26 +110,31 @@ fn clients(moment: &Moment) -> Option<Block> {
     shown.truncate(if CROWDED_PEERS.contains(&moment.cluster.setup().nodes) { 1 } else { CLIENT_LINES_MAX });
     shown.sort_by_key(|client| client.id);
     let lines = shown.into_iter().map(|client| {
-        match (client.id, &client.outstanding, moment.cluster.result(client.id)) {
-            (id, Some(request), _) => say!(lang, "{id} sent {}", "{id} 已发送 {}", request.command.text()),
-            (id, None, Some(answer)) => {
-                say!(lang, "{id} got {}", "{id} 得到 {}", Foreign::answer_text(answer, lang))
+        moment.label(|names| {
+            let id = names.party(Address::Client(client.id));
+            match (&client.outstanding, moment.cluster.result(client.id)) {
+                (Some(request), _) => say!(lang, "{id} sent {}", "{id} 已发送 {}", request.command.text()),
+                (None, Some(answer)) => {
+                    say!(lang, "{id} got {}", "{id} 得到 {}", Foreign::answer_text(answer, lang))
+                }
+                (None, None) => say!(lang, "{id} is idle", "{id} 空闲"),
             }
-            (id, None, None) => say!(lang, "{id} is idle", "{id} 空闲"),
-        }
+        })
     });
     (!all.is_empty()).then(|| lines.fold(card, |card, line| card.with(Text::new(line))).block())
 }
 
 /// One row for each node. Tiles are as wide as their longest text needs, within bounds.
 fn table(
+    moment: &Moment,
     views: &[Option<&View>],
     title: &str,
     columns: Vec<String>,
     tiles: &dyn Fn(&View) -> Vec<Option<Tile>>,
 ) -> Lanes {
     let row = |(node, view): (NodeId, &Option<&View>)| {
-        Lane::new(Some(Address::Node(node)), node.to_string(), view.map(tiles).unwrap_or_default())
+        let name = moment.name_or(node, node.to_string());
+        Lane::new(Some(Address::Node(node)), name, view.map(tiles).unwrap_or_default())
     };
     let rows = Vec::from_iter((0..).map(NodeId).zip(views).map(row));
     let texts =
@@ -150,16 +155,16 @@ fn tile(value: &Value, fill: Fill, tone: Tone) -> Tile {
     Tile::new(plain(value), fill, tone).hint(plain(value))
 }
 
-fn value_table(views: &[Option<&View>], fields: &[&(String, Shown)]) -> Lanes {
+fn value_table(moment: &Moment, views: &[Option<&View>], fields: &[&(String, Shown)]) -> Lanes {
     let columns = fields.iter().map(|(name, _)| clipped(name, NAME_CHARS_MAX)).collect();
     let tiles = |view: &View| {
         fields.iter().map(|(name, _)| Some(tile(view.value(name)?, Fill::Bare, Tone::Plain))).collect()
     };
-    Lanes { focus: Some(0), ..table(views, "", columns, &tiles) }
+    Lanes { focus: Some(0), ..table(moment, views, "", columns, &tiles) }
 }
 
 /// The last positions of a list. A `log` is colored by term, and filled up to `commit`.
-fn list_table(views: &[Option<&View>], name: &str) -> Lanes {
+fn list_table(moment: &Moment, views: &[Option<&View>], name: &str) -> Lanes {
     let ends = views
         .iter()
         .flatten()
@@ -183,13 +188,13 @@ fn list_table(views: &[Option<&View>], name: &str) -> Lanes {
     };
     // Numbers above an empty table would look like its content.
     let header = |position: u64| if position < length { (position + 1).to_string() } else { " ".to_owned() };
-    table(views, name, positions().map(header).collect(), &|view| {
+    table(moment, views, name, positions().map(header).collect(), &|view| {
         positions().map(|it| tile_at(view, it)).collect()
     })
 }
 
 /// Sets and maps have a column for each member or key, so that a gap shows what a node lacks.
-fn keyed_table(views: &[Option<&View>], name: &str) -> Lanes {
+fn keyed_table(moment: &Moment, views: &[Option<&View>], name: &str) -> Lanes {
     fn entries<'a>(view: &'a View, name: &str) -> Vec<(&'a Value, &'a Value)> {
         match view.get(name) {
             Some(Shown::Set(items)) => items.iter().map(|item| (item, item)).collect(),
@@ -206,7 +211,7 @@ fn keyed_table(views: &[Option<&View>], name: &str) -> Lanes {
     let mut columns = Vec::from_iter(keys.iter().map(|key| if is_map { plain(key) } else { String::new() }));
     // An empty map keeps its header line, so that the picture stays still.
     columns.extend(keys.is_empty().then(|| if is_map { " " } else { "" }.to_owned()));
-    table(views, name, columns, &|view| {
+    table(moment, views, name, columns, &|view| {
         let own = entries(view, name);
         keys.iter()
             .map(|key| Some(tile(own.iter().find(|entry| entry.0 == *key)?.1, Fill::Filled, Tone::Member)))

@@ -37,8 +37,8 @@ mod values;
 use std::fmt;
 
 use super::facts::{FactName, FactValue, Verb};
+use crate::naming::{Naming, leader_name};
 use crate::protocol::{ClientId, NodeId, NodeSet};
-use crate::role_names::{RoleNames, leader_name};
 
 #[doc(hidden)]
 pub use evaluate::{FactTables, Walk, cluster_facts, holds_at_head, of_every_node, until};
@@ -70,7 +70,7 @@ pub struct Names<'a> {
     /// Other names of nodes.
     pub named: &'static [(&'static str, NodeId)],
     /// The role names of its nodes. Every other name takes precedence.
-    pub roles: &'a RoleNames,
+    pub roles: &'a Naming,
     pub nodes: u16,
     pub clients: u16,
 }

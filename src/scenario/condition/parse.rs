@@ -9,8 +9,8 @@ use crate::facts::{
     FactKind, FactName, FactValue, OF_EVERY_CLIENT, OF_EVERY_CLUSTER, OF_EVERY_NODE, VERBS_OF_EVERY_CLIENT,
     VERBS_OF_EVERY_NODE, Verb, VerbTest,
 };
+use crate::naming::Naming;
 use crate::protocol::NodeId;
-use crate::role_names::RoleNames;
 use crate::spelling::{duration_us, same_name, whole_number};
 
 type Read<T> = Result<T, ConditionError>;
@@ -294,13 +294,13 @@ impl<'t> Parser<'t> {
     }
 
     /// The node whose role name comes next. Moves to the last word of the name, which may carry a fact if `has_fact`.
-    fn role(&mut self, roles: &RoleNames, has_fact: bool) -> Option<NodeId> {
+    fn role(&mut self, roles: &Naming, has_fact: bool) -> Option<NodeId> {
         let first = self.peek_name()?;
         let words = std::iter::once(first).chain((1..).map_while(|ahead| self.peek_word(ahead)));
         let mut is_over = false;
         let mut words = words
             .map_while(|word| {
-                let name = word.split_once('.').filter(|_| has_fact).map(|(name, _)| name);
+                let name = roles.split_fact(word).filter(|_| has_fact).map(|(name, _)| name);
                 (!std::mem::replace(&mut is_over, name.is_some())).then(|| name.unwrap_or(word))
             })
             .peekable();
@@ -395,7 +395,7 @@ impl<'t> Parser<'t> {
             let wanted = if who.is_some() { Wanted::Noun } else { Wanted::Claim };
             return Err(self.unexpected(wanted));
         };
-        let (name, fact) = match text.split_once('.') {
+        let (name, fact) = match self.vocabulary.roles.split_fact(text) {
             Some((name, fact)) => (name, Some((fact, at + name.chars().count() + 1))),
             None => (text, None),
         };

@@ -5,7 +5,7 @@ use std::fmt;
 use super::Operator;
 use crate::facts::FactKind;
 use crate::lang::Lang;
-use crate::role_names::RoleNames;
+use crate::naming::Naming;
 use crate::{say, word};
 
 /// How much of what somebody has written is said again.
@@ -231,7 +231,7 @@ impl Wanted {
 
 impl ConditionError {
     /// The role names as a sentence, if one of them could have stood where the error is.
-    pub(crate) fn role_hint(&self, roles: &RoleNames, lang: Lang) -> Option<String> {
+    pub(crate) fn role_hint(&self, roles: &Naming, lang: Lang) -> Option<String> {
         use ConditionProblem as P;
         let wants_node = match &self.problem {
             P::Unexpected { wanted, .. } => {
@@ -250,7 +250,7 @@ impl ConditionError {
 
     /// [`ConditionError::text`], and the role names if a node is wanted.
     #[doc(hidden)]
-    pub fn text_with_roles(&self, roles: &RoleNames, lang: Lang) -> String {
+    pub fn text_with_roles(&self, roles: &Naming, lang: Lang) -> String {
         match self.role_hint(roles, lang) {
             Some(hint) => say!(lang, "{} {hint}", "{}{hint}", self.text(lang)),
             None => self.text(lang),

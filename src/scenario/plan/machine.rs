@@ -3,6 +3,7 @@
 use super::{Action, Pending};
 use crate::condition::{Condition, Names};
 use crate::lang::Lang;
+use crate::naming::MachineName;
 use crate::protocol::{ClientId, NodeId};
 use crate::sim::{Problem, Scripted};
 
@@ -26,6 +27,9 @@ pub struct Review {
 /// A run that only moves forward. Errors are sentences.
 pub trait Machine {
     fn names(&self) -> Names<'_>;
+
+    /// Sets the names that the script gives to machines.
+    fn set_names(&mut self, names: &[MachineName]);
 
     fn timers(&self) -> &'static [&'static str];
 

@@ -1,9 +1,9 @@
 //! Role names in the commands and operations that a person types.
 
 use super::Action;
-use crate::role_names::RoleNames;
+use crate::naming::Naming;
 
-impl RoleNames {
+impl Naming {
     /// Parses an action's command or operation. Protocols read only addresses, so a text that is refused as typed is tried
     /// again with addresses for its role names.
     pub fn parse<T, E>(&self, action: Action, parse: &dyn Fn(Action) -> Result<T, E>) -> Result<T, E> {
@@ -30,8 +30,8 @@ impl RoleNames {
 #[cfg(test)]
 mod tests {
     use super::*;
+    use crate::naming::tests::example;
     use crate::protocol::{ClientId, NodeId};
-    use crate::role_names::tests::example;
 
     #[test]
     fn keys_and_values_of_a_command_stay_text() {

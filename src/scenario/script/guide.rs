@@ -4,17 +4,18 @@ use serde::Serialize;
 
 use super::labels::is_reserved;
 use super::report::{Parsed, ScriptError};
-use super::statement::Parser;
+use super::statement::{Parser, index_of};
 use super::words::{Line, Words, echo};
 use crate::lang::Lang;
+use crate::naming::{MachineName, NAME_CHARS_MAX, Naming};
 use crate::plan::{Party, Statement};
+use crate::protocol::NodeId;
 use crate::sim::Address;
 use crate::spelling::same_name;
 use crate::{say, word};
 
 const STOPS_MAX: usize = 40;
 const CAPTION_CHARS_MAX: usize = 280;
-const NAME_CHARS_MAX: usize = 16;
 const PARTS_MAX: usize = 64;
 
 /// How an author presents a run.
@@ -44,13 +45,6 @@ pub struct StopParts {
     pub shown: Vec<String>,
     /// Those of later stops.
     pub reserved: Vec<String>,
-}
-
-/// A `name` line.
-#[derive(Clone, PartialEq, Eq, Debug, Serialize)]
-pub struct MachineName {
-    pub address: Address,
-    pub name: String,
 }
 
 #[derive(Clone, PartialEq, Eq, Debug)]
@@ -163,22 +157,24 @@ impl<'t> Parser<'_, 't> {
     }
 
     /// Reads what follows `name`.
-    pub(super) fn name(&self, words: Words<'t>, guide: &Guide) -> Parsed<MachineName> {
+    pub(super) fn name(&self, words: Words<'t>, given: &[MachineName]) -> Parsed<MachineName> {
         let start = words.with_example(r#"name n1 "east""#);
         let lang = start.lang;
         let mut words = start;
         let address = match self.required_party(&mut words)? {
-            Party::Fixed(address) if guide.names.iter().all(|other| other.address != address) => address,
+            Party::Fixed(address) if given.iter().all(|other| other.address != address) => address,
             _ => return Err(start.expected(word!(lang, "a machine that has no name yet", "尚未命名的机器"))),
         };
         let at = words;
-        let name = quoted(&mut words, NAME_CHARS_MAX)?;
-        if guide.names.iter().any(|other| same_name(&other.name, &name))
-            || self.means_another(&name, address, lang)
-        {
+        let (name, short) = full_and_short(&mut words)?;
+        let taken = || given.iter().flat_map(|other| other.short.iter().chain([&other.name]));
+        let is_taken = |name: &&String| {
+            taken().any(|other| same_name(other, name)) || self.means_another(name, address, lang)
+        };
+        if let Some(name) = std::iter::once(&name).chain(&short).find(is_taken) {
             return Err(at.invalid(say!(lang, "`{name}` already has a meaning.", "`{name}` 已有其他含义。")));
         }
-        Ok(MachineName { address, name })
+        Ok(MachineName { address, name, short })
     }
 
     fn means_another(&self, name: &str, address: Address, lang: Lang) -> bool {
@@ -191,10 +187,38 @@ impl<'t> Parser<'_, 't> {
     }
 }
 
+/// The names that a header gives to nodes that it calls by address. They are known before the cluster is.
+pub(super) fn addressed_names(lines: &[Words<'_>]) -> Naming {
+    let mut naming = Naming::default();
+    for mut words in lines.iter().copied() {
+        let node = index_of(words.take(), 'n').and_then(|index| u16::try_from(index).ok());
+        if let Some((node, (name, _))) = node.zip(full_and_short(&mut words).ok()) {
+            naming.add(Address::Node(NodeId(node)), name);
+        }
+    }
+    naming
+}
+
+/// Takes `"NAME"` or `"NAME" "SHORT"`.
+fn full_and_short(words: &mut Words<'_>) -> Parsed<(String, Option<String>)> {
+    let (at, mut second) = (*words, *words);
+    second.take();
+    if !second.rest.starts_with(['"', '“']) {
+        return Ok((quoted(words, NAME_CHARS_MAX)?, None));
+    }
+    let first: String = { at }.take_raw().chars().take(at.peek().chars().count()).collect();
+    let name = unquoted(&first, at, NAME_CHARS_MAX)?;
+    *words = second;
+    Ok((name, Some(quoted(words, NAME_CHARS_MAX)?)))
+}
+
 /// Takes the rest of the line, which is text in quotes. Only the outermost quotes delimit it.
 fn quoted(words: &mut Words<'_>, chars_max: usize) -> Parsed<String> {
     let at = *words;
-    let raw = words.take_raw();
+    unquoted(&words.take_raw(), at, chars_max)
+}
+
+fn unquoted(raw: &str, at: Words<'_>, chars_max: usize) -> Parsed<String> {
     let inner = raw
         .trim()
         .strip_prefix(['"', '“'])
@@ -202,7 +226,7 @@ fn quoted(words: &mut Words<'_>, chars_max: usize) -> Parsed<String> {
     let inner = inner.strip_suffix(['"', '”']).ok_or_else(|| {
         at.invalid(say!(at.lang, "The line must end with the closing quote.", "这一行必须以右引号结尾。"))
     })?;
-    let text = inner.replace("\\\"", "\"").replace(char::is_control, " ").trim().to_owned();
+    let text = inner.replace("\\\"", "\"").replace(is_unprintable, " ").trim().to_owned();
     match text.chars().count() {
         count if (1..=chars_max).contains(&count) => Ok(text),
         count => Err(at.error(
@@ -210,4 +234,9 @@ fn quoted(words: &mut Words<'_>, chars_max: usize) -> Parsed<String> {
             say!(at.lang, "Use 1 to {chars_max}.", "长度应为 1 到 {chars_max}。"),
         )),
     }
+}
+
+/// Sentences mark the names in them with noncharacters.
+fn is_unprintable(letter: char) -> bool {
+    letter.is_control() || matches!(letter, '\u{fdd0}'..='\u{fdef}')
 }

@@ -1,11 +1,12 @@
 //! The header of a script: protocol or scenario, seed and settings.
 
-use super::guide::is_figure_line;
+use super::guide::{addressed_names, is_figure_line};
 use super::report::Parsed;
 use super::words::{Line, Words, echo, raw_lines};
 use super::{BYTES_MAX, FORMAT};
 use crate::json::{FileError, JsonError, preset_of, value_of};
 use crate::lang::Lang;
+use crate::naming::Naming;
 use crate::overrides::{self, Given, Override};
 use crate::plan::Machine;
 use crate::problems::errors_text;
@@ -86,6 +87,8 @@ pub(super) struct Header<'t, M> {
     places: Vec<Words<'t>>,
     /// What follows each `name`. It is read once the nodes are known.
     pub names: Vec<Words<'t>>,
+    /// The names that settings can use.
+    naming: Naming,
     /// The number of lines.
     pub length: usize,
 }
@@ -105,6 +108,7 @@ impl<'t, M> Header<'t, M> {
             changes: Vec::new(),
             places: Vec::new(),
             names: Vec::new(),
+            naming: Naming::default(),
             length: 0,
         };
         let mut is_first = true;
@@ -157,6 +161,7 @@ impl<'t, M> Header<'t, M> {
         if let (None, [(_, only)]) = (header.start, among) {
             header.start = Some(*only);
         }
+        header.naming = addressed_names(&header.names);
         Ok(header)
     }
 
@@ -243,7 +248,12 @@ impl<'t, M> Header<'t, M> {
         let preset = self.preset.map(|at| unquote(at.peek()));
         let format = self.format.unwrap_or(1);
         let with = |changes| start(&Source { preset, seed: self.seed, format, changes });
-        with(&self.changes).map_err(|error| {
+        // As in a command, a name is tried only where the text is refused as typed.
+        let addressed: Vec<Override> =
+            self.changes.iter().map(|it| it.with_addresses(&self.naming)).collect();
+        let changes = if self.naming.is_empty() { &self.changes } else { &addressed };
+        let as_typed = (!self.naming.is_empty()).then(|| with(&self.changes).ok()).flatten();
+        as_typed.map_or_else(|| with(changes), Ok).map_err(|error| {
             if let (FileError::Other(JsonError::Preset(id)), Some(at)) = (&error, self.preset) {
                 let default = start(&Source { preset: None, seed: None, format, changes: &[] });
                 let names = default.map(|mut machine| machine.as_mut().presets()).unwrap_or_default();
@@ -255,7 +265,7 @@ impl<'t, M> Header<'t, M> {
             }
             // The first setting that leads to this very error is the one to correct.
             let is_cause =
-                |index| with(self.changes.get(..=index).unwrap_or_default()).err().as_ref() == Some(&error);
+                |index| with(changes.get(..=index).unwrap_or_default()).err().as_ref() == Some(&error);
             // Each attempt reads the setup again, so a large one gets fewer attempts.
             let bytes =
                 |change: &Override| if let Given::Text(text) = &change.value { text.len() } else { 1 };

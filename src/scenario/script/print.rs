@@ -5,8 +5,8 @@ use serde_json::Value;
 
 use crate::condition::label_name;
 use crate::json::value_of;
+use crate::naming::leader_name;
 use crate::plan::{Action, OTHER_KINDS, Party, Pattern, Plan, Statement, Treatment};
-use crate::role_names::leader_name;
 use crate::sim::{
     Chaos, ClusterSetup, DiskOptions, Intervention, InterventionOf, LinkOptions, Unsynced, Workload,
 };

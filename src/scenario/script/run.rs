@@ -4,18 +4,18 @@ use super::BYTES_MAX;
 use super::guide::Guide;
 use super::header::{Header, Start, protocol_of};
 use super::report::{Expectation, Parsed, ScriptError};
-use super::statement::{Body, Origin, parse};
+use super::statement::{Body, Origin, parse, parse_names};
 use super::variation::Variation;
 use super::words::{Line, echo, raw_lines};
 use crate::condition::Names;
 use crate::lang::{Lang, time};
 use crate::names::sentence;
+use crate::naming::Naming;
 use crate::plan::{
     Action, Halt, HaltCause, Machine, Observation, Party, Plan, Refusal, STEPS_MAX, Statement,
 };
 use crate::problems::refusal::problem_text;
 use crate::protocol::NodeId;
-use crate::role_names::RoleNames;
 use crate::say;
 use crate::sim::{Address, Problem, limits};
 
@@ -82,15 +82,20 @@ fn run_into<M: AsMut<dyn Machine>>(
     let mut started = header.start(first)?;
     if !header.sets_clients() {
         let machine = started.as_mut();
+        machine.set_names(&parse_names(&header.names, machine, limits::CLIENTS_MAX)?);
         let names = Names { clients: limits::CLIENTS_MAX, ..machine.names() };
-        let clients = clients_needed(&parse(&header.names, body, machine, names, lang)?.plan, machine);
+        let clients = clients_needed(&parse(body, machine, names, lang)?.plan, machine);
+        machine.set_names(&[]);
         if clients > machine.names().clients {
             header.push_number(first, "clients", clients.into())?;
             started = header.start(first)?;
         }
     }
     let machine = started.as_mut();
-    let Body { mut plan, origins, guide } = parse(&header.names, body, machine, machine.names(), lang)?;
+    let given = parse_names(&header.names, machine, machine.names().clients)?;
+    machine.set_names(&given);
+    let Body { mut plan, origins, mut guide } = parse(body, machine, machine.names(), lang)?;
+    guide.names = given;
     plan.timed.extend_from_slice(variation.timed);
     execution.hints.extend(header.format_hint(machine.format_2_defaults(), lang));
     let outcome = plan.run(machine, variation.on_step, lang);
@@ -170,7 +175,7 @@ fn warning(Refusal { step, time_us, reason, .. }: &Refusal, Origin { start: at, 
     )
 }
 
-fn error(halt: &Halt, Origin { start: at, leader }: Origin<'_>, roles: &RoleNames) -> Box<ScriptError> {
+fn error(halt: &Halt, Origin { start: at, leader }: Origin<'_>, roles: &Naming) -> Box<ScriptError> {
     let lang = at.lang;
     let now = moment(halt.step, halt.time_us, lang);
     match &halt.cause {

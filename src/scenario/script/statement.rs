@@ -9,9 +9,9 @@ use super::report::{Parsed, ScriptError};
 use super::words::{Line, Words, echo};
 use crate::condition::{self, Condition, ConditionProblem, Names};
 use crate::lang::Lang;
+use crate::naming::{MachineName, Naming};
 use crate::plan::{Action, CLIENT_KINDS, Machine, OTHER_KINDS, Party, Pattern, Plan, Statement, Treatment};
 use crate::protocol::{ClientId, NodeId, NodeSet};
-use crate::role_names::RoleNames;
 use crate::sim::{Address, EventId, limits};
 use crate::spelling::{same_name, unquote, whole_number};
 use crate::{say, word};
@@ -72,22 +72,31 @@ pub(super) struct Body<'t> {
     pub guide: Guide,
 }
 
-/// Parses the header's `name` lines, and the lines after the header.
+/// Parses the header's `name` lines.
+pub(super) fn parse_names(
+    lines: &[Words<'_>],
+    machine: &dyn Machine,
+    clients: u16,
+) -> Parsed<Vec<MachineName>> {
+    let names = Names { clients, ..machine.names() };
+    let (mut roles, mut given) = (names.roles.clone(), Vec::new());
+    for words in lines {
+        let named = Parser::new(machine, Names { roles: &roles, ..names }).name(*words, &given)?;
+        roles.add(named.address, named.name.clone());
+        given.push(named);
+    }
+    Ok(given)
+}
+
+/// Parses the lines after the header.
 pub(super) fn parse<'t>(
-    name_lines: &[Words<'t>],
     lines: &'t [Line<'t>],
     machine: &dyn Machine,
     names: Names<'_>,
     lang: Lang,
 ) -> Parsed<Body<'t>> {
     let mut body = Body::default();
-    let mut roles = names.roles.clone();
-    for words in name_lines {
-        let named = Parser::new(machine, Names { roles: &roles, ..names }).name(*words, &body.guide)?;
-        roles.add(named.address, named.name.clone());
-        body.guide.names.push(named);
-    }
-    let parser = Parser::new(machine, Names { roles: &roles, ..names });
+    let parser = Parser::new(machine, names);
     for line in lines {
         let mut words = line.words(lang);
         while !words.rest.is_empty() {
@@ -121,7 +130,7 @@ pub(super) struct Parser<'m, 't> {
 }
 
 /// The position of a party by its name: 0 for `n1`.
-fn index_of(name: &str, letter: char) -> Option<u64> {
+pub(super) fn index_of(name: &str, letter: char) -> Option<u64> {
     whole_number(name.strip_prefix([letter, letter.to_ascii_uppercase()])?)
         .map(|number| number.wrapping_sub(1))
 }
@@ -483,7 +492,7 @@ fn ordinal(words: &mut Words<'_>) -> Option<usize> {
 }
 
 /// Takes the next words if they are one of these names.
-fn take_name(names: &RoleNames, words: &mut Words<'_>) -> Option<NodeId> {
+fn take_name(names: &Naming, words: &mut Words<'_>) -> Option<NodeId> {
     let mut ahead = *words;
     let (node, count) = names.longest(&mut std::iter::repeat_with(|| unquote(ahead.take())))?;
     for _ in 0..count {

@@ -41,7 +41,7 @@ pub fn draw_filtered(bench: &dyn Workbench, from_us: u64, to_us: u64, filter: Fi
     let to_us = to_us.min(end_us).max(from_us + 1);
     let extent = Extent::Between { from_us, to_us, rows: initial_rows(HEIGHT) };
     let mut flow = bench.flow(&FlowQuery { extent, filter, now_us: bench.now_us(), arrows_max: ARROWS_MAX });
-    name_lanes(&mut flow.data, &bench.stage(lang), &bench.role_names(), lang);
+    name_lanes(&mut flow.data, &bench.stage(lang), &bench.naming(), lang);
     let width = MARGINS + LANE * flow.data.lanes.len().saturating_sub(1) as f64;
     let [top_us, bottom_us] = [from_us, to_us].map(|time_us| flow.scale.fold(time_us));
     let axes = Axes::new(&flow.data.lanes, (width, HEIGHT), top_us, bottom_us - top_us);

@@ -35,7 +35,7 @@ pub fn write(bench: &dyn Workbench, from: u32, to: u32, lang: Lang) -> String {
     if parties.is_empty() {
         parties.push(Address::Node(crate::protocol::NodeId(0)));
     }
-    let names = named_stage(bench.stage(lang), &bench.role_names(), lang).parties;
+    let names = named_stage(bench.stage(lang), &bench.naming(), lang).parties;
 
     let mut text = format!(
         "sequenceDiagram\n    %% Lamplight, {} with the seed {}, steps {from} to {to}\n",

@@ -4,9 +4,8 @@ mod quality;
 mod text;
 
 use self::quality::Quality;
-use super::Lang;
 use super::detail::Detail;
-use super::names::{Names, Roles};
+use super::names::Names;
 use super::picture::Label;
 use super::portray::Portray;
 use crate::protocol::NodeId;
@@ -122,7 +121,7 @@ impl FaultLog {
         recording: &Recording<P>,
         branch: usize,
         cursor: u32,
-        lang: Lang,
+        names: &dyn Names,
     ) -> Vec<Label> {
         let setup = recording.head().setup();
         let usual = Usual { nodes: setup.nodes, network: setup.network, disk: setup.disk };
@@ -141,7 +140,7 @@ impl FaultLog {
                 self.learn(detail.index, fault);
             }
         }
-        self.text(cursor, &Roles::in_cluster(setup, lang))
+        self.text(cursor, names)
     }
 
     fn scan(

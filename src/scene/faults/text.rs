@@ -204,11 +204,15 @@ fn list(nodes: &[NodeId], names: &dyn Names) -> String {
 mod tests {
     use super::*;
     use crate::faults::quality::Quality;
-    use crate::names::RoleNames;
+    use crate::names::{Naming, Role};
 
     fn texts(faults: &[Fault], lang: Lang) -> Vec<String> {
-        let roles = RoleNames::new(9, &|NodeId(index), lang| {
-            Some(if index == 0 { say!(lang, "database", "数据库") } else { format!("DataNode {index}") })
+        let roles = Naming::new(9, &|NodeId(index), lang| {
+            Some(Role::proper(if index == 0 {
+                say!(lang, "database", "数据库")
+            } else {
+                format!("DataNode {index}")
+            }))
         });
         let labels = labels(2_000_000, &faults.iter().collect::<Vec<_>>(), &roles.names(lang));
         labels.into_iter().map(|label| label.text).collect()

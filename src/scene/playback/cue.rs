@@ -2,8 +2,10 @@
 
 use std::fmt::{self, Display, Formatter};
 
+use lamplight_scenario::names::delimited;
+
 use crate::model::Tone;
-use crate::names::{Form, Names, as_name, with_article};
+use crate::names::{Form, Names, RunNames, as_name, with_article};
 use crate::sim::Address;
 use crate::{Lang, say, word};
 
@@ -48,6 +50,7 @@ impl Cue {
 pub struct Parties {
     text: String,
     is_one: bool,
+    names: Option<RunNames>,
 }
 
 impl Parties {
@@ -58,15 +61,15 @@ impl Parties {
         let count = all.len();
         let name = |party: &Address| with_article(*party, names);
         let mut forms = all.iter().map(|party| party.node().map(|node| names.form(node)));
-        let form = forms.next().flatten().filter(|first| forms.all(|form| form == Some(*first)));
-        let text = match (all.as_slice(), form) {
+        let form = forms.next().flatten().filter(|first| forms.all(|form| form.as_ref() == Some(first)));
+        let text = match (all.as_slice(), &form) {
             ([one], _) => name(one),
             ([first, second], _) => say!(lang, "{} and {}", "{} 和 {}", name(first), name(second)),
             ([Address::Client(_), ..], _) => as_name(&say!(lang, "{count} clients", "{count} 个客户端")),
             (_, Some(Form::Member { many })) => as_name(&format!("{count} {many}")),
             _ => as_name(&say!(lang, "{count} nodes", "{count} 个节点")),
         };
-        Parties { text, is_one: count == 1 && form != Some(Form::Plural) }
+        Parties { text, is_one: count == 1 && form != Some(Form::Plural), names: names.of_run().cloned() }
     }
 
     /// The senders and the receivers of some messages. Two lists that overlap would not say who sends to whom.
@@ -83,7 +86,13 @@ impl Parties {
     /// The same parties in a later clause. Chinese leaves the subject out there.
     pub(super) fn pronoun(&self, lang: Lang) -> Parties {
         let text = self.either(word!(lang, "it", ""), word!(lang, "they", ""));
-        Parties { text: text.to_owned(), is_one: self.is_one }
+        Parties { text: text.to_owned(), ..self.clone() }
+    }
+
+    /// The name of another machine in the same sentence, with its article.
+    pub fn other(&self, machine: impl Into<Address>) -> String {
+        let address = machine.into();
+        self.names.as_ref().map_or_else(|| address.to_string(), |names| delimited(address, names))
     }
 
     /// The ending of an English verb that has them as its subject.

@@ -10,6 +10,7 @@ use super::still;
 use super::words::{Message, Note, Words};
 use crate::broken_rules::broken_rules;
 use crate::flow::heartbeats::Heartbeats;
+use crate::names::Naming;
 use crate::protocol::{Disposition, EffectBody, NodeId, RuleName};
 use crate::scenario::json::value_of;
 use crate::sim::cluster::{body_code, kind_code};
@@ -24,7 +25,12 @@ const FLIGHTS_MAX: usize = 50_000;
 const AT_RECEIVER: Progress = 800;
 
 /// Steps that are not recorded yet are run on a copy.
-pub(crate) fn log<P: Portray>(recording: &Recording<P>, steps: Range<u32>, at_least: u32) -> Log {
+pub(crate) fn log<P: Portray>(
+    recording: &Recording<P>,
+    steps: Range<u32>,
+    at_least: u32,
+    naming: &Naming,
+) -> Log {
     let mut recording = recording.fork(steps.end);
     // At a limit the run ends, and the steps up to there still play.
     let _ = recording.record_until(u64::MAX, steps.end.saturating_sub(recording.steps()));
@@ -55,7 +61,7 @@ pub(crate) fn log<P: Portray>(recording: &Recording<P>, steps: Range<u32>, at_le
         }
     }
     let Replay { events, flights, messages, notes, .. } = replay;
-    let narrator = Box::new(Words { recording, messages, notes });
+    let narrator = Box::new(Words { recording, naming: naming.clone(), messages, notes });
     // A run without generated requests is told message by message, whatever its protocol.
     let has_fired = |timer| events.iter().any(|event| event.kind == EventKind::Timer(P::timer_index(timer)));
     let shows_load = P::SHOWS_LOAD && P::ARRIVAL_TIMER.is_none_or(has_fired);

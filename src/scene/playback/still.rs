@@ -4,13 +4,14 @@ use lamplight_draw::kit::traffic::{Obstacle, Progress, Token, TokenLabel, TokenS
 
 use super::Parties;
 use crate::model::Tone;
-use crate::names::{Names, Roles, phrase};
+use crate::names::{Names, phrase};
+use crate::narration;
 use crate::sim::cluster::kind_code;
 use crate::sim::queue::Entry;
 use crate::sim::step::{Body, Envelope, Event};
 use crate::sim::{Cluster, ClusterSetup, Happening, Intervention, Recording};
 use crate::stage::face;
-use crate::{Lang, Portray, word};
+use crate::{Portray, word};
 
 /// With more messages in flight than this, none has a label.
 const LABELS_MAX: usize = 60;
@@ -26,9 +27,8 @@ pub(super) fn position(sent_us: u64, due_us: u64, now_us: u64) -> Progress {
 pub(crate) fn traffic<P: Portray>(
     cluster: &Cluster<P>,
     recording: Option<&Recording<P>>,
-    lang: Lang,
+    names: &dyn Names,
 ) -> Traffic {
-    let names = Roles::in_cluster(cluster.setup(), lang);
     let mut messages = cluster.queue().iter().filter(|entry| matches!(entry.event, Event::Message(_)));
     let has_labels = messages.nth(LABELS_MAX).is_none();
     let token = |entry: &Entry<Event<P>>| {
@@ -38,7 +38,7 @@ pub(crate) fn traffic<P: Portray>(
             from: envelope.from,
             to: envelope.to,
             is_response: face(&envelope.body).0.answer,
-            label: has_labels.then(|| label(envelope, cluster.setup(), &names)),
+            label: has_labels.then(|| label(envelope, cluster.setup(), names)),
             travel: Travel::resting(position(envelope.sent_us, entry.due_us, cluster.now_us())),
             state: if entry.held { TokenState::Held } else { TokenState::Flying },
             obstacle: (!entry.held && cluster.would_lose(entry.id, envelope))
@@ -81,15 +81,18 @@ pub(super) fn label<P: Portray>(
     names: &dyn Names,
 ) -> TokenLabel {
     let lang = names.lang();
-    if let Some(label) = P::pill(&envelope.body, setup, lang) {
+    if let Some(label) = P::pill(&envelope.body, setup, names) {
         return label;
     }
     let plain = |name: &str, face| TokenLabel { name: name.to_owned(), face, tone: Tone::Plain };
     match &envelope.body {
-        Body::Request { command, .. } => plain(word!(lang, "Request", "请求"), P::command_text(command)),
-        Body::Answer { answer, .. } => {
-            plain(word!(lang, "Response", "响应"), phrase(names, &|names| P::named_answer(answer, names)))
+        Body::Request { command, .. } => {
+            plain(word!(lang, "Request", "请求"), narration::command::<P>(command, names))
         }
+        Body::Answer { answer, .. } => plain(
+            word!(lang, "Response", "响应"),
+            phrase(names, &|names| narration::answer::<P>(answer, names)),
+        ),
         Body::Peer(message) => {
             let [from, to] = [envelope.from, envelope.to].map(|party| Parties::new(vec![party], names));
             // A kind's own color would read as its meaning in the picture, yet a green `Decision` may be an abort.
@@ -97,10 +100,12 @@ pub(super) fn label<P: Portray>(
             let cue = P::cue(message, &from, &to, lang);
             // Some released kinds are identifiers, such as `still_following`.
             let kind = || P::message_kind_name(message).replace('_', " ");
+            let gist = || narration::named(P::message_gist(message, lang), names);
+            let face = cue.as_ref().and_then(|cue| cue.face.clone()).unwrap_or_else(gist);
             TokenLabel {
                 name: cue.as_ref().and_then(|cue| cue.name.clone()).unwrap_or_else(kind),
                 tone: cue.as_ref().map_or(usual, |cue| cue.tone),
-                face: cue.and_then(|cue| cue.face).unwrap_or_else(|| P::message_gist(message, lang)),
+                face: phrase(names, &|_| face.clone()),
             }
         }
     }

@@ -5,7 +5,8 @@ use super::log::{Change, Narrator};
 use super::traffic::TokenLabel;
 use super::{Parties, actions, still};
 use crate::detail::Detail;
-use crate::names::{self, Names, Roles, WithArticles, phrase};
+use crate::names::{self, Names, Naming, RunNames, WithArticles, phrase};
+use crate::narration;
 use crate::sim::step::{Body, Envelope, Event};
 use crate::sim::{Address, Happening, Intervention, InterventionOf, Recording, Unsynced};
 use crate::sorted::SortedMap;
@@ -14,6 +15,7 @@ use crate::{Lang, Portray, say, telling};
 
 pub(super) struct Words<P: Portray> {
     pub recording: Recording<P>,
+    pub naming: Naming,
     /// One for each flight.
     pub messages: Vec<Message<P>>,
     /// One for each event that is a step.
@@ -33,19 +35,25 @@ pub(super) struct Note<P: Portray> {
 }
 
 impl<P: Portray> Words<P> {
-    fn names(&self, lang: Lang) -> Roles<'_, P> {
-        Roles::in_cluster(self.recording.head().setup(), lang)
+    fn names(&self, lang: Lang) -> RunNames {
+        self.naming.names(lang).with_broken_rules(P::broken_rules(&self.recording.head().setup().options))
     }
 
     fn cue(&self, body: &Body<P>, from: &Parties, to: &Parties, lang: Lang) -> Option<String> {
-        let pill = || P::pill(body, self.recording.head().setup(), lang).map(|it| it.text());
+        let names = &self.names(lang);
+        let pill = || P::pill(body, self.recording.head().setup(), names).map(|it| it.text());
         match body {
             Body::Peer(message) => P::cue(message, from, to, lang).map(|cue| cue.action),
             Body::Request { command, .. } => P::client_cue(body, from, to, lang).or_else(|| {
-                Some(actions::request(from, to, &pill().unwrap_or_else(|| P::command_text(command)), lang))
+                Some(actions::request(
+                    from,
+                    to,
+                    &pill().unwrap_or_else(|| narration::command::<P>(command, names)),
+                    lang,
+                ))
             }),
             Body::Answer { answer, .. } => P::client_cue(body, from, to, lang).or_else(|| {
-                let text = || phrase(&self.names(lang), &|names| P::named_answer(answer, names));
+                let text = || phrase(names, &|names| narration::answer::<P>(answer, names));
                 Some(actions::response(from, to, &pill().unwrap_or_else(text), lang))
             }),
         }

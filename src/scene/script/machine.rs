@@ -17,7 +17,7 @@ use serde_json::Value;
 use crate::condition::{self, Condition, Vocabulary};
 use crate::detail::Detail;
 use crate::lang::Lang;
-use crate::names::{RoleNames, role_names};
+use crate::names::{MachineName, Naming, naming};
 use crate::open_run::OpenRun;
 use crate::portray::Portray;
 use crate::protocol::{ClientId, NodeId};
@@ -64,7 +64,7 @@ pub(crate) fn schedule<P: Portray>(
     timed: &[Scripted<Action>],
     lang: Lang,
 ) -> Result<(), String> {
-    let roles = role_names::<P>(scenario.setup.nodes, &scenario.setup.options);
+    let roles = naming::<P>(scenario.setup.nodes, &scenario.setup.options);
     for Scripted { at_us, from_leader, act } in timed {
         let line = Scripted {
             at_us: *at_us,
@@ -77,7 +77,7 @@ pub(crate) fn schedule<P: Portray>(
     Ok(())
 }
 
-fn parsed<P: Portray>(action: Action, roles: &RoleNames, lang: Lang) -> Result<InterventionOf<P>, String> {
+fn parsed<P: Portray>(action: Action, roles: &Naming, lang: Lang) -> Result<InterventionOf<P>, String> {
     let parse = |action: Action| {
         action.try_map(
             |command| read(&command, lang, P::parse_command),
@@ -90,7 +90,7 @@ fn parsed<P: Portray>(action: Action, roles: &RoleNames, lang: Lang) -> Result<I
 struct MachineOf<P: Portray> {
     scenario: Scenario<P>,
     vocabulary: Vocabulary,
-    roles: RoleNames,
+    roles: Naming,
     recording: Recording<P>,
     /// Follows the recording, to replay its last step for a refusal or a condition about messages.
     trail: Cluster<P>,
@@ -118,7 +118,7 @@ impl<P: Portray> MachineOf<P> {
     fn new(scenario: Scenario<P>) -> Self {
         let recording = Recording::new(scenario.setup.clone(), scenario.seed);
         let vocabulary = Vocabulary::in_cluster(&scenario.setup);
-        let roles = role_names::<P>(scenario.setup.nodes, &scenario.setup.options);
+        let roles = naming::<P>(scenario.setup.nodes, &scenario.setup.options);
         MachineOf { trail: recording.at(0), scenario, vocabulary, roles, recording, timed: 0 }
     }
 
@@ -160,6 +160,10 @@ impl<P: Portray> Machine for MachineOf<P> {
         self.vocabulary.names(&self.roles)
     }
 
+    fn set_names(&mut self, names: &[MachineName]) {
+        self.roles = self.roles.with_given(names);
+    }
+
     fn timers(&self) -> &'static [&'static str] {
         P::TIMERS
     }
@@ -176,7 +180,7 @@ impl<P: Portray> Machine for MachineOf<P> {
         let mut scenario = Scenario::of_setup((*self.scenario.setup).clone(), self.scenario.seed);
         schedule(&mut scenario, timed, lang)?;
         scenario.setup.check().map_err(|wrong| errors_text(&wrong, lang))?;
-        *self = MachineOf::new(scenario);
+        *self = MachineOf { roles: self.roles.clone(), ..MachineOf::new(scenario) };
         Ok(())
     }
 
@@ -279,6 +283,7 @@ impl<P: Portray> Finish for MachineOf<P> {
         let mut run = OpenRun::new(&self.scenario, self.recording);
         run.script_notices = notices;
         run.unmet = unmet;
+        run.naming = self.roles;
         Box::new(run)
     }
 }

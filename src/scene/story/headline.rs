@@ -4,7 +4,8 @@ use lamplight_check::rule::RuleKind;
 
 use super::hints::{Harm, Operation, WrongResponse};
 use crate::model::Tone;
-use crate::names::{self, Names};
+use crate::names::{self, Names, RunNames};
+use crate::narration;
 use crate::portray::ViolationOf;
 use crate::protocol::key_value::{Command, Outcome};
 use crate::recovered::RecoveryCache;
@@ -17,11 +18,12 @@ pub(super) fn of<P: Portray>(
     recording: &Recording<P>,
     verdict: &Verdict,
     history: &[Operation<P>],
-    names: &dyn Names,
+    names: &RunNames,
 ) -> (String, bool) {
     let (index, lang) = (verdict.step.saturating_sub(1), names.lang());
     let write = |text: &dyn Fn(&dyn Names) -> Option<String>| {
-        Some(names::sentence(names, &|names| text(names).unwrap_or_default())).filter(|it| !it.is_empty())
+        Some(names::sentence(names, &|names| narration::named(text(names).unwrap_or_default(), names)))
+            .filter(|it| !it.is_empty())
     };
     let response = || WrongResponse::at(index, history);
     let violation = violation(recording, verdict);
@@ -31,8 +33,8 @@ pub(super) fn of<P: Portray>(
             write(&|names| (P::STORY.harm)(Harm::Violation(violation), names))
                 // Trouble that the picture showed before this step may be another one.
                 .or_else(|| {
-                    pictured(recording, verdict.step, lang)
-                        .filter(|it| Some(it) != pictured(recording, index, lang).as_ref())
+                    pictured(recording, verdict.step, names)
+                        .filter(|it| Some(it) != pictured(recording, index, names).as_ref())
                 })
                 .map(partial)
                 .or_else(|| facts(recording, verdict, names).map(complete))
@@ -40,7 +42,8 @@ pub(super) fn of<P: Portray>(
         (VerdictKind::History, _) => {
             write(&|names| (P::STORY.harm)(Harm::Response(response()?), names)).map(complete).or_else(|| {
                 let wrong = response()?;
-                let (client, command) = (wrong.client, P::command_text(wrong.command));
+                let (client, command) =
+                    (names.party(wrong.client), narration::command::<P>(wrong.command, names));
                 Some(partial(say!(
                     lang,
                     "Client {client} gets a wrong response to “{command}”.",
@@ -87,15 +90,15 @@ pub(super) fn facts<P: Portray>(
     names: &dyn Names,
 ) -> Option<String> {
     let violation = violation(recording, verdict)?;
-    Some(capitalized(names::sentence(names, &|names| P::named_violation(violation, names).1)))
+    Some(names::sentence(names, &|names| capitalized(narration::violation::<P>(violation, names).1)))
 }
 
 /// The picture's headline after this many steps, if it shows harm.
-fn pictured<P: Portray>(recording: &Recording<P>, steps: u32, lang: Lang) -> Option<String> {
+fn pictured<P: Portray>(recording: &Recording<P>, steps: u32, names: &RunNames) -> Option<String> {
     let cluster = recording.at(steps);
     let circle = P::circle(cluster.nodes(), &cluster.setup().options, None);
     let headline =
-        moment::picture(&cluster, None, circle.as_ref(), &RecoveryCache::default(), None, lang)?.headline?;
+        moment::picture(&cluster, None, circle.as_ref(), &RecoveryCache::default(), None, names)?.headline?;
     (headline.tone == Tone::Bad).then_some(headline.label.text)
 }
 

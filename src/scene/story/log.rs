@@ -136,10 +136,10 @@ impl Log {
     ) -> (Log, Vec<Operation<P>>) {
         let mut cluster = recording.at(end.saturating_sub(STEPS_MAX));
         let lanes = cluster.nodes().iter().map(|node| node.as_ref().map(P::lane)).collect();
-        let is_busy = P::RUNS_PROGRAM && cluster.setup().workload.is_some();
+        let is_busy = P::PROGRAM.is_some() && cluster.setup().workload.is_some();
         let (nodes, options) = (cluster.setup().nodes, &cluster.setup().options);
         let groups = (0..nodes).map(|node| P::replica_group(NodeId(node), nodes, options)).collect();
-        let log = Log { is_program: P::RUNS_PROGRAM, is_busy, groups, ..Log::default() };
+        let log = Log { is_program: P::PROGRAM.is_some(), is_busy, groups, ..Log::default() };
         let mut logger = Logger {
             log,
             broken,
@@ -302,7 +302,7 @@ impl<P: Portray> Watcher<P> for Logger<P> {
     }
 
     fn lost(&mut self, loss: &Loss) {
-        let is_heartbeat = !P::RUNS_PROGRAM && self.heartbeats.is_periodic(loss.kind);
+        let is_heartbeat = P::PROGRAM.is_none() && self.heartbeats.is_periodic(loss.kind);
         let is_internal = self.log.are_in_one_group(Some(loss.from), Some(loss.to));
         self.log.losses.push((*loss, is_heartbeat || is_internal));
     }
@@ -312,7 +312,7 @@ fn trigger<P: Portray>(happening: &Happening<P>, heartbeats: &Heartbeats) -> Tri
     match happening {
         Happening::Input { kind, .. } => match kind {
             InputKind::Message(kind) => {
-                Trigger::Message { is_heartbeat: !P::RUNS_PROGRAM && heartbeats.is_periodic(*kind) }
+                Trigger::Message { is_heartbeat: P::PROGRAM.is_none() && heartbeats.is_periodic(*kind) }
             }
             InputKind::Timer(_) => Trigger::Timer,
             InputKind::Request => Trigger::Request,

@@ -39,12 +39,12 @@ use self::restored::Intact;
 use self::select::Selection;
 pub(crate) use self::setback::Setback;
 use self::setup::Setup;
-use crate::names::{Names, Roles};
+use crate::names::{Names, RunNames};
 use crate::protocol::{NodeId, RuleName};
 use crate::scenario::Scenario;
 use crate::sim::{Address, Recording};
 use crate::telling::listed;
-use crate::verdict::{Verdict, review, verdicts};
+use crate::verdict::{Verdict, named_review};
 use crate::{Lang, Portray, say, word};
 
 /// How far beyond the recorded steps a failure is looked for, if they have none.
@@ -76,8 +76,9 @@ pub(crate) fn tell<P: Portray>(
     request: StoryRequest,
     unmet: Option<Setback>,
     at_point: &dyn Fn(&Recording<P>) -> Option<Setback>,
-    lang: Lang,
+    names: &RunNames,
 ) -> Option<Story> {
+    let lang = names.lang();
     let mut recording = recording.fork(recording.steps());
     // At a limit the run ends, and the steps up to there are still told.
     let extend = |recording: &mut Recording<P>, steps| drop(recording.record_until(u64::MAX, steps));
@@ -87,14 +88,14 @@ pub(crate) fn tell<P: Portray>(
             let missing = step.saturating_sub(recording.steps());
             extend(&mut recording, missing);
             recording.info(step.checked_sub(1)?)?;
-            let failures = Failures::of(&verdicts(&recording, step, lang));
+            let failures = Failures::of(&named_review(&recording, step, names).verdicts);
             failures.filter(|failures| failures.last.step == step).map_or(Ending::Step(step), violation)
         }
         None => {
-            let mut so_far = review(&recording, recording.steps(), lang);
+            let mut so_far = named_review(&recording, recording.steps(), names);
             Failures::of(&so_far.verdicts).map(violation).or(unmet.map(Ending::Setback)).or_else(|| {
                 extend(&mut recording, STEPS_AHEAD);
-                let ahead = review(&recording, recording.steps(), lang);
+                let ahead = named_review(&recording, recording.steps(), names);
                 let hazard = so_far.hazards.pop().or(ahead.hazards.into_iter().next());
                 let setback =
                     || at_point(&recording).or(hazard.map(|hazard| Setback::of_hazard(hazard, lang)));
@@ -102,7 +103,7 @@ pub(crate) fn tell<P: Portray>(
             })?
         }
     };
-    Some(compose(scenario, &recording, &ending, request.shows_all, lang))
+    Some(compose(scenario, &recording, &ending, request.shows_all, names))
 }
 
 fn compose<P: Portray>(
@@ -110,22 +111,24 @@ fn compose<P: Portray>(
     recording: &Recording<P>,
     ending: &Ending,
     shows_all: bool,
-    lang: Lang,
+    names: &RunNames,
 ) -> Story {
+    let lang = names.lang();
     let up_to = |step: u32| Goals { end: step.saturating_sub(1), ..Goals::default() };
     let (failures, mut goals) = match ending {
         Ending::Violation(failures) => (Some(&**failures), failures.goals()),
         Ending::Setback(Setback { step, .. }) | Ending::Step(step) => (None, up_to(*step)),
     };
+    let find_evidence = P::PROGRAM.and_then(|program| program.evidence);
     let evidence =
-        P::EVIDENCE.zip(failures).map(|(find, it)| find(recording, &it.last, lang)).unwrap_or_default();
+        find_evidence.zip(failures).map(|(find, it)| find(recording, &it.last, lang)).unwrap_or_default();
     goals.evidence.extend(evidence.iter().map(Evidence::index).filter(|index| *index < goals.end));
     goals.related.extend(&goals.evidence);
     let goals = &goals;
     let (setup, step) = (Setup::of(&scenario.setup, lang), goals.end + 1);
     let (log, history) = Log::of(recording, step, setup.broken_set());
     // Any step of a user's program may hold the mistake.
-    let is_brief = !shows_all && !P::RUNS_PROGRAM;
+    let is_brief = !shows_all && P::PROGRAM.is_none();
     let mut topic = topic::of_failure(&log, goals);
     let rule_steps = anchors::rule_steps(&log, goals, &topic);
     for index in &rule_steps {
@@ -137,26 +140,25 @@ fn compose<P: Portray>(
     }
     let start_step = selection.picks.iter().next().map_or(0, |(index, _)| *index);
     let start = recording.at(start_step);
-    let mut narrator = Narrator::new(recording, &log, is_brief, lang);
+    let mut narrator = Narrator::new(recording, &log, is_brief, names);
     let in_flight: Vec<_> =
         selection.rule_steps.iter().flat_map(|index| narrator.in_flight(*index)).collect();
-    let names = Roles::in_cluster(&scenario.setup, lang);
     // A program may fail by leaving a node out.
-    let nodes = Some(scenario.setup.nodes).filter(|nodes| P::RUNS_PROGRAM && *nodes <= IDLE_LANES_MAX);
+    let nodes = Some(scenario.setup.nodes).filter(|nodes| P::PROGRAM.is_some() && *nodes <= IDLE_LANES_MAX);
     let parties = parties(&log, &selection, &in_flight, nodes.unwrap_or(0));
     let opening = narrator.opening(&start, &parties.iter().filter_map(|it| it.node()).collect::<Vec<_>>());
     let mut beats = narrator.beats(&selection, start);
 
     let rule_text = |rule: &RuleName| P::rule_text(rule.name, lang).unwrap_or(rule.meaning).trim();
     let mut turns = rule_turns(&log, &selection, &setup, &rule_text, lang);
-    let intact = failures.and_then(|_| Intact::of(scenario, recording, &setup, step, lang));
+    let intact = failures.and_then(|_| Intact::of(scenario, recording, &setup, step, names));
     let (headline, background) = match ending {
         Ending::Setback(setback) => {
             turns.push(setback.turn(lang));
             (setback.headline.clone(), Some(setback.detail.as_str()).filter(|it| *it != P::primer(lang)))
         }
         Ending::Violation(failures) => {
-            let (headline, is_complete) = headline::of(recording, &failures.last, &history, &names);
+            let (headline, is_complete) = headline::of(recording, &failures.last, &history, names);
             let properties = P::properties(&scenario.setup, lang);
             let property = properties.iter().find(|it| it.name == failures.last.property);
             let is_explained = is_brief && is_complete;
@@ -164,7 +166,7 @@ fn compose<P: Portray>(
                 failures.number_cited_steps(&mut beats, lang);
             }
             let brief = |verdict: &Verdict| {
-                let facts = headline::facts(recording, verdict, &names).filter(|_| is_brief);
+                let facts = headline::facts(recording, verdict, names).filter(|_| is_brief);
                 let is_said = is_explained && *verdict == failures.last || facts.as_ref() == Some(&headline);
                 is_said
                     .then(|| say!(lang, "This violates “{}”.", "这违反了“{}”。", verdict.property))
@@ -191,12 +193,10 @@ fn compose<P: Portray>(
     let bug = setup.broken.first().filter(|_| is_to_blame && setup.broken.len() == 1);
     let cause = bug.map(|rule| say!(lang, "The cause: {}.", "原因：{}。", main_clause(rule_text(rule))));
     for turn in turns.iter_mut().filter(|turn| turn.kind == PassageKind::Rule) {
-        let [wrong, right] = intact
-            .as_ref()
-            .and_then(|it| it.contrast(recording, turn.index, is_brief, lang))
-            .unwrap_or_default();
+        let [wrong, right] =
+            intact.as_ref().and_then(|it| it.contrast(recording, turn.index, is_brief)).unwrap_or_default();
         if !is_brief {
-            let elsewhere = elsewhere(&log, turn.index, &names).unwrap_or_default();
+            let elsewhere = elsewhere(&log, turn.index, names).unwrap_or_default();
             turn.after = passages::join([wrong.as_str(), &right, &elsewhere], lang);
             continue;
         }
@@ -218,12 +218,12 @@ fn compose<P: Portray>(
     let introduction = passages::join([if is_brief { "" } else { P::primer(lang) }, &options], lang);
     let passages = passages::passages(beats, &turns, &introduction, opening, log.detail(), lang);
     // A program's messages use its own names for the nodes, which are not our addresses.
-    let prose = if P::RUNS_PROGRAM { &[] } else { passages.as_slice() };
+    let prose = if P::PROGRAM.is_some() { &[] } else { passages.as_slice() };
     Story {
         headline,
         cause: cause.unwrap_or_else(|| background.unwrap_or_default().into()),
         summary: say!(lang, "{}: {}", "{}：{}", P::title(lang), setup.summary(&log, lang)),
-        lanes: parties.iter().map(|&address| lane(address, prose, &names)).collect(),
+        lanes: parties.iter().map(|&address| lane(address, prose, names)).collect(),
         passages,
         footer: footer(
             failures,

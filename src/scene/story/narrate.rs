@@ -9,12 +9,13 @@ use super::transit::{Transit, crash_note};
 use super::{EventKind, Row, StoryMessage};
 use crate::detail::Detail;
 use crate::model::Cell;
-use crate::names::{self, Names, Roles, phrase};
+use crate::names::{self, Names, RunNames, phrase};
+use crate::narration;
 use crate::protocol::{EffectBody, Input, NodeId};
 use crate::sim::cluster::kind_code;
 use crate::sim::{Address, Cluster, EventId, Happening, Intervention, Recording};
 use crate::sorted::SortedMap;
-use crate::{Lang, Portray, say, word};
+use crate::{Portray, say, word};
 
 /// A row shows the end of a log.
 const CELLS_MAX: usize = 4;
@@ -40,20 +41,14 @@ struct Look {
 pub(super) struct Narrator<'a, P: Portray> {
     recording: &'a Recording<P>,
     log: &'a Log,
-    names: Roles<'a, P>,
+    names: RunNames,
     looks: SortedMap<NodeId, Look>,
     is_brief: bool,
 }
 
 impl<'a, P: Portray> Narrator<'a, P> {
-    pub(super) fn new(recording: &'a Recording<P>, log: &'a Log, is_brief: bool, lang: Lang) -> Self {
-        Narrator {
-            recording,
-            log,
-            names: Roles::in_cluster(recording.head().setup(), lang),
-            looks: SortedMap::new(),
-            is_brief,
-        }
+    pub(super) fn new(recording: &'a Recording<P>, log: &'a Log, is_brief: bool, names: &RunNames) -> Self {
+        Narrator { recording, log, names: names.clone(), looks: SortedMap::new(), is_brief }
     }
 
     /// The roles and logs of these nodes in a cluster.
@@ -132,7 +127,7 @@ impl<'a, P: Portray> Narrator<'a, P> {
                 let message =
                     self.message(loss.event).unwrap_or_else(|| self.bare(loss.from, loss.to, loss.kind));
                 let note = crash_note(self.log, loss.cause, index + 1, self.names.lang()).unwrap_or_default();
-                if P::RUNS_PROGRAM && !matches!(record.trigger, Trigger::Fault(Fault::Drop(_))) {
+                if P::PROGRAM.is_some() && !matches!(record.trigger, Trigger::Fault(Fault::Drop(_))) {
                     sentence += &self.loss_sentence(loss, &message.name);
                 }
                 rows.push(Row::Message(StoryMessage { is_lost: true, note, ..message }));
@@ -157,7 +152,7 @@ impl<'a, P: Portray> Narrator<'a, P> {
             }
             // After an fsync, a node often gives the reason of the step that asked for it.
             let is_echo = record.trigger == Trigger::Synced
-                && !P::RUNS_PROGRAM
+                && P::PROGRAM.is_none()
                 && pick.need < Need::Always
                 && record.cause.is_some_and(|cause| {
                     selection.rule_steps.contains(&cause)
@@ -169,7 +164,9 @@ impl<'a, P: Portray> Narrator<'a, P> {
                 // The arrow says all that there is to say about a message without effects.
                 need: if is_echo || is_silent && !is_ignored { Need::None } else { pick.need },
                 sentence,
-                headline_before: names::sentence(&self.names, &|names| P::named_headline(&headline, names)),
+                headline_before: names::sentence(&self.names, &|names| {
+                    narration::headline::<P>(&headline, names)
+                }),
                 rows,
             });
         }
@@ -206,13 +203,13 @@ impl<'a, P: Portray> Narrator<'a, P> {
             (_, Happening::Input { input: Some(Input::Operation(operation)), .. }) => {
                 (EventKind::Intervention, P::operation_text(operation))
             }
-            (_, Happening::Input { input: Some(Input::Timer(timer)), .. }) if P::RUNS_PROGRAM => {
+            (_, Happening::Input { input: Some(Input::Timer(timer)), .. }) if P::PROGRAM.is_some() => {
                 // A timer that is not drawn is not the program's own.
                 P::timer_rank(*timer)?;
                 (EventKind::Note, word!(lang, "timeout", "超时").into())
             }
             (_, Happening::Input { input: Some(Input::Timer(timer)), .. }) => {
-                let timer = phrase(&self.names, &|names| P::named_timer(*timer, names));
+                let timer = P::timer_name(*timer, self.names.lang());
                 (EventKind::Note, say!(lang, "{timer} timer", "{timer}定时器"))
             }
             _ => return None,
@@ -286,12 +283,12 @@ impl<'a, P: Portray> Narrator<'a, P> {
     }
 
     fn between_nodes(&self, from: Address, to: Address, message: &P::Message) -> StoryMessage {
-        let gist = P::message_gist(message, self.names.lang());
+        let gist = narration::named(P::message_gist(message, self.names.lang()), &self.names);
         StoryMessage { gist, ..self.bare(from, to, P::message_kind(message)) }
     }
 
     fn response(&self, from: Address, to: Address, answer: &P::Answer) -> StoryMessage {
-        let gist = phrase(&self.names, &|names| P::named_answer(answer, names));
+        let gist = phrase(&self.names, &|names| narration::answer::<P>(answer, names));
         StoryMessage { gist, ..self.bare(from, to, kind_code::ANSWER) }
     }
 
@@ -309,7 +306,7 @@ impl<'a, P: Portray> Narrator<'a, P> {
                 P::face(kind).answer,
             ),
         };
-        let name = if P::RUNS_PROGRAM { name.to_owned() } else { name.replace('_', " ") };
+        let name = if P::PROGRAM.is_some() { name.to_owned() } else { name.replace('_', " ") };
         StoryMessage {
             from,
             to,

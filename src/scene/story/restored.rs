@@ -9,13 +9,14 @@ use super::setup::Setup;
 use crate::broken_rules::BREAK_RULES;
 use crate::detail::Detail;
 use crate::lang::{plural, time};
-use crate::names::{self, Roles};
-use crate::protocol::Disposition;
+use crate::names::{self, Names, RunNames};
+use crate::narration;
+use crate::protocol::{Disposition, RuleSet};
 use crate::scenario::{Scenario, json, link};
 use crate::settings::{Setting, SettingValue, changed_setup};
 use crate::sim::cluster::kind_code;
 use crate::sim::{Address, Cluster, EventId, Happening, Recording};
-use crate::verdict::{Review, review};
+use crate::verdict::{Review, named_review};
 use crate::{Lang, Portray, say};
 
 /// The restored run is watched for this much longer than the original, in case its failure is only late.
@@ -36,6 +37,8 @@ pub(super) struct Intact<P: Portray> {
     /// The time up to which it is recorded.
     checked_us: u64,
     review: Review,
+    /// The original's names.
+    names: RunNames,
 }
 
 impl<P: Portray> Intact<P> {
@@ -45,7 +48,7 @@ impl<P: Portray> Intact<P> {
         original: &Recording<P>,
         setup: &Setup,
         end: u32,
-        lang: Lang,
+        names: &RunNames,
     ) -> Option<Self> {
         setup.broken.first()?;
         let restore = |rule: &&crate::protocol::RuleName| Setting {
@@ -63,8 +66,9 @@ impl<P: Portray> Intact<P> {
         let is_complete =
             recording.record_until(until_us, steps_max).is_ok() && recording.steps() < steps_max;
         let checked_us = if is_complete { until_us } else { recording.time_at(recording.steps()) };
-        let review = review(&recording, recording.steps(), lang);
-        Some(Intact { scenario, recording, end, skipped, checked_us, review })
+        let review =
+            named_review(&recording, recording.steps(), &names.with_broken_rules(RuleSet::default()));
+        Some(Intact { scenario, recording, end, skipped, checked_us, review, names: names.clone() })
     }
 
     /// How the original's step with this index differs from what the intact rules do in the same state.
@@ -73,11 +77,9 @@ impl<P: Portray> Intact<P> {
         original: &Recording<P>,
         index: u32,
         is_brief: bool,
-        lang: Lang,
     ) -> Option<[String; 2]> {
         // Sentences depend on the options, so each side is worded with its own.
-        let [names, intact_names] =
-            [original.head().setup(), &self.scenario.setup].map(|it| Roles::in_cluster(it, lang));
+        let [names, intact_names] = [self.names.clone(), self.names.with_broken_rules(RuleSet::default())];
         let options = &self.scenario.setup.options;
         let broken = Account::of(
             &Detail::of(original, index)?,
@@ -101,9 +103,9 @@ impl<P: Portray> Intact<P> {
 
     /// Its link and its outcome.
     pub(super) fn told(self, original: &Recording<P>, lang: Lang) -> Restored {
-        let Intact { scenario: mut intact, recording, end, skipped, checked_us, review } = self;
+        let Intact { scenario: mut intact, recording, end, skipped, checked_us, review, names } = self;
         let end_us = original.time_at(end);
-        let response = counterpart(original, &recording, end, lang);
+        let response = counterpart(original, &recording, end, &names);
         let mut outcome = outcome(&review, checked_us, lang);
         if let Some((_, sentence)) = &response {
             outcome += sentence;
@@ -197,7 +199,7 @@ fn counterpart<P: Portray>(
     original: &Recording<P>,
     recording: &Recording<P>,
     end: u32,
-    lang: Lang,
+    names: &dyn Names,
 ) -> Option<(u32, String)> {
     let last = Detail::of(original, end.checked_sub(1)?)?;
     let Happening::Answered { request: wanted, command: asked, answer: got, .. } = last.happening else {
@@ -210,9 +212,13 @@ fn counterpart<P: Portray>(
         let is_it = (*request, command) == (wanted, &asked)
             && P::disposition(answer) == Disposition::Done
             && *answer != got;
-        let sentence = names::sentence(&Roles::in_cluster(recording.head().setup(), lang), &|names| {
-            let (command, answer) = (P::command_text(command), P::named_answer(answer, names));
-            say!(lang, " The response to “{command}” is: {answer}.", "“{command}”的响应是：{answer}。")
+        let sentence = names::sentence(names, &|names| {
+            let (command, answer) = (P::command_text(command), narration::answer::<P>(answer, names));
+            say!(
+                names.lang(),
+                " The response to “{command}” is: {answer}.",
+                "“{command}”的响应是：{answer}。"
+            )
         });
         is_it.then_some((detail.index + 1, sentence))
     })

@@ -24,7 +24,7 @@ impl Setup {
     pub(super) fn of<P: Portray>(setup: &ClusterSetup<P>, lang: Lang) -> Setup {
         let (options, defaults) = (value_of(&setup.options), value_of(&P::Options::default()));
         // A program is an option, but not one that a summary can show.
-        let fields = options.as_object().filter(|_| !P::RUNS_PROGRAM).into_iter().flatten();
+        let fields = options.as_object().filter(|_| P::PROGRAM.is_none()).into_iter().flatten();
         let changed =
             fields.filter(|(name, value)| *name != BREAK_RULES && defaults.get(name) != Some(value));
         let changed = changed.map(|(name, value)| option(name, P::option_label(name, lang), value, lang));

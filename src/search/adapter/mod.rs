@@ -19,7 +19,7 @@ use crate::meter::Meter;
 use crate::protocol::{RuleName, RuleSet};
 use crate::scene::condition::Vocabulary;
 use crate::scene::load::link_of;
-use crate::scene::names::{RoleNames, role_names};
+use crate::scene::names::{Naming, naming};
 use crate::scene::scenario::Scenario;
 use crate::scene::scenario::json::value_of;
 use crate::scene::source::load;
@@ -46,7 +46,7 @@ impl<P: Checkable + Portray> Subject for Adapter<P> {
     }
 
     fn rule_groups(&self, lang: Lang) -> Vec<crate::scene::option_group::OptionGroup> {
-        P::rule_groups(lang)
+        P::setup_form(lang).rule_groups
     }
 
     fn examples(&self, lang: Lang) -> Vec<Prompt> {
@@ -57,8 +57,8 @@ impl<P: Checkable + Portray> Subject for Adapter<P> {
         Vocabulary::of::<P>(nodes, clients)
     }
 
-    fn role_names(&self, setup: &Setup) -> RoleNames {
-        typed_setup::<P>(setup).map(|setup| role_names::<P>(setup.nodes, &setup.options)).unwrap_or_default()
+    fn naming(&self, setup: &Setup) -> Naming {
+        typed_setup::<P>(setup).map(|setup| naming::<P>(setup.nodes, &setup.options)).unwrap_or_default()
     }
 
     fn history_name(&self, setup: &Setup, lang: Lang) -> Option<&'static str> {

@@ -8,7 +8,7 @@ use crate::check::explore::{Counterexample, Happening, Model};
 use crate::meter::Meter;
 use crate::protocol::{NodeId, RuleSet};
 use crate::scene::Portray;
-use crate::scene::names::{Roles, role_names};
+use crate::scene::names::{Roles, naming};
 use crate::scene::telling::named_violation;
 use crate::sim::{ClusterSetup, Intervention};
 use crate::subject::{Bounds, Explored, Move, Text};
@@ -24,7 +24,7 @@ pub(super) fn bounds<P: Portray>(model: &Model<P>) -> Bounds {
         |test: fn(NodeId) -> bool| (0..plan.nodes).map(NodeId).filter(|node| test(*node)).collect();
     Bounds {
         nodes: plan.nodes,
-        roles: role_names::<P>(plan.nodes, &plan.options),
+        roles: naming::<P>(plan.nodes, &plan.options),
         requests: plan
             .requests
             .iter()

@@ -10,7 +10,7 @@ use crate::check::{Checkable, Judgement};
 use crate::lang::Lang;
 use crate::protocol::{ClientId, Disposition, EffectBody, Input, NodeId};
 use crate::scene::condition::Watch;
-use crate::scene::names::{Names, RoleNames, Roles, role_names};
+use crate::scene::names::{Names, Naming, Roles, naming};
 use crate::scene::{Portray, telling};
 use crate::sim::cluster::{body_code, kind_code};
 use crate::sim::network::Network;
@@ -336,12 +336,12 @@ impl<P: Checkable + Portray> Simulation for Running<'_, P> {
                 Body::Request { command, .. } => P::command_text(command),
                 Body::Answer { answer, .. } => P::named_answer(answer, names),
             },
-            Event::Timer { timer, .. } => P::named_timer(*timer, names),
+            Event::Timer { timer, .. } => P::timer_name(*timer, names.lang()),
             _ => return None,
         })
     }
 
-    fn role_names(&self) -> RoleNames {
-        role_names::<P>(self.cluster.setup().nodes, &self.cluster.setup().options)
+    fn naming(&self) -> Naming {
+        naming::<P>(self.cluster.setup().nodes, &self.cluster.setup().options)
     }
 }

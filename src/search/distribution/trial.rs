@@ -7,7 +7,7 @@ use lamplight_scenario::overrides::Override;
 use super::request::Request;
 use crate::lang::Lang;
 use crate::scene::condition::{Vocabulary, Watch, parse_with_roles};
-use crate::scene::names::role_names;
+use crate::scene::names::naming;
 use crate::scene::seeded::{Seeded, Warnings};
 use crate::scene::{Condition, Portray};
 use crate::sim::{Cluster, ClusterSetup, Doer, Problem, Scratch, Step, Watcher};
@@ -87,7 +87,7 @@ impl<P: Portray> Measure<P> {
         request: &Request,
     ) -> Result<Self, String> {
         let vocabulary = Vocabulary::of::<P>(setup.nodes, setup.clients);
-        let roles = role_names::<P>(setup.nodes, &setup.options);
+        let roles = naming::<P>(setup.nodes, &setup.options);
         let condition = |text: &str| {
             parse_with_roles(text, &vocabulary, &roles)
                 .map_err(|error| error.text_with_roles(&roles, request.lang()))

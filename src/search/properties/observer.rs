@@ -13,8 +13,8 @@ use crate::scene::Portray;
 use crate::scene::names::{Roles, phrase, sentence};
 use crate::scene::property::Property;
 use crate::scene::scenario::json::value_of;
-use crate::scene::verdict::roles::{named_evidence, named_findings};
 use crate::scene::verdict::{Hazard, HazardWatch};
+use crate::scene::verdict::{named_evidence, named_findings};
 use crate::sim::{ClusterSetup, Recording};
 
 /// A client operation. Its steps count from 1, and `start` identifies it.

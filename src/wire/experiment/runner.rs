@@ -148,7 +148,7 @@ impl Experiment {
 
     /// The nodes that the blast radius lists, by address or by role.
     async fn listed_nodes(&self, probe: &Probe<'_>) -> Result<Vec<NodeId>, Halt> {
-        let (lang, roles) = (probe.lang, probe.engine.role_names().await);
+        let (lang, roles) = (probe.lang, probe.engine.naming().await);
         let mut listed = self.definition.radius.nodes.clone();
         for name in &self.definition.radius.roles {
             listed.push(roles.find(name).ok_or_else(|| {

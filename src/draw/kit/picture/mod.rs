@@ -137,12 +137,44 @@ pub struct Label {
     pub text: String,
     #[doc(hidden)]
     pub short: Option<String>,
+    /// Ever shorter forms after that. Only text with a script's names has any.
+    #[doc(hidden)]
+    pub shorter: Vec<String>,
 }
 
 impl Label {
     /// An empty `short` leaves the text out where it does not fit.
     pub fn or(text: impl Into<String>, short: impl Into<String>) -> Label {
-        Label { text: text.into(), short: Some(short.into()) }
+        Label { text: text.into(), short: Some(short.into()), shorter: Vec::new() }
+    }
+
+    /// A label with these forms, from the longest to the shortest.
+    #[doc(hidden)]
+    pub fn of_forms(mut forms: Vec<String>) -> Label {
+        forms.dedup();
+        let mut forms = forms.into_iter();
+        Label { text: forms.next().unwrap_or_default(), short: forms.next(), shorter: forms.collect() }
+    }
+
+    /// A name is left out rather than cut, because its start may be that of another name too.
+    #[doc(hidden)]
+    pub fn of_name(forms: &[String]) -> Label {
+        Label::of_forms(forms.to_vec()).or_else("")
+    }
+
+    /// Adds a last form, for where no other fits.
+    #[doc(hidden)]
+    pub fn or_else(&self, last: &str) -> Label {
+        Label::of_forms(self.forms().chain([last]).map(str::to_owned).collect())
+    }
+
+    #[doc(hidden)]
+    pub fn forms(&self) -> impl Iterator<Item = &str> {
+        [&self.text].into_iter().chain(&self.short).chain(&self.shorter).map(String::as_str)
+    }
+
+    pub(crate) fn shortest(&self) -> &str {
+        self.forms().last().unwrap_or_default()
     }
 
     #[doc(hidden)]
@@ -153,7 +185,7 @@ impl Label {
 
 impl From<String> for Label {
     fn from(text: String) -> Label {
-        Label { text, short: None }
+        Label { text, ..Label::default() }
     }
 }
 

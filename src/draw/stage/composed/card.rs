@@ -89,17 +89,18 @@ impl Heading<'_> {
         let has_two_lines = rect.height >= TITLE_LINE + LINE - 4.0;
         let mut first = rect.take_top(if has_two_lines { rect.height * 0.55 } else { rect.height });
         let left = first.x;
-        let ink = if sheet.is_down { Paint::Muted } else { Paint::Ink };
         let is_down = party.is_some_and(|party| !party.up);
-        let title = fit(self.title, TITLE, first.width);
+        let given = sheet.given_name(self.addresses);
+        let title = fit(given.unwrap_or(self.title), TITLE, first.width);
         // Clients have no role names, so only their addresses tell them apart.
         let clients = sheet.frame.stage.parties.iter().filter(|party| party.address.node().is_none());
         let address =
             party.map(|party| party.address).filter(|at| at.node().is_none() && clients.count() > 1);
-        let address = address.map(|at| at.to_string()).filter(|address| !title.contains(address));
+        let address =
+            address.map(|at| at.to_string()).filter(|address| given.is_none() && !title.contains(address));
         let address_width = address.as_ref().map_or(0.0, |address| TEXT.width(address) + 5.0);
         let place = first.take_left(TITLE.width(&title));
-        sheet.push(line((place.x, place.center().1), title, TITLE, Anchor::Start).class("name").fill(ink));
+        sheet.push_name((place.x, place.center().1), &title, TITLE, Anchor::Start);
         let shortest = status.short.as_ref().unwrap_or(&status.text);
         let reserved = if has_two_lines || shortest.is_empty() { 0.0 } else { font.width(shortest) + 8.0 };
         if let Some(address) = address.filter(|_| address_width + reserved <= first.width) {

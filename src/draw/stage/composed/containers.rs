@@ -108,14 +108,15 @@ fn row_widths<'a>(
     let blocks = shown(sheet, blocks);
     let gaps = blocks.len().saturating_sub(1) as f64;
     let gap = gap.min(0.36 * width / gaps.max(1.0));
-    let fixed: f64 = blocks.iter().filter_map(|block| block.width).map(f64::from).sum();
+    let fixed_width = |block: &Block| Some(f64::from(block.width?).max(sheet.room_for_cards(block)));
+    let fixed: f64 = blocks.iter().filter_map(|block| fixed_width(block)).sum();
     let weights: f64 =
         blocks.iter().filter(|block| block.width.is_none()).map(|block| f64::from(block.weight)).sum();
     let room = width - gap * gaps;
     let fixed_scale = ((room - if weights > 0.0 { 40.0 } else { 0.0 }) / fixed.max(1.0)).clamp(0.0, 1.0);
     let unit = (room - fixed * fixed_scale).max(0.0) / weights.max(1.0);
-    let width_of = |block: &Block| match block.width {
-        Some(width) => f64::from(width) * fixed_scale,
+    let width_of = |block: &Block| match fixed_width(block) {
+        Some(width) => width * fixed_scale,
         None => unit * f64::from(block.weight),
     };
     (blocks.into_iter().map(|block| (block, width_of(block))).collect(), gap)

@@ -10,7 +10,7 @@ pub(super) struct Drawn {
     eras: Vec<u64>,
     pub latest_era: Option<u64>,
     /// A ballot such as `2.n1` has the color of its proposer.
-    are_eras_proposers: bool,
+    pub are_eras_proposers: bool,
     /// Set by a part that draws marks without recording them.
     pub is_incomplete: bool,
 }
@@ -35,12 +35,9 @@ impl Drawn {
         self.are_eras_proposers |= tile.corner.contains(".n");
     }
 
-    /// The latest eras with their names, oldest first.
-    pub(super) fn eras(&self, count: usize) -> Vec<(u64, String)> {
-        let name = |era: u64| {
-            if self.are_eras_proposers { format!("n{}", era.saturating_add(1)) } else { era.to_string() }
-        };
-        self.eras.iter().skip(self.eras.len().saturating_sub(count)).map(|era| (*era, name(*era))).collect()
+    /// The latest eras, oldest first.
+    pub(super) fn eras(&self, count: usize) -> &[u64] {
+        self.eras.get(self.eras.len().saturating_sub(count)..).unwrap_or_default()
     }
 
     /// Whether an entry explains something that is drawn. A mark without an entry of its own counts for a similar one.

@@ -3,6 +3,7 @@
 use super::arrows::{arrowhead, lost_arrow};
 use super::containers::shown;
 use super::rect::Rect;
+use super::sheet::whole;
 use super::sheet::{Sheet, TEXT, line};
 use super::{small_parts, tiles};
 use crate::kit::picture::{Block, Fill, Label, Part, Picture, PointerShape, Symbol};
@@ -11,6 +12,8 @@ use crate::list::{Anchor, Item, Shape};
 use crate::model::Tone;
 use crate::palette::Paint;
 use crate::path::{Path, Point};
+use crate::protocol::NodeId;
+use crate::sim::Address;
 use crate::stage::glyphs::ORIGIN;
 use crate::stage::marks::bar;
 use crate::{Lang, word};
@@ -214,16 +217,24 @@ fn entry(sheet: &Sheet<'_>, symbol: &Symbol, meaning: &Label) -> Entry {
 
 /// A tile for each of the latest eras in the picture, with its name. Together they are always equally wide.
 fn eras(sheet: &Sheet<'_>, places: u8) -> Item {
-    let (mut latest, total) = (sheet.marks.eras(places.into()), ERA_WIDTH * f64::from(places));
+    let name = |era: u64| match u16::try_from(era).ok().filter(|_| sheet.marks.are_eras_proposers) {
+        Some(node) => {
+            let proposer = Address::Node(NodeId(node));
+            sheet.given_name(&[proposer]).cloned().unwrap_or_else(|| proposer.to_string().into())
+        }
+        None => Label::from(era.to_string()),
+    };
+    let mut latest = Vec::from_iter(sheet.marks.eras(places.into()).iter().map(|era| (*era, name(*era))));
+    let total = ERA_WIDTH * f64::from(places);
     if latest.is_empty() {
-        latest.extend((0..places).map(|era| (era.into(), String::new())));
+        latest.extend((0..places).map(|era| (era.into(), Label::default())));
     }
     let mut rest = Rect::around(ORIGIN, total, TILE_HEIGHT);
     let mut items = Vec::new();
     for (era, name) in &latest {
         let place = rest.take_left(total / latest.len() as f64).inset(0.5, 0.0);
         items.push(tiles::painted(place.item(3.0), Fill::Filled, Tone::Era(*era)));
-        if !name.is_empty() && TEXT.width(name) <= place.width {
+        if let Some(name) = whole(name, TEXT, place.width).filter(|name| !name.is_empty()) {
             items.push(line(place.center(), name, TEXT, Anchor::Middle));
         }
     }

@@ -5,7 +5,7 @@ use std::ops::Range;
 use super::card::Heading;
 use super::machine::{self, Look};
 use super::rect::{Extent, Rect, within};
-use super::sheet::{BOLD, LINE, Paragraph, Sheet, TEXT, forms, line, note_font, title_height, whole};
+use super::sheet::{BOLD, LINE, Paragraph, Sheet, TEXT, line, note_font, title_height, whole};
 use super::tiles;
 use crate::kit::picture::{Fill, Label, Lane, Lanes, Pointer, PointerShape, Symbol};
 use crate::list::{Anchor, Item};
@@ -113,11 +113,11 @@ struct Columns {
 }
 
 impl Columns {
-    fn new(lanes: &Lanes, rect: Rect) -> Columns {
+    fn new(sheet: &Sheet<'_>, lanes: &Lanes, rect: Rect) -> Columns {
         let mut inner = rect.inset(if lanes.machines { PADDING } else { 0.0 }, 0.0);
         inner.take_left(gutter(lanes));
         let stacked = is_stacked(lanes, rect.width);
-        let name_width = if stacked { 0.0 } else { f64::from(lanes.name_width).min(inner.width / 2.0) };
+        let name_width = if stacked { 0.0 } else { sheet.room_for_rows(lanes).min(inner.width / 2.0) };
         let has_notes = !stacked && lanes.note_width > 0 && rect.width >= NOTES_MIN;
         let room =
             (inner.width - name_width - if has_notes { f64::from(lanes.note_width) + 6.0 } else { 0.0 })
@@ -169,7 +169,7 @@ impl Columns {
 
 pub(super) fn draw(sheet: &mut Sheet<'_>, lanes: &Lanes, rect: Rect) {
     let (columns, share) =
-        (Columns::new(lanes, rect), extent(lanes, rect.width, sheet.is_tight).share(rect.height));
+        (Columns::new(sheet, lanes, rect), extent(lanes, rect.width, sheet.is_tight).share(rect.height));
     let (width, mut rect) = (rect.width, rect);
     rect.take_left(gutter(lanes));
     let mut rest = rect;
@@ -400,7 +400,7 @@ fn pointer_labels(sheet: &mut Sheet<'_>, pointers: &[Pointer], columns: &Columns
     };
     let mut taken: Vec<(f64, f64)> = shown().map(|(_, x)| (x - 5.0, x + 5.0)).collect();
     for (pointer, x) in shown() {
-        let places = forms(&pointer.label).flat_map(|text| {
+        let places = pointer.label.forms().flat_map(|text| {
             let width = BOLD.width(text);
             [(text, x + 8.0, width, Anchor::Start), (text, x - 8.0 - width, width, Anchor::End)]
         });
@@ -432,8 +432,9 @@ fn dense_rows(sheet: &mut Sheet<'_>, lanes: &Lanes, columns: &Columns, rect: Rec
         let y = rect.y + (index as f64 + 0.5) * pitch;
         if index.is_multiple_of(stride.max(1)) {
             let name = Rect::new(columns.left, y.max(rect.y + 5.0) - 7.0, columns.name_width - 4.0, 14.0);
-            if let Some(text) =
-                whole(&lane.name, TEXT, name.width).filter(|_| name.bottom() <= rect.bottom() + 3.0)
+            let given = sheet.given_name(lane.address.as_slice()).filter(|_| lanes.machines);
+            if let Some(text) = whole(given.unwrap_or(&lane.name), TEXT, name.width)
+                .filter(|_| name.bottom() <= rect.bottom() + 3.0)
             {
                 sheet.write(name, &text.into(), TEXT, Anchor::Start, Paint::Muted);
             }

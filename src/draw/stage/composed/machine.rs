@@ -96,17 +96,15 @@ pub(super) fn draw(
     });
     let around = (sheet.is_inside, sheet.is_down);
     (sheet.is_inside, sheet.is_down) = (true, is_down || sheet.is_down);
+    let outer_name = sheet.name.take();
     contents(sheet);
+    let name = std::mem::replace(&mut sheet.name, outer_name);
     (sheet.is_inside, sheet.is_down) = around;
     let mut items = std::mem::replace(&mut sheet.items, outside);
 
     if !sheet.is_inside {
         sheet.obstacles.push(area);
     }
-    let name = items.iter().find(|item| item.class == "name").and_then(|item| match &item.shape {
-        Shape::Text { text, .. } => Some(text),
-        _ => None,
-    });
     if !addresses.is_empty() {
         sheet.machines.push(Machine { addresses: addresses.to_vec(), area });
     }
@@ -115,7 +113,7 @@ pub(super) fn draw(
         let key: Vec<String> = addresses.iter().map(Address::to_string).collect();
         return sheet.push(Item::group(items).key(key.join(" ")).class("card"));
     };
-    let name = name.filter(|name| !party.description.contains(*name));
+    let name = name.filter(|name| !party.description.contains(name));
     let description =
         name.map_or_else(|| party.description.clone(), |name| format!("{name}: {}", party.description));
     if area.half.1 >= 12.0 {

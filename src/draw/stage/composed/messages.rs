@@ -409,7 +409,7 @@ fn wave_pills<'a>(placed: &[Placed<'a>], obstacles: &[Area]) -> Vec<(EventId, Pi
 /// Adds text, tiles and queues to `contents`, and the text also to `texts`.
 fn collect_contents(item: &Item, contents: &mut Vec<Area>, texts: &mut Vec<Area>) {
     item.children().iter().for_each(|child| collect_contents(child, contents, texts));
-    let area = Area::placed(item).filter(|_| item.style.fill.is_some() && item.class != "body");
+    let area = Area::placed(item).filter(|_| item.style.fill.is_some() && item.key != "body");
     contents.extend(area);
     texts.extend(area.filter(|_| matches!(item.shape, Shape::Text { .. })));
 }

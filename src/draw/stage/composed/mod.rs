@@ -19,6 +19,7 @@ mod lanes;
 mod long_wall;
 mod machine;
 mod messages;
+mod names;
 mod offstage;
 mod partition;
 mod peers;
@@ -53,7 +54,7 @@ use super::hash_ring::HashRing;
 use crate::area::Area;
 use crate::circle::Circle;
 use crate::frame::Frame;
-use crate::kit::picture::{Importance, Picture};
+use crate::kit::picture::{Importance, Label, Picture};
 use crate::list::{Item, Layer};
 use crate::palette::Paint;
 use crate::path::{Path, Point};
@@ -81,6 +82,7 @@ pub(super) const WIDTH_MIN: f64 = 300.0;
 #[derive(Clone, Debug)]
 pub(super) struct Composed {
     picture: Arc<Picture>,
+    names: Vec<(Address, Label)>,
     /// It is higher than the stage if the picture does not fit.
     pub size: Point,
     pub keys: Option<HashRing>,
@@ -172,6 +174,7 @@ impl Composed {
             previous.filter(|it| it.size.0 == width).map(|it| (it.routes, it.changes)).unzip();
         let mut composed = Composed {
             picture: Arc::clone(picture),
+            names: frame.annotations.names.clone(),
             size: (width, key_top + key_height),
             keys: sheet.keys.map(|keys| HashRing { room: (width, key_top), ..keys }),
             machines: take(&mut sheet.machines),

@@ -3,14 +3,17 @@
 use super::Composed;
 use super::polyline::{direction, midway};
 use super::routes::NAME_SIZE;
-use super::sheet::{BOLD, line};
+use super::sheet::{BOLD, fit, line};
 use crate::area::Area;
+use crate::kit::picture::Label;
 use crate::list::{Anchor, Item};
 use crate::palette::Paint;
 use crate::path::Point;
 use crate::say;
 use crate::sim::Address;
 use crate::view::View;
+
+const NAME_WIDTH_MAX: f64 = 72.0;
 
 /// The free end of a path. All omitted parties that talk to one machine share it.
 struct End {
@@ -22,13 +25,18 @@ struct End {
 
 impl End {
     /// The longest first.
-    fn names(&self, view: &View) -> Vec<String> {
+    fn names(&self, given: &[(Address, Label)], view: &View) -> Vec<String> {
+        let given = |party: &Address| given.iter().find(|(named, _)| named == party).map(|(_, name)| name);
+        let name =
+            |party| given(party).map_or_else(|| party.to_string(), |name| fit(name, BOLD, NAME_WIDTH_MAX));
         match self.parties.as_slice() {
             [] => Vec::new(),
-            [Address::Client(id)] => vec![say!(view.lang, "client {id}", "客户端 {id}"), id.to_string()],
-            [one] => vec![one.to_string()],
-            [first, second] => vec![format!("{first}, {second}")],
-            [first, rest @ ..] => vec![format!("{first} +{}", rest.len())],
+            [one @ Address::Client(id)] if given(one).is_none() => {
+                vec![say!(view.lang, "client {id}", "客户端 {id}"), id.to_string()]
+            }
+            [one] => vec![name(one)],
+            [first, second] => vec![format!("{}, {}", name(first), name(second))],
+            [first, rest @ ..] => vec![format!("{} +{}", name(first), rest.len())],
         }
     }
 }
@@ -43,7 +51,7 @@ impl Composed {
     ) -> Vec<(Area, Item)> {
         let mut cards: Vec<(Area, Item)> = Vec::new();
         for end in self.free_ends(links) {
-            let forms = end.names(view).into_iter().map(|name| {
+            let forms = end.names(&self.names, view).into_iter().map(|name| {
                 let area = Area::rect(end.point, BOLD.width(&name) + 10.0, NAME_SIZE.1);
                 let beyond =
                     (end.point.0 + end.outward.0 * area.half.0, end.point.1 + end.outward.1 * area.half.1);

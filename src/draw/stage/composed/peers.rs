@@ -3,14 +3,13 @@
 use super::machine::{self, Look};
 use super::polyline::intersects;
 use super::rect::{Extent, Rect, within};
-use super::sheet::{BOLD, Sheet, TEXT, TITLE, forms, line};
+use super::sheet::{BOLD, Sheet, TEXT, line};
 use crate::area::Area;
 use crate::kit::picture::{Label, Peer};
 use crate::list::Anchor;
 use crate::model::Tone;
 use crate::palette::Paint;
 use crate::path::Point;
-use crate::renaming::abbreviated;
 use crate::turn;
 
 /// The space around a peer for its timer.
@@ -122,13 +121,10 @@ pub(super) fn draw(sheet: &mut Sheet<'_>, peers: &[Peer], rect: Rect) {
 fn inscribe(sheet: &mut Sheet<'_>, peer: &Peer, area: Area, lines: u8) {
     let (x, y) = area.centre;
     let top = y - 7.5 * (f64::from(lines) - 1.0);
-    let ink = if sheet.is_down { Paint::Muted } else { Paint::Ink };
-    // An abbreviation is more useful than a truncated name.
-    let names = [(peer.name.as_str(), TITLE), (&peer.name, TEXT), (abbreviated(&peer.name), TEXT)];
-    if let Some((name, font)) =
-        names.into_iter().find(|(name, font)| lines > 0 && font.width(name) <= 2.0 * area.half.0 - 3.0)
-    {
-        sheet.push(line((x, top), name, font, Anchor::Middle).class("name").fill(ink));
+    if lines > 0 {
+        // A disc is narrower at its first line than at its center.
+        let room = 2.0 * area.half.0 - if lines > 2 { 8.0 } else { 3.0 };
+        sheet.name_disc(peer.address, &peer.name, (x, top), room);
     }
     let fault = sheet.party(peer.address).and_then(|party| machine::fault(sheet, party)).map(Label::from);
     let role = fault.as_ref().map_or((&peer.role, peer.tone), |fault| (fault, Tone::Bad));
@@ -161,7 +157,8 @@ fn tag(
         Some(TEXT.wrap(text, 0.7 * TEXT.width(text)))
             .filter(|lines: &Vec<&str>| lines.join(" ") == text && lines.len() == 2)
     };
-    let texts: Vec<Vec<&str>> = forms(label)
+    let texts: Vec<Vec<&str>> = label
+        .forms()
         .filter(|text| !text.is_empty())
         .flat_map(|text| std::iter::once(vec![text]).chain(two_lines(text)))
         .collect();

@@ -5,14 +5,13 @@ use std::f64::consts::TAU;
 use super::arrows::arrowhead;
 use super::machine::{self, Look};
 use super::rect::{Extent, Rect, within};
-use super::sheet::{BOLD, LINE, Sheet, TEXT, TITLE, line, note_font};
+use super::sheet::{BOLD, LINE, Sheet, TEXT, fit, line, note_font};
 use super::tiles;
 use crate::area::Area;
 use crate::kit::picture::{Fill, Glyph, Label, Ring, RingArc, RingStop, Symbol};
 use crate::list::{Anchor, Item};
 use crate::palette::Paint;
 use crate::path::{Path, Point};
-use crate::renaming::abbreviated;
 use crate::stage::hash_ring::HashRing;
 use crate::turn;
 
@@ -90,15 +89,11 @@ pub(super) fn draw(sheet: &mut Sheet<'_>, ring: &Ring, rect: Rect) {
             continue;
         };
         machine::draw(sheet, &[address], area, Look::disc(stop.tone), |sheet| {
-            let names = [(stop.name.as_str(), TITLE), (abbreviated(&stop.name), TEXT)];
-            let name =
-                names.into_iter().find(|(name, font)| disc >= 8.0 && font.width(name) <= 2.0 * disc - 2.0);
-            sheet
-                .items
-                .extend(name.map(|(name, font)| line(*place, name, font, Anchor::Middle).class("name")));
+            if disc >= 8.0 {
+                sheet.name_disc(address, &stop.name, *place, 2.0 * disc - 2.0);
+            }
         });
-        let side =
-            sheet.items.last().into_iter().flat_map(Item::children).filter(|item| item.class == "side");
+        let side = sheet.items.last().into_iter().flat_map(Item::children).filter(|item| item.key == "side");
         taken.extend(side.flat_map(Item::children).filter_map(Area::placed));
     }
     for (stop, turn) in ring.stops.iter().zip(turns) {
@@ -129,7 +124,14 @@ fn label(
     room: Rect,
     taken: &mut Vec<Area>,
 ) {
-    let name = stop.address.is_none().then(|| Label::from(BOLD.fit(&stop.name, 90.0)));
+    // A disc has room for little of a script's name, so that is repeated beside it.
+    let name = match stop.address {
+        None => Some(BOLD.fit(&stop.name, 90.0)),
+        Some(address) => {
+            sheet.given_name(&[address]).map(|name| fit(name, BOLD, if sheet.is_wide { 130.0 } else { 80.0 }))
+        }
+    };
+    let name = name.map(Label::from);
     let stop_tiles = stop.tiles.get(..2).unwrap_or(&stop.tiles);
     let lines = u8::from(name.is_some()) + u8::from(!stop.caption.is_empty());
     let height = LINE * f64::from(lines) + TILE_HEIGHT * stop_tiles.len() as f64;

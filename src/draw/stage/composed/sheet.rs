@@ -42,6 +42,10 @@ pub(super) struct Sheet<'a> {
     /// Whether the current part is inside a machine, and whether that machine is down.
     pub is_inside: bool,
     pub is_down: bool,
+    /// The name that is drawn on that machine.
+    pub name: Option<String>,
+    /// Whether the current tiles are votes.
+    pub is_tally: bool,
     pub zones: Vec<Item>,
     pub items: Vec<Item>,
     pub timers: Vec<Item>,
@@ -76,6 +80,8 @@ impl<'a> Sheet<'a> {
             marks: Drawn::default(),
             is_inside: false,
             is_down: false,
+            name: None,
+            is_tally: false,
             zones: Vec::new(),
             items: Vec::new(),
             timers: Vec::new(),
@@ -101,6 +107,13 @@ impl<'a> Sheet<'a> {
 
     pub(super) fn push(&mut self, item: Item) {
         self.items.push(item);
+    }
+
+    /// Writes the name of the current machine.
+    pub(super) fn push_name(&mut self, at: Point, name: &str, font: Font, anchor: Anchor) {
+        let ink = if self.is_down { Paint::Muted } else { Paint::Ink };
+        self.name.get_or_insert_with(|| name.to_owned());
+        self.push(line(at, name, font, anchor).class("name").fill(ink));
     }
 
     /// Keeps messages out of a box.
@@ -189,27 +202,24 @@ pub(super) fn line((x, y): Point, text: impl Into<String>, font: Font, anchor: A
     Item::text((x, y + 0.35 * font.size), text, font, anchor)
 }
 
-pub(super) fn forms(label: &Label) -> impl Iterator<Item = &str> {
-    std::iter::once(label.text.as_str()).chain(label.short.as_deref())
-}
-
 /// The longest form of a label that fits whole.
 pub(super) fn whole(label: &Label, font: Font, width: f64) -> Option<&str> {
-    forms(label).find(|text| font.width(text) <= width)
+    label.forms().find(|text| font.width(text) <= width)
 }
 
 /// The longest form of a label that fits, or its shortest one with an ellipsis.
 pub(super) fn fit(label: &Label, font: Font, width: f64) -> String {
     match whole(label, font, width) {
         Some(text) => text.to_owned(),
-        None => font.fit(label.short.as_ref().unwrap_or(&label.text), width),
+        None => font.fit(label.shortest(), width),
     }
 }
 
 fn wrap_whole(label: &Label, font: Font, width: f64, lines_max: usize) -> Option<Vec<&str>> {
     let splits_no_word =
         |text: &&str| text.split(' ').all(|word| !word.is_ascii() || font.width(word) <= width);
-    forms(label)
+    label
+        .forms()
         .filter(splits_no_word)
         .map(|text| font.wrap(text, width))
         .find(|lines| lines.len() <= lines_max)
@@ -219,7 +229,7 @@ fn wrap(label: &Label, font: Font, width: f64, lines_max: usize) -> Vec<String> 
     if let Some(lines) = wrap_whole(label, font, width, lines_max) {
         return lines.into_iter().map(str::to_owned).collect();
     }
-    let lines = font.wrap(label.short.as_ref().unwrap_or(&label.text), width);
+    let lines = font.wrap(label.shortest(), width);
     let (kept, rest) = lines.split_at((lines_max - 1).min(lines.len().saturating_sub(2)));
     kept.iter().map(|text| (*text).to_owned()).chain([font.fit(&rest.join(" "), width)]).collect()
 }

@@ -33,7 +33,7 @@ pub(super) fn draw(sheet: &mut Sheet<'_>, slots: &Slots, mut rect: Rect) {
     };
     // A tally is labeled, so its colors must not light up entries of the key.
     let marks = needed.map(|_| std::mem::take(&mut sheet.marks));
-    let first_item = sheet.items.len();
+    sheet.is_tally = needed.is_some();
     let mut headers_end = rect.x;
     for (at, slot) in slots.slots.iter().enumerate() {
         let next = slots.slots.iter().enumerate().skip(at + 1).find(|(_, other)| other.header.is_some());
@@ -52,8 +52,7 @@ pub(super) fn draw(sheet: &mut Sheet<'_>, slots: &Slots, mut rect: Rect) {
     }
     if let Some(marks) = marks {
         sheet.marks = marks;
-        let votes = sheet.items.iter_mut().skip(first_item).filter(|item| item.class == "tile");
-        votes.for_each(|item| item.class = "vote".into());
+        sheet.is_tally = false;
     }
     if let Some((needed, label)) = &slots.threshold {
         let x = left(usize::from(*needed)) - (DIVIDE + GAP) / 2.0;

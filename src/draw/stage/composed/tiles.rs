@@ -45,7 +45,10 @@ pub(super) fn tile(sheet: &mut Sheet<'_>, tile: &Tile, rect: Rect) {
     sheet.marks.add_tile(tile, tone);
     sheet.tiles.push((rect, tile.clone()));
     let tooltip = if tile.hint.is_empty() { &tile.text.text } else { &tile.hint };
-    sheet.push(painted(rect.item(4.0).class("tile"), tile.fill, tone).tooltip(tooltip));
+    sheet.push(
+        painted(rect.item(4.0).class(if sheet.is_tally { "vote" } else { "tile" }), tile.fill, tone)
+            .tooltip(tooltip),
+    );
     if rect.height < TEXT_HEIGHT_MIN {
         return;
     }

@@ -93,7 +93,7 @@ pub(super) fn charts(cluster: &Cluster<Balancing>, lang: Lang) -> Vec<Chart> {
         ],
     );
     let of_server = |(server, gauge): &(NodeId, Gauge)| {
-        line(&roles::name(*server, &setup.options, lang), Tone::Owner(server.0), gauge)
+        line(&roles::role(*server, &setup.options, lang).name, Tone::Owner(server.0), gauge)
     };
     let mut queues: Vec<Series> = metrics.server_queues.iter().map(of_server).collect();
     if queues.is_empty() {

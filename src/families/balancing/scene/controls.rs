@@ -143,7 +143,7 @@ pub(super) fn sliders(cluster: &Cluster<Balancing>, lang: Lang) -> Vec<Slider> {
     let most = Operation::Rate(0).parts().2.into_inner().1;
     let rate_max = (3 * super::charts::capacity(options, nodes)).clamp(10, most.into()) as u32;
     let server = NodeId(options.servers(nodes).start);
-    let speed = say!(lang, "Service time of {}", "{} 的耗时", super::roles::name(server, options, lang));
+    let speed = say!(lang, "Service time of {}", "{} 的耗时", super::roles::role(server, options, lang).name);
     vec![
         slider(word!(lang, "Load", "负载"), "rate", 0..1, 0, rate_max, |it: &Settings| it.rate)
             .in_steps_of(1, "/s"),

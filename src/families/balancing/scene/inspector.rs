@@ -22,7 +22,7 @@ fn cell(text: String, tone: Tone) -> Cell {
 
 fn pick(server: NodeId, options: &Options, lang: Lang) -> Cell {
     let number = roles::server_number(server, options).to_string();
-    Cell { hint: roles::name(server, options, lang), ..cell(number, Tone::Owner(server.0)) }
+    Cell { hint: roles::role(server, options, lang).name, ..cell(number, Tone::Owner(server.0)) }
 }
 
 pub(super) fn portrait(node: &Balancing, id: NodeId, options: &Options, lang: Lang) -> Portrait {
@@ -128,7 +128,7 @@ pub(super) fn fields(node: &Balancing, options: &Options, lang: Lang) -> Vec<Fie
             let field = |peer: &Peer| {
                 Field::new(
                     peer.id.to_string(),
-                    roles::name(peer.id, options, lang),
+                    roles::role(peer.id, options, lang).name,
                     view(peer, options, true, lang).text,
                 )
             };
@@ -196,7 +196,8 @@ pub(super) fn tables(nodes: &[Option<Balancing>], options: &Options, lang: Lang)
             columns: truth
                 .into_iter()
                 .chain(
-                    balancers().map(|id| say!(lang, "{}'s view", "{} 所见", roles::name(id, options, lang))),
+                    balancers()
+                        .map(|id| say!(lang, "{}'s view", "{} 所见", roles::role(id, options, lang).name)),
                 )
                 .collect(),
             rows: options.servers(nodes.len() as u16).enumerate().map(server).collect(),

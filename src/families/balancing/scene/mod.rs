@@ -20,8 +20,8 @@ use lamplight_scene::facts::{ClusterFactOf, FactOf, Verb};
 use lamplight_scene::lang::time;
 use lamplight_scene::model::{Field, Outline, Prompt, Table, Tone};
 use lamplight_scene::moment::Moment;
-use lamplight_scene::names::{Form, Names};
-use lamplight_scene::option_group::OptionGroup;
+use lamplight_scene::names::{Names, Role};
+use lamplight_scene::option_group::{OptionGroup, SetupForm};
 use lamplight_scene::picture::Picture;
 use lamplight_scene::playback::{Cue, Parties};
 use lamplight_scene::portray::{Face, Portrait, Portray};
@@ -85,12 +85,12 @@ impl Portray for Balancing {
         )
     }
 
-    fn omitted_options() -> Vec<(&'static str, SettingValue)> {
-        vec![("zipf_keys", SettingValue::Switch(false)), ("check_ends_ejection", SettingValue::Switch(false))]
-    }
-
-    fn option_groups(lang: Lang) -> Vec<OptionGroup> {
-        vec![
+    fn setup_form(lang: Lang) -> SetupForm {
+        let omitted = vec![
+            ("zipf_keys", SettingValue::Switch(false)),
+            ("check_ends_ejection", SettingValue::Switch(false)),
+        ];
+        let option_groups = vec![
             OptionGroup::new(
                 word!(lang, "Balancing", "负载均衡"),
                 "balancers policy load_reports ewma_decay_us slow_start_us",
@@ -116,7 +116,8 @@ impl Portray for Balancing {
                 word!(lang, "Outlier ejection", "异常实例摘除"),
                 "eject_after ejection_us ejected_percent_max check_ends_ejection",
             ),
-        ]
+        ];
+        SetupForm { omitted, option_groups, ..SetupForm::default() }
     }
 
     fn option_label(field: &str, lang: Lang) -> Option<&'static str> {
@@ -164,12 +165,8 @@ impl Portray for Balancing {
         controls::sliders(cluster, lang)
     }
 
-    fn role_name(node: NodeId, options: &Options, lang: Lang) -> Option<String> {
-        Some(roles::name(node, options, lang))
-    }
-
-    fn role_form(node: NodeId, _: u16, options: &Options, lang: Lang) -> Form {
-        roles::form(node, options, lang)
+    fn role(node: NodeId, _: Option<u16>, options: &Options, lang: Lang) -> Option<Role> {
+        Some(roles::role(node, options, lang))
     }
 
     fn face(kind: u8) -> Face {

@@ -86,7 +86,7 @@ pub(super) fn outcome(why: &R, who: &Parties, lang: Lang) -> Option<String> {
         }
         R::Commits(key, row) => say!(lang, "{who} commit{s} {key} {row}.", "{who} 提交 {key} {row}。"),
         R::Rejects => say!(lang, "Queue full: {who} reject{s} a query.", "{who} 的队列已满，拒绝查询。"),
-        R::DataLost => say!(lang, "The database has lost its data.", "数据库丢失了数据。"),
+        R::DataLost => say!(lang, "{who} has lost its data.", "{who} 丢失了数据。"),
         _ => return None,
     })
 }

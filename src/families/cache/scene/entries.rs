@@ -68,7 +68,7 @@ pub(super) fn table(nodes: &[Option<Cache>], options: &Options, lang: Lang) -> T
         let row = |node: Option<NodeId>, [version, age]: [Option<Cell>; 2]| {
             let committed =
                 committed.and_then(|row| cell(row.to_string(), Tone::Good, true, row_text(row, lang)));
-            let name = node.map(|node| roles::name(node, nodes.len() as u16, options, lang));
+            let name = node.map(|node| roles::role(node, nodes.len() as u16, options, lang).name);
             let name = name.and_then(|name| cell(name, Tone::Plain, false, String::new()));
             let (address, cells) = (node.map(Address::Node), vec![committed, version, name, age]);
             TableRow { name: key.to_string(), address, faint: false, key: None, is_current: false, cells }

@@ -19,8 +19,8 @@ use lamplight_scene::facts::{ClusterFactOf, FactOf, Verb};
 use lamplight_scene::lang::plural;
 use lamplight_scene::model::{Field, Outline, Prompt, Table, Tone};
 use lamplight_scene::moment::Moment;
-use lamplight_scene::names::{Form, Names};
-use lamplight_scene::option_group::OptionGroup;
+use lamplight_scene::names::{self, Names};
+use lamplight_scene::option_group::{OptionGroup, SetupForm};
 use lamplight_scene::picture::Picture;
 use lamplight_scene::playback::{Cue, Parties};
 use lamplight_scene::portray::{Face, Portrait, Portray};
@@ -109,15 +109,12 @@ impl Portray for Cache {
         word!(lang, "Stale entries, stampedes and their fixes.", "陈旧数据、缓存击穿及其解决办法。")
     }
 
-    fn omitted_options() -> Vec<(&'static str, SettingValue)> {
-        vec![
+    fn setup_form(lang: Lang) -> SetupForm {
+        let omitted = vec![
             ("zipf_keys", SettingValue::Switch(false)),
             ("service", SettingValue::Word("constant".to_owned())),
-        ]
-    }
-
-    fn option_groups(lang: Lang) -> Vec<OptionGroup> {
-        vec![
+        ];
+        let option_groups = vec![
             OptionGroup::new(
                 word!(lang, "Caching strategy", "缓存策略"),
                 "mode invalidation leases single_flight negative_caching flush_us",
@@ -134,7 +131,8 @@ impl Portray for Cache {
                 word!(lang, "Database", "数据库"),
                 "keys slots queue_capacity query_us service timeout_us",
             ),
-        ]
+        ];
+        SetupForm { omitted, option_groups, ..SetupForm::default() }
     }
 
     fn option_label(field: &str, lang: Lang) -> Option<&'static str> {
@@ -208,12 +206,8 @@ impl Portray for Cache {
         load::sliders(cluster, lang)
     }
 
-    fn role_name_among(node: NodeId, nodes: u16, options: &Options, lang: Lang) -> Option<String> {
-        Some(roles::name(node, nodes, options, lang))
-    }
-
-    fn role_form(node: NodeId, nodes: u16, options: &Options, lang: Lang) -> Form {
-        roles::form(node, nodes, options, lang)
+    fn role(node: NodeId, nodes: Option<u16>, options: &Options, lang: Lang) -> Option<names::Role> {
+        Some(roles::role(node, nodes?, options, lang))
     }
 
     fn face(kind: u8) -> Face {

@@ -2,34 +2,23 @@
 
 use lamplight_protocol::NodeId;
 use lamplight_scene::lang::Language;
-use lamplight_scene::names::{Form, Names};
+use lamplight_scene::names::{Names, Role};
 use lamplight_scene::{Lang, say, word};
 
 use crate::protocol::Options;
 
-/// A node's name in a cluster of `nodes` nodes.
-pub(super) fn name(node: NodeId, nodes: u16, options: &Options, lang: Lang) -> String {
+/// A node's role in a cluster of `nodes` nodes.
+pub(super) fn role(node: NodeId, nodes: u16, options: &Options, lang: Lang) -> Role {
     let caches = options.caches(nodes);
     if node.0 < caches.start {
-        say!(lang, "app {}", "应用 {}", node.0 + 1)
+        Role::member(say!(lang, "app {}", "应用 {}", node.0 + 1), word!(lang, "apps", "个应用"))
     } else if node.0 >= caches.end {
-        say!(lang, "database", "数据库")
+        Role::definite(word!(lang, "database", "数据库"))
     } else if caches.len() == 1 {
-        say!(lang, "cache", "缓存")
+        Role::definite(word!(lang, "cache", "缓存"))
     } else {
-        say!(lang, "cache {}", "缓存 {}", node.0 - caches.start + 1)
-    }
-}
-
-/// The grammar of [`name`].
-pub(super) fn form(node: NodeId, nodes: u16, options: &Options, lang: Lang) -> Form {
-    let caches = options.caches(nodes);
-    if node.0 < caches.start {
-        Form::Member { many: word!(lang, "apps", "个应用") }
-    } else if node.0 >= caches.end || caches.len() == 1 {
-        Form::Definite
-    } else {
-        Form::Member { many: word!(lang, "caches", "个缓存") }
+        let number = node.0 - caches.start + 1;
+        Role::member(say!(lang, "cache {number}", "缓存 {number}"), word!(lang, "caches", "个缓存"))
     }
 }
 

@@ -3,22 +3,96 @@
 use lamplight_scene::key_value::is_quotable;
 use lamplight_scene::lang::plural;
 use lamplight_scene::model::Tone;
-use lamplight_scene::names::as_name;
+use lamplight_scene::names::{Names, WithArticles, as_name, phrase};
+use lamplight_scene::playback::traffic::TokenLabel;
 use lamplight_scene::playback::{Cue, Parties};
-use lamplight_scene::{Lang, say, word};
+use lamplight_scene::telling::listed;
+use lamplight_scene::{Lang, Portray, say, word};
+use lamplight_sim::step::Body;
 
-use crate::protocol::{Answer, Command, Message, Outcome, Reason, TransactionId, Vote};
+use super::causes::{abort_text, ended_text};
+use crate::protocol::{Answer, Command, Message, Operation, Outcome, Reason, TransactionId, Vote};
 
 const FIRST: TransactionId = TransactionId { incarnation: 1, number: 1 };
 
-/// `transaction 2`. Numbering starts again when the coordinator restarts, so later ones also have its incarnation.
-pub(super) fn transaction_name(t: TransactionId, lang: Lang) -> String {
-    let number =
-        if t.incarnation == 1 { t.number.to_string() } else { format!("{}.{}", t.incarnation, t.number) };
-    as_name(&say!(lang, "transaction {number}", "事务 {number}"))
+/// Numbering starts again when the coordinator restarts, and for each client of Paxos Commit. Only the first
+/// series has plain numbers.
+fn number(t: TransactionId) -> String {
+    if t.incarnation == 1 { t.number.to_string() } else { format!("{}.{}", t.incarnation, t.number) }
 }
 
-pub(super) fn request(command: &Command, from: &Parties, to: &Parties, lang: Lang) -> String {
+/// `transaction 2`, for text that `sentence` or `phrase` writes.
+pub(super) fn transaction_name(t: TransactionId, lang: Lang) -> String {
+    as_name(&say!(lang, "transaction {}", "事务 {}", number(t)))
+}
+
+/// `T2`, where a card has no room for the name.
+pub(super) fn transaction_tag(t: TransactionId) -> String {
+    format!("T{}", number(t))
+}
+
+pub(super) fn client_cue<P: Portray<Command = Command, Answer = Answer>>(
+    body: &Body<P>,
+    from: &Parties,
+    to: &Parties,
+    lang: Lang,
+) -> Option<String> {
+    match body {
+        Body::Request { command, .. } => Some(request(command, from, to, lang)),
+        Body::Answer { answer, .. } => response(answer, from, to, lang),
+        Body::Peer(_) => None,
+    }
+}
+
+/// The token of a request or of an outcome. It calls an account by its key alone, as the cards do.
+pub(super) fn client_pill<P: Portray<Command = Command, Answer = Answer>>(
+    body: &Body<P>,
+    names: &dyn Names,
+) -> Option<TokenLabel> {
+    let lang = names.lang();
+    let (name, face) = match body {
+        Body::Request { command, .. } => (word!(lang, "Request", "请求"), request_face(command)),
+        Body::Answer { answer, .. } => {
+            let face = phrase(names, &|names| response_face(answer, names).unwrap_or_default());
+            (word!(lang, "Response", "响应"), face)
+        }
+        Body::Peer(_) => return None,
+    };
+    (!face.is_empty()).then(|| TokenLabel { name: name.to_owned(), face, tone: Tone::Plain })
+}
+
+fn request_face(command: &Command) -> String {
+    let text = |operation: &Operation| match operation {
+        Operation::Read { at } => format!("read {}", at.key),
+        Operation::Write { at, value } => format!("write {} {value}", at.key),
+        Operation::Add { at, amount } => format!("add {} {amount}", at.key),
+    };
+    match command {
+        Command::Transfer { from, to, amount } => {
+            format!("transfer {amount} from {} to {}", from.key, to.key)
+        }
+        Command::Transaction { operations } => operations.iter().map(text).collect::<Vec<_>>().join("; "),
+    }
+}
+
+fn response_face(answer: &Answer, names: &dyn Names) -> Option<String> {
+    let lang = names.lang();
+    let (t, outcome, detail) = match answer {
+        Answer::Committed { transaction, readings } => {
+            let values: Vec<String> =
+                readings.iter().map(|it| format!("{} {}", it.at.key, it.value)).collect();
+            (transaction, Outcome::Commit, listed(&values, lang))
+        }
+        Answer::Aborted { transaction, why } => {
+            (transaction, Outcome::Abort, abort_text(*why, &WithArticles(names)))
+        }
+        _ => return None,
+    };
+    let ended = format!("{} {}", transaction_name(*t, lang), ended_text(outcome, lang));
+    Some(if detail.is_empty() { ended } else { say!(lang, "{ended}: {detail}", "{ended}：{detail}") })
+}
+
+fn request(command: &Command, from: &Parties, to: &Parties, lang: Lang) -> String {
     let s = from.s();
     match command {
         Command::Transfer { from: payer, to: payee, amount }
@@ -45,7 +119,7 @@ pub(super) fn request(command: &Command, from: &Parties, to: &Parties, lang: Lan
     }
 }
 
-pub(super) fn response(answer: &Answer, from: &Parties, to: &Parties, lang: Lang) -> Option<String> {
+fn response(answer: &Answer, from: &Parties, to: &Parties, lang: Lang) -> Option<String> {
     let (t, ended) = match answer {
         Answer::Committed { transaction, .. } => (transaction, word!(lang, "committed", "已提交")),
         Answer::Aborted { transaction, .. } => (transaction, word!(lang, "aborted", "已中止")),
@@ -66,29 +140,32 @@ pub(super) fn cue(message: &Message, from: &Parties, to: &Parties, lang: Lang) -
 }
 
 fn unqualified_cue(message: &Message, from: &Parties, to: &Parties, lang: Lang) -> Cue {
-    let s = from.s();
+    let (s, t) = (from.s(), transaction_name(message.transaction(), lang));
     match message {
-        Message::Work { .. } => Cue::new(say!(lang, "{from} hand{s} out the work.", "{from} 分发操作。")),
+        Message::Work { .. } => {
+            Cue::new(say!(lang, "{from} hand{s} out the work.", "{from} 分发操作。")).face(t)
+        }
         Message::Worked { .. } => {
             Cue::new(say!(lang, "{from} report{s} the work done.", "{from} 报告操作已完成。"))
                 .name(word!(lang, "work done", "操作完成"))
                 .face("")
         }
-        Message::Waiting { transaction, .. } => {
+        Message::Waiting { .. } => {
             Cue::new(say!(lang, "{from} report{s} a wait for a lock.", "{from} 报告正在等待锁。"))
-                .face(transaction.to_string())
+                .face(t)
                 .tone(Tone::Plain)
         }
-        Message::GaveUp { .. } => {
-            Cue::new(say!(lang, "{from} report{s} giving up.", "{from} 报告已放弃。")).tone(Tone::Plain)
-        }
+        Message::GaveUp { .. } => Cue::new(say!(lang, "{from} report{s} giving up.", "{from} 报告已放弃。"))
+            .face(t)
+            .tone(Tone::Plain),
         Message::CommittedEarlier { .. } => Cue::new(say!(
             lang,
             "{from} report{s} that the request has already committed.",
             "{from} 报告该请求此前已提交。"
-        )),
+        ))
+        .face(t),
         Message::CommitOnePhase { .. } => {
-            Cue::new(say!(lang, "{from} leave{s} the decision to {to}.", "{from} 让 {to} 自行决定。"))
+            Cue::new(say!(lang, "{from} leave{s} the decision to {to}.", "{from} 让 {to} 自行决定。")).face(t)
         }
         Message::Prepare { .. } => {
             Cue::new(say!(lang, "{from} ask{s} for votes.", "{from} 发起投票。")).face("")

@@ -56,7 +56,9 @@ pub(super) fn of<P: Portray<Reason = R>>(decision: &Decision<'_, P>) -> Option<B
         R::AsksForDecision { .. } => Own(say!(lang, "{who} {is} still in doubt", "{who} 仍不知道结果")),
         R::AsksForVoteAgain { .. } => Fact(say!(lang, "A vote is still missing", "上一轮的票未收齐")),
         R::Forgets { .. } => Own(say!(lang, "{who} need{s} no more acknowledgments", "{who} 不再需要确认")),
-        R::Blocked { .. } => Fact(say!(lang, "Only the coordinator can decide", "只有协调者能做决定")),
+        R::Blocked { .. } => {
+            Fact(say!(lang, "Only {} can decide", "只有{}能做决定", decision.name(COORDINATOR)))
+        }
         R::CommitsAfterPreCommit { silent: 0, .. } => {
             Fact(say!(lang, "The pre-commit is acknowledged", "预提交已得到确认"))
         }
@@ -69,7 +71,9 @@ pub(super) fn of<P: Portray<Reason = R>>(decision: &Decision<'_, P>) -> Option<B
             let silent = decision.name(silent);
             Own(say!(lang, "{who} suspect{s} {silent}", "{who} 怀疑 {silent} 已崩溃"))
         }
-        R::TakesOver { .. } => Fact(say!(lang, "The coordinator seems to have crashed", "协调者疑似崩溃")),
+        R::TakesOver { .. } => {
+            Fact(say!(lang, "{} seems to have crashed", "{}疑似崩溃", decision.name(COORDINATOR)))
+        }
         R::AllUncertain { .. } => {
             Fact(say!(lang, "No responding bank has the pre-commit", "有响应的银行都没收到预提交"))
         }

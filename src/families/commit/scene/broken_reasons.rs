@@ -7,6 +7,7 @@ use lamplight_scene::names::Names;
 use lamplight_scene::say;
 
 use super::causes::outcome_text;
+use super::roles;
 use crate::protocol::{COORDINATOR, NoVote, Outcome, Reason, Rule};
 
 /// `None` if the usual sentence is true.
@@ -108,8 +109,9 @@ pub(super) fn text(why: &Reason, id: NodeId, names: &dyn Names) -> Option<String
         }
         R::Blocked { .. } if breaks(Rule::AbortWhenAllAreInDoubt) => say!(
             lang,
-            "{node} finds that every participant in {t} is in doubt, and aborts instead of waiting for the coordinator.",
-            "{node} 发现 {t} 的参与者全部存疑，于是中止，而不等待协调者。"
+            "{node} finds that every participant in {t} is in doubt, and aborts instead of waiting for {}.",
+            "{node} 发现 {t} 的参与者全部存疑，于是中止，而不等待{}。",
+            roles::coordinator(names)
         ),
         R::PreCommits { .. } if breaks(Rule::CommitOnMajority) => say!(
             lang,

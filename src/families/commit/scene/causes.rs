@@ -4,7 +4,9 @@ use lamplight_scene::Lang;
 use lamplight_scene::lang::plural;
 use lamplight_scene::names::Names;
 use lamplight_scene::{say, word};
+use lamplight_sim::Address;
 
+use super::roles;
 pub(super) use crate::describe::{outcome_text, state_text, vote_text};
 use crate::protocol::transaction::VALUE_MAX;
 use crate::protocol::{AbortCause, GaveUp, NoVote, Outcome, Refusal};
@@ -67,20 +69,28 @@ pub(super) fn abort_text(cause: AbortCause, names: &dyn Names) -> String {
             say!(lang, "{site} restarted during execution", "{site} 在执行期间重启")
         }
         AbortCause::CoordinatorCrashed => {
-            word!(lang, "the coordinator crashed before deciding", "协调者在做出决定之前崩溃").to_owned()
+            let coordinator = roles::coordinator(names);
+            say!(lang, "{coordinator} crashed before deciding", "{coordinator}在做出决定之前崩溃")
         }
         AbortCause::Termination => {
-            word!(lang, "the participants decided without the coordinator", "参与者已自行做出决定").to_owned()
+            let coordinator = roles::coordinator(names);
+            say!(lang, "the participants decided without {coordinator}", "参与者已自行做出决定")
         }
     }
 }
 
-pub(super) fn refusal_text(why: Refusal, lang: Lang) -> String {
+pub(super) fn refusal_text(why: Refusal, names: &dyn Names) -> String {
+    let lang = names.lang();
     match why {
         Refusal::OperationCount { max } => {
             say!(lang, "a transaction must have 1 to {max} operations", "事务必须包含 1 到 {max} 个操作")
         }
-        Refusal::NoSuchSite { site } => say!(lang, "{site} is not a participant", "{site} 不是参与者"),
+        Refusal::NoSuchSite { site } => {
+            // The address comes from a command, so it may belong to no node.
+            let is_named = names.of_run().is_some_and(|run| run.given(Address::Node(site)).is_some());
+            let site = if is_named { names.of(site) } else { site.to_string() };
+            say!(lang, "{site} is not a participant", "{site} 不是参与者")
+        }
         Refusal::KeyLength { max_bytes } => {
             say!(
                 lang,

@@ -91,7 +91,7 @@ pub(super) fn answer_text(answer: &Answer, names: &dyn Names) -> String {
             say!(lang, "{transaction} aborted: {why}", "{transaction} 已中止：{why}")
         }
         Answer::Refused { why } => {
-            let why = super::causes::refusal_text(*why, lang);
+            let why = super::causes::refusal_text(*why, names);
             say!(lang, "rejected: {why}", "被拒绝：{why}")
         }
         Answer::Redirected { to } => {

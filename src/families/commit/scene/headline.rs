@@ -1,10 +1,11 @@
 //! How things stand in a cluster that commits transactions, as facts and as a line.
 
-use lamplight_scene::Lang;
 use lamplight_scene::lang::plural;
-use lamplight_scene::{say, word};
+use lamplight_scene::names::Names;
+use lamplight_scene::say;
 
 use super::causes::ended_text;
+use super::roles;
 use super::view::View;
 use crate::protocol::{Duty, Outcome, Phase, Site, TransactionId};
 
@@ -98,16 +99,17 @@ pub(super) fn of(nodes: &[Option<View<'_>>]) -> Headline {
 }
 
 /// The same as a line.
-pub(super) fn text(headline: &Headline, lang: Lang) -> String {
+pub(super) fn text(headline: &Headline, names: &dyn Names) -> String {
+    let (lang, coordinator) = (names.lang(), roles::coordinator(names));
     match *headline {
         Headline::Absent { why, in_doubt, locked } => {
             let why = match why {
-                Absence::Down => word!(lang, "The coordinator is down", "协调者已停机"),
-                Absence::Starting => word!(lang, "The coordinator is starting", "协调者正在启动"),
-                Absence::KeptOut => word!(
+                Absence::Down => say!(lang, "{coordinator} is down", "{coordinator}已停机"),
+                Absence::Starting => say!(lang, "{coordinator} is starting", "{coordinator}正在启动"),
+                Absence::KeptOut => say!(
                     lang,
-                    "The coordinator is quarantined because its disk cannot be trusted",
-                    "协调者因磁盘不可信被隔离停用"
+                    "{coordinator} is quarantined because its disk cannot be trusted",
+                    "{coordinator}因磁盘不可信被隔离停用"
                 ),
             };
             let Some((t, count)) = in_doubt else {
@@ -121,13 +123,13 @@ pub(super) fn text(headline: &Headline, lang: Lang) -> String {
             )
         }
         Headline::Open { transaction, phase, sites, votes, awaited, waiting } => {
-            open_text(transaction, phase, [sites, votes, awaited, waiting], lang)
+            open_text(transaction, phase, [sites, votes, awaited, waiting], names)
         }
         Headline::Untold(count) => {
             say!(
                 lang,
-                "The coordinator has no active transactions. Participants still in doubt: {count}.",
-                "协调者没有进行中的事务，仍有 {count} 个参与者存疑。"
+                "{coordinator} has no active transactions. Participants still in doubt: {count}.",
+                "{coordinator}没有进行中的事务，仍有 {count} 个参与者存疑。"
             )
         }
         Headline::Idle { total, down: 0 } => say!(
@@ -139,14 +141,15 @@ pub(super) fn text(headline: &Headline, lang: Lang) -> String {
             let (s, verb) = (plural(down), if down == 1 { "is" } else { "are" });
             say!(
                 lang,
-                "The coordinator has no active transactions; {down} participant{s} {verb} down.",
-                "协调者没有进行中的事务，{down} 个参与者已停机。"
+                "{coordinator} has no active transactions; {down} participant{s} {verb} down.",
+                "{coordinator}没有进行中的事务，{down} 个参与者已停机。"
             )
         }
     }
 }
 
-fn open_text(t: TransactionId, phase: Phase, figures: [usize; 4], lang: Lang) -> String {
+fn open_text(t: TransactionId, phase: Phase, figures: [usize; 4], names: &dyn Names) -> String {
+    let (lang, coordinator) = (names.lang(), roles::coordinator(names));
     let [sites, votes, awaited, waiting] = figures;
     match phase {
         Phase::Working if waiting > 0 => {
@@ -171,13 +174,13 @@ fn open_text(t: TransactionId, phase: Phase, figures: [usize; 4], lang: Lang) ->
         ),
         Phase::Deciding(Outcome::Commit) => say!(
             lang,
-            "{t}: all voted yes. The coordinator is logging the commit.",
-            "{t}：全票赞成，协调者正在写入提交记录。"
+            "{t}: all voted yes. {coordinator} is logging the commit.",
+            "{t}：全票赞成，{coordinator}正在写入提交记录。"
         ),
         Phase::Deciding(Outcome::Abort) => say!(
             lang,
-            "{t} is aborting. The coordinator is logging the decision.",
-            "{t} 即将中止，协调者正在写入中止记录。"
+            "{t} is aborting. {coordinator} is logging the decision.",
+            "{t} 即将中止，{coordinator}正在写入中止记录。"
         ),
         Phase::Completing(outcome) => {
             let outcome = ended_text(outcome, lang);
@@ -189,8 +192,8 @@ fn open_text(t: TransactionId, phase: Phase, figures: [usize; 4], lang: Lang) ->
         }
         Phase::Asking => say!(
             lang,
-            "{t}: the coordinator is asking the participants for the outcome.",
-            "{t}：协调者正在向参与者查询结果。"
+            "{t}: {coordinator} is asking the participants for the outcome.",
+            "{t}：{coordinator}正在向参与者查询结果。"
         ),
     }
 }

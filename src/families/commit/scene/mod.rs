@@ -33,8 +33,9 @@ use lamplight_scene::lang::plural;
 use lamplight_scene::model::Prompt;
 use lamplight_scene::model::{Cell, Field, Outline, Quorum, Table, Tone};
 use lamplight_scene::moment::Moment;
-use lamplight_scene::names::{Form, Names};
+use lamplight_scene::names::{Names, Naming, Role, Roles, WithArticles, sentence};
 use lamplight_scene::picture::Picture;
+use lamplight_scene::playback::traffic::TokenLabel;
 use lamplight_scene::playback::{Because, Cue, Decision, Parties};
 use lamplight_scene::portray::{Face, Layout, Portrait, Portray, ViolationOf};
 use lamplight_scene::property::Property;
@@ -47,7 +48,6 @@ use serde_json::Value;
 use self::facts::FactsOf;
 use self::headline::Headline;
 pub use self::paxos_commit::PaxosCommitHeadline;
-use self::roles::{ByRole, InSentence};
 use self::view::{View, views};
 use crate::describe::{self, branch_text};
 use crate::protocol::{
@@ -177,7 +177,8 @@ fn quorums(nodes: &[Option<View<'_>>]) -> Vec<Quorum> {
     voting.take(1).collect()
 }
 
-fn fields(node: View<'_>, lang: Lang) -> Vec<Field> {
+fn fields(node: View<'_>, names: &dyn Names) -> Vec<Field> {
+    let lang = names.lang();
     let mut fields = vec![
         Field::new("starts", word!(lang, "incarnation", "启动次数"), node.incarnation.to_string())
             .hint(word!(lang, "the number of times the node has started", "节点的启动次数")),
@@ -189,7 +190,7 @@ fn fields(node: View<'_>, lang: Lang) -> Vec<Field> {
         let votes: Vec<String> = book
             .votes
             .iter()
-            .map(|(site, vote)| format!("{} {}", roles::name(*site, lang), causes::vote_text(*vote, lang)))
+            .map(|(site, vote)| format!("{} {}", names.of(*site), causes::vote_text(*vote, lang)))
             .collect();
         fields.push(Field::new(format!("phase {t}"), t.to_string(), phase_text(book, lang)));
         if !votes.is_empty() {
@@ -203,7 +204,7 @@ fn fields(node: View<'_>, lang: Lang) -> Vec<Field> {
             fields.push(Field::new(
                 format!("cause {t}"),
                 say!(lang, "{t} abort reason", "{t} 的中止原因"),
-                causes::abort_text(cause, &ByRole(lang)),
+                causes::abort_text(cause, names),
             ));
         }
     }
@@ -214,7 +215,7 @@ fn fields(node: View<'_>, lang: Lang) -> Vec<Field> {
             field.value += &format!(" {holder}");
             continue;
         }
-        let site = roles::name(site, lang);
+        let site = names.of(site);
         let name = say!(lang, "{waiter} waits at {site}", "{waiter} 在 {site} 等待");
         fields.push(Field::new(key, name, holder.to_string()).hint(word!(
             lang,
@@ -330,11 +331,11 @@ impl<V: Staged> Portray for Node<V> {
     }
 
     fn client_cue(body: &Body<Self>, from: &Parties, to: &Parties, lang: Lang) -> Option<String> {
-        match body {
-            Body::Request { command, .. } => Some(beats::request(command, from, to, lang)),
-            Body::Answer { answer, .. } => beats::response(answer, from, to, lang),
-            Body::Peer(_) => None,
-        }
+        beats::client_cue(body, from, to, lang)
+    }
+
+    fn pill(body: &Body<Self>, _: &ClusterSetup<Self>, names: &dyn Names) -> Option<TokenLabel> {
+        beats::client_pill(body, names)
     }
 
     fn message_gist(message: &Message, lang: Lang) -> String {
@@ -353,12 +354,8 @@ impl<V: Staged> Portray for Node<V> {
         option_labels::label(field, lang)
     }
 
-    fn role_name(node: NodeId, _: &Self::Options, lang: Lang) -> Option<String> {
-        Some(roles::name(node, lang))
-    }
-
-    fn role_form(node: NodeId, _: u16, _: &Self::Options, lang: Lang) -> Form {
-        roles::form(node, lang)
+    fn role(node: NodeId, _: Option<u16>, _: &Self::Options, lang: Lang) -> Option<Role> {
+        Some(roles::role(node, lang))
     }
 
     fn face(kind: u8) -> Face {
@@ -410,7 +407,12 @@ impl<V: Staged> Portray for Node<V> {
     }
 
     fn headline_text(headline: &Headline, lang: Lang) -> String {
-        headline::text(headline, lang)
+        let naming = Naming::new(1, &|node, lang| Some(roles::role(node, lang)));
+        sentence(&naming.names(lang), &|names| headline::text(headline, names))
+    }
+
+    fn named_headline(headline: &Headline, names: &dyn Names) -> String {
+        headline::text(headline, names)
     }
 
     fn timer_rank(timer: Timer) -> Option<u8> {
@@ -441,11 +443,11 @@ impl<V: Staged> Portray for Node<V> {
     }
 
     fn step_text(detail: &Detail<Self>, names: &dyn Names) -> Option<String> {
-        reasons::released_no_vote(detail, &InSentence(names))
+        reasons::released_no_vote(detail, &WithArticles(names))
     }
 
     fn named_reason(why: &Reason, node: NodeId, names: &dyn Names) -> String {
-        let names = InSentence(names);
+        let names = WithArticles(names);
         broken_reasons::text(why, node, &names).unwrap_or_else(|| reasons::text(why, node, &names))
     }
 
@@ -461,8 +463,8 @@ impl<V: Staged> Portray for Node<V> {
         if Self::is_milestone(why) { 9 } else { reasons::weight(why) }
     }
 
-    fn fields(&self, _: &Self::Options, lang: Lang) -> Vec<Field> {
-        fields(self.into(), lang)
+    fn fields(&self, options: &Self::Options, lang: Lang) -> Vec<Field> {
+        fields(self.into(), &Roles::<Self>::new(options, lang))
     }
 
     fn omit_recovery(tables: &mut [Table], crashed: NodeId) {
@@ -500,7 +502,7 @@ impl<V: Staged> Portray for Node<V> {
     }
 
     fn named_answer(answer: &Answer, names: &dyn Names) -> String {
-        commands::answer_text(answer, &InSentence(names))
+        commands::answer_text(answer, &WithArticles(names))
     }
 
     fn operation_text(operation: &OperatorRequest) -> String {
@@ -544,7 +546,7 @@ impl<V: Staged> Portray for Node<V> {
     }
 
     fn named_violation(violation: &ViolationOf<Self>, names: &dyn Names) -> (String, String) {
-        violations::text(violation, &InSentence(names))
+        violations::text(violation, &WithArticles(names))
     }
 
     fn trace_state(&self, before: Option<&Self>) -> Value {

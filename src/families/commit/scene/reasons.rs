@@ -9,6 +9,7 @@ use lamplight_scene::{Portray, say};
 use lamplight_sim::{Happening, InputKind};
 
 use super::causes::{abort_text, gave_up_text, no_vote_text, outcome_text, refusal_text, state_text};
+use super::roles;
 use crate::protocol::{COORDINATOR, Outcome, Reason};
 
 /// How much a reader wants to hear this reason, of all those of a step that are no milestones.
@@ -152,8 +153,9 @@ pub(super) fn text(why: &Reason, id: NodeId, names: &dyn Names) -> String {
         ),
         R::AbortsOfFormerCoordinator { .. } => say!(
             lang,
-            "{node} rolls back {t} because the coordinator restarted before {node} voted.",
-            "{node} 回滚 {t}：它尚未投票，协调者就已重启。"
+            "{node} rolls back {t} because {} restarted before {node} voted.",
+            "{node} 回滚 {t}：它尚未投票，{}就已重启。",
+            roles::coordinator(names)
         ),
         R::UndoesLoser { .. } => say!(
             lang,
@@ -178,7 +180,7 @@ pub(super) fn text(why: &Reason, id: NodeId, names: &dyn Names) -> String {
         }
         R::NotReady => say!(lang, "{node} is not ready for requests.", "{node} 尚未准备好接受请求。"),
         R::RefusesCommand { why } => {
-            let why = refusal_text(why, lang);
+            let why = refusal_text(why, names);
             say!(lang, "{node} rejects the request: {why}.", "{node} 拒绝该请求：{why}。")
         }
         R::AnswersAgain { .. } => say!(
@@ -477,8 +479,9 @@ pub(super) fn text(why: &Reason, id: NodeId, names: &dyn Names) -> String {
         ),
         R::Blocked { participants, .. } => say!(
             lang,
-            "{node} is blocked: all {participants} participants in {t} are in doubt. They hold their locks until the coordinator responds.",
-            "{node} 被阻塞：{t} 的 {participants} 个参与者全部存疑，只能持有锁，等待协调者响应。"
+            "{node} is blocked: all {participants} participants in {t} are in doubt. They hold their locks until {} responds.",
+            "{node} 被阻塞：{t} 的 {participants} 个参与者全部存疑，只能持有锁，等待{}响应。",
+            roles::coordinator(names)
         ),
         R::AbortsAloneInDoubt { .. } => say!(
             lang,

@@ -50,9 +50,8 @@ pub(super) fn write_mark(write: Write) -> &'static str {
     }
 }
 
-/// What a record and its state mean, as a tooltip.
-pub(super) fn hint(record: &Record, write: Write, is_durable: bool, lang: Lang) -> String {
-    let text = text(record, lang);
+/// A record's text and what its state means, as a tooltip.
+pub(super) fn hint(text: &str, write: Write, is_durable: bool, lang: Lang) -> String {
     let write = match write {
         Write::Forced => {
             word!(lang, "forced write: the node waits for fsync", "强制写：节点等待 fsync 完成")

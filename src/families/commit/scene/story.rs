@@ -56,7 +56,7 @@ pub(super) fn harm<P: Participant<Command = Command, Answer = Answer>>(
 ) -> Option<String> {
     let Harm::Response(wrong) = harm else { return None };
     let Answer::Committed { readings, .. } = wrong.answer else { return None };
-    let (lang, client) = (names.lang(), wrong.client);
+    let (lang, client) = (names.lang(), names.party(wrong.client));
     let operations = |command: &Command| command.operations(u16::MAX).unwrap_or_default();
     let own = operations(wrong.command);
     own.iter().map(Operation::at).find_map(|at| {

@@ -73,7 +73,7 @@ pub(super) fn transactions(nodes: &[Option<View<'_>>], lang: Lang) -> Table {
             "实心 = 已决定，空白 = 没有该事务的记录"
         )
         .to_owned(),
-        columns: (0..nodes.len()).map(|at| roles::name(NodeId(at as u16), lang)).collect(),
+        columns: (0..nodes.len()).map(|at| roles::role(NodeId(at as u16), lang).name).collect(),
         rows: rows.collect(),
     }
 }
@@ -139,7 +139,7 @@ fn coordination(book: &Coordination, lang: Lang) -> Option<Cell> {
         Phase::Voting => {
             let votes = answers(book.votes.len());
             let hint = book.votes.iter().map(|(site, vote)| {
-                format!("{} {}", roles::name(*site, lang), causes::vote_text(*vote, lang))
+                format!("{} {}", roles::role(*site, lang).name, causes::vote_text(*vote, lang))
             });
             let hint = hint.collect::<Vec<_>>().join(", ");
             cell(say!(lang, "votes {votes}", "选票 {votes}"), Tone::Leader, false, hint)
@@ -265,7 +265,7 @@ pub(super) fn log_cells(node: &View<'_>, most: usize, lang: Lang) -> Vec<Option<
     let cells = entries.iter().enumerate().skip(skipped).map(|(at, entry)| {
         let is_durable = at < durable;
         let text = format!("{}{}", records::write_mark(entry.write), records::text(&entry.record, lang));
-        let hint = records::hint(&entry.record, entry.write, is_durable, lang);
+        let hint = records::hint(&records::text(&entry.record, lang), entry.write, is_durable, lang);
         cell(text, records::tone(&entry.record), is_durable, hint)
     });
     cells.collect()

@@ -19,17 +19,18 @@ fn assert_states<P: Portray>(id: &str, facts: &[&str]) {
     for fact in facts {
         assert!(picture.contains(fact), "{id} does not state “{fact}”: {picture}");
     }
+    assert!(!picture.contains("t1.") && !picture.contains("@n"), "{id} shows a generated ID: {picture}");
 }
 
 #[test]
 fn two_phase_commit_shows_why_it_blocks_or_aborts() {
     assert_states::<TwoPhaseCommit>(
         "two-phase-commit/everyone-in-doubt",
-        &["t1.1 is blocked", "t1.2 waits for t1.1", "Lock(Bad"],
+        &["Transaction 1 is blocked", "transaction 2 waits for transaction 1", "Lock(Bad"],
     );
     assert_states::<TwoPhaseCommit>(
         "two-phase-commit/no-vote",
-        &["t1.1 aborts", "bank A voted no because", "text: \"no\""],
+        &["Transaction 1 aborts", "bank A voted no because", "text: \"no\""],
     );
     assert_states::<TwoPhaseCommit>(
         "two-phase-commit/abort-told-early",
@@ -55,9 +56,12 @@ fn three_phase_commit_shows_what_each_side_of_a_partition_decides() {
 fn paxos_commit_shows_the_takeover_and_the_instance_that_aborts() {
     assert_states::<PaxosCommit>(
         "paxos-commit/where-two-phase-blocks",
-        &["t1.1 commits", "acceptor 2 took over"],
+        &["Transaction 1 commits", "acceptor 2 took over"],
     );
-    assert_states::<PaxosCommit>("paxos-commit/missing-vote", &["t1.1 aborts", "found no vote from bank B"]);
+    assert_states::<PaxosCommit>(
+        "paxos-commit/missing-vote",
+        &["Transaction 1 aborts", "found no vote from bank B"],
+    );
 }
 
 #[test]
@@ -68,7 +72,7 @@ fn a_leader_that_is_cut_off_has_its_own_card() {
     bench.seek(step);
     let picture = format!("{:?}", bench.frame(Lang::En).annotations.picture);
     // The layout tags a card that is cut off.
-    let card = r#"title: Label { text: "acceptor 1", short: None }, status: Some(Label { text: "leader""#;
+    let card = r#"title: Label { text: "acceptor 1", short: None, shorter: [] }, status: Some(Label { text: "leader""#;
     assert!(picture.contains(card), "{picture}");
 }
 
@@ -76,7 +80,7 @@ fn a_leader_that_is_cut_off_has_its_own_card() {
 fn blocked_paxos_commit_keeps_its_locks_and_pending_changes() {
     assert_states::<PaxosCommit>(
         "paxos-commit/one-acceptor-blocks",
-        &["t1.1 is blocked", "Lock(Bad", "−10", "+20"],
+        &["Transaction 1 is blocked", "Lock(Bad", "−10", "+20"],
     );
 }
 

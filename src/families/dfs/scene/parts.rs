@@ -1,13 +1,13 @@
 //! What the pictures of both file systems share.
 
 use lamplight_protocol::NodeId;
+use lamplight_scene::names::{Names, sentence, with_article};
 use lamplight_scene::picture::{Block, Content, Label, Part, Slots, Tile};
 use lamplight_scene::{Lang, word};
 
-/// Nodes by their numbers within their role, whose first node is `first`.
-pub(super) fn numbers(nodes: impl IntoIterator<Item = NodeId>, first: u16, separator: &str) -> String {
-    Vec::from_iter(nodes.into_iter().map(|node| (node.0.saturating_sub(first) + 1).to_string()))
-        .join(separator)
+/// A sentence around a node's name, which has its article.
+pub(super) fn about(names: &dyn Names, node: NodeId, write: impl Fn(&str) -> String) -> String {
+    sentence(names, &|names| write(&with_article(node.into(), names)))
 }
 
 pub(super) fn comma(lang: Lang) -> &'static str {

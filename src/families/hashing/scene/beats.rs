@@ -100,13 +100,15 @@ pub(super) fn outcome(why: &Reason, who: &Parties, lang: Lang) -> Option<String>
             say!(lang, "{who} count{s} {siblings} siblings.", "{who} 得到 {siblings} 个并发版本。")
         }
         Reason::ReadRepair { .. } => say!(lang, "{who} start{s} a read repair.", "{who} 发起读修复。"),
-        Reason::FoundSilent { node } => say!(lang, "{who} suspect{s} {node}.", "{who} 怀疑 {node} 已宕机。"),
+        Reason::FoundSilent { node } => {
+            say!(lang, "{who} suspect{s} {}.", "{who} 怀疑 {} 已宕机。", who.other(*node))
+        }
         Reason::Joined { .. } => say!(lang, "{who} join{s} the cluster.", "{who} 加入集群。"),
         Reason::Left { .. } => say!(lang, "{who} leave{s} the cluster.", "{who} 离开集群。"),
         Reason::Joins { .. } => say!(lang, "{who} start{s} to join.", "{who} 开始加入。"),
         Reason::Leaves { .. } => say!(lang, "{who} start{s} to leave.", "{who} 开始离开。"),
         Reason::Removes { node } => {
-            say!(lang, "{who} remove{s} {node} from the cluster.", "{who} 把 {node} 移出集群。")
+            say!(lang, "{who} remove{s} {} from the cluster.", "{who} 把 {} 移出集群。", who.other(*node))
         }
         Reason::Filled { .. } | Reason::Refilled { .. } => {
             say!(lang, "{who} complete{s} the transfer.", "{who} 已补齐数据。")

@@ -1,8 +1,8 @@
 //! How things stand in the store, as facts and as a line.
 
 use lamplight_protocol::NodeId;
-use lamplight_scene::Lang;
 use lamplight_scene::lang::plural;
+use lamplight_scene::names::Names;
 use lamplight_scene::{say, word};
 use lamplight_sim::Cluster;
 
@@ -87,11 +87,12 @@ pub(super) fn of(cluster: &Cluster<Dynamo>) -> Headline {
 }
 
 /// The same as a line.
-pub(super) fn text(headline: &Headline, lang: Lang) -> String {
+pub(super) fn text(headline: &Headline, names: &dyn Names) -> String {
+    let lang = names.lang();
     match headline {
         Headline::NoneRuns => word!(lang, "All nodes are down.", "所有节点均已宕机。").to_owned(),
         Headline::Changes { node, entry, fetched: Some((done, sources)), keys } => {
-            let role = role_text(*entry, lang);
+            let (node, role) = (names.of(*node), role_text(*entry, lang));
             say!(
                 lang,
                 "{node} is {role}: {done} of {sources} transfers complete. Keys so far: {keys}.",
@@ -99,7 +100,7 @@ pub(super) fn text(headline: &Headline, lang: Lang) -> String {
             )
         }
         Headline::Changes { node, entry, fetched: None, keys } if entry.status == Status::Leaving => {
-            let s = plural(*keys);
+            let (node, s) = (names.of(*node), plural(*keys));
             say!(
                 lang,
                 "{node} is leaving and handing off its {keys} key{s}.",
@@ -107,11 +108,12 @@ pub(super) fn text(headline: &Headline, lang: Lang) -> String {
             )
         }
         Headline::Changes { node, .. } => {
+            let node = names.of(*node);
             say!(lang, "{node} is waiting to learn its membership status.", "{node} 正在等待成员信息。")
         }
         Headline::Serves { members, requests, others } => {
             let mut counts: Vec<String> =
-                requests.iter().map(|(node, count)| format!("{node} {count}")).collect();
+                requests.iter().map(|(node, count)| format!("{} {count}", names.of(*node))).collect();
             if *others > 0 {
                 counts.push(say!(lang, "others {others}", "其余 {others}"));
             }

@@ -3,6 +3,7 @@
 use lamplight_scene::Lang;
 use lamplight_scene::circle::Circle;
 use lamplight_scene::model::{Field, Inspection};
+use lamplight_scene::names::Names;
 use lamplight_scene::{say, word};
 
 use super::{position_text, siblings_text, tables};
@@ -11,15 +12,16 @@ use crate::protocol::store::{Dot, Dynamo, Options, Place, VersionVector};
 
 /// A version vector as the paper writes it: `[n1: 3, n2: 1]`. A counter holds the writer's incarnation in its upper bits,
 /// which is shown after a restart: `2.1` is the first write of the second incarnation.
-pub(super) fn vector_text(vector: &VersionVector) -> String {
-    format!("[{}]", vector.iter().map(dot_text).collect::<Vec<_>>().join(", "))
+pub(super) fn vector_text(vector: &VersionVector, names: &dyn Names) -> String {
+    format!("[{}]", vector.iter().map(|dot| dot_text(dot, names)).collect::<Vec<_>>().join(", "))
 }
 
 /// One entry of a version vector.
-pub(super) fn dot_text(dot: Dot) -> String {
+pub(super) fn dot_text(dot: Dot, names: &dyn Names) -> String {
+    let writer = names.of(dot.writer.node);
     match (dot.counter >> START_SHIFT, dot.counter & COUNT_MAX) {
-        (0 | 1, count) => format!("{}: {count}", dot.writer.node),
-        (incarnation, count) => format!("{}: {incarnation}.{count}", dot.writer.node),
+        (0 | 1, count) => format!("{writer}: {count}"),
+        (incarnation, count) => format!("{writer}: {incarnation}.{count}"),
     }
 }
 
@@ -71,7 +73,7 @@ pub(super) fn inspection(
         let context = held.siblings.context();
         if context.iter().len() > 0 {
             value.push(' ');
-            value.push_str(&vector_text(&context));
+            value.push_str(&vector_text(&context, &lang));
         }
         if let Some(owner) = held.hints.first() {
             value.push_str(&say!(lang, ", hint for {owner}", "，给 {owner} 的提示"));

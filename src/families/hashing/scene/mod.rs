@@ -236,7 +236,7 @@ impl Portray for Dynamo {
     }
 
     fn headline_text(headline: &Headline, lang: Lang) -> String {
-        headline::text(headline, lang)
+        headline::text(headline, &lang)
     }
 
     fn timer_rank(timer: Timer) -> Option<u8> {

@@ -160,7 +160,7 @@ fn held_cell(held: &Held, is_owner: bool, lang: Lang) -> Option<Cell> {
         (0 | 1, false) => Tone::Leader,
         _ => Tone::Contender,
     };
-    let mut hint = super::key::vector_text(&held.siblings.context());
+    let mut hint = super::key::vector_text(&held.siblings.context(), &lang);
     if let Some(owner) = held.hints.first() {
         hint = say!(lang, "hint for {owner}", "给 {owner} 的提示");
     }

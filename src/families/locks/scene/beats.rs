@@ -5,11 +5,22 @@ use lamplight_scene::playback::{Cue, Parties};
 use lamplight_scene::{Lang, say};
 use lamplight_zab::protocol as zab;
 
+use super::messages;
 use crate::protocol::etcd::Call;
 use crate::protocol::redis::{Command, Reply};
 use crate::protocol::{Access, Message, Outcome, Reason as R};
 
 pub(super) fn cue(message: &Message, from: &Parties, lang: Lang) -> Option<Cue> {
+    let cue = sentence(message, from, lang)?;
+    Some(match message {
+        Message::RedisReply(_, Reply::Value(_)) | Message::Replicate(_) => {
+            cue.face(messages::gist(message, lang, |node| from.other(node)))
+        }
+        _ => cue,
+    })
+}
+
+fn sentence(message: &Message, from: &Parties, lang: Lang) -> Option<Cue> {
     let s = from.s();
     let refusal = |action| Some(Cue::new(action).tone(Tone::Plain));
     Some(Cue::new(match message {

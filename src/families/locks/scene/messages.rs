@@ -1,6 +1,6 @@
 //! How messages and records look and read.
 
-use lamplight_protocol::Participant;
+use lamplight_protocol::{NodeId, Participant};
 use lamplight_raft::group;
 use lamplight_scene::lang::time;
 use lamplight_scene::model::{Field, Tone};
@@ -9,7 +9,6 @@ use lamplight_scene::portray::Face;
 use lamplight_scene::{Lang, say, word};
 
 use super::reasons::with_token;
-use super::roles;
 use crate::describe::{outcome_text, reply_text};
 use crate::protocol::message::FIRST_RAFT_KIND;
 use crate::protocol::{Access, Locks, Message, Outcome, Record, etcd, redis};
@@ -89,7 +88,7 @@ pub(super) fn text(message: &Message, names: &dyn Names) -> String {
 }
 
 /// The key field of a message.
-pub(super) fn gist(message: &Message, lang: Lang) -> String {
+pub(super) fn gist(message: &Message, lang: Lang, worker: impl Fn(NodeId) -> String) -> String {
     match *message {
         Message::Access(Access { write: None, token: 0, .. }) => say!(lang, "counter", "计数器"),
         Message::Access(Access { write: None, token, .. }) => say!(lang, "token {token}", "令牌 {token}"),
@@ -104,10 +103,10 @@ pub(super) fn gist(message: &Message, lang: Lang) -> String {
         Message::EtcdReply(_, etcd::Reply::Status(status)) if status.is_alive && status.key.is_some() => {
             say!(lang, "{} ahead", "前面有 {} 个", status.ahead)
         }
-        Message::RedisReply(_, redis::Reply::Value(owner)) => roles::worker(owner.node, lang),
+        Message::RedisReply(_, redis::Reply::Value(owner)) => worker(owner.node),
         Message::RedisReply(_, redis::Reply::ReadOnly(_)) => say!(lang, "not the primary", "不是主节点"),
         Message::Replicate(update) => match update.keys.lock {
-            Some(key) => say!(lang, "{}'s lock", "{} 的锁", roles::worker(key.owner.node, lang)),
+            Some(key) => say!(lang, "{}'s lock", "{} 的锁", worker(key.owner.node)),
             None => say!(lang, "no lock", "没有锁"),
         },
         Message::Follows(_)

@@ -16,7 +16,7 @@ use lamplight_protocol::{NodeId, NodeSet, Standing, Watched};
 use lamplight_scene::facts::{ClusterFactOf, FactOf, Verb};
 use lamplight_scene::model::{Cell, Field, Outline, Prompt, Row, Table, Tone};
 use lamplight_scene::moment::Moment;
-use lamplight_scene::names::{Form, Names, Roles};
+use lamplight_scene::names::{self, Names, Roles};
 use lamplight_scene::picture::Picture;
 use lamplight_scene::playback::{Cue, Parties};
 use lamplight_scene::portray::{Face, Portrait, Portray};
@@ -151,15 +151,11 @@ impl Portray for Locks {
     }
 
     fn message_gist(message: &Message, lang: Lang) -> String {
-        messages::gist(message, lang)
+        messages::gist(message, lang, |node| roles::worker(node, lang))
     }
 
-    fn role_name(node: NodeId, options: &Options, lang: Lang) -> Option<String> {
-        Some(roles::name(node, options, lang))
-    }
-
-    fn role_form(node: NodeId, _: u16, options: &Options, lang: Lang) -> Form {
-        roles::form(node, options, lang)
+    fn role(node: NodeId, _: Option<u16>, options: &Options, lang: Lang) -> Option<names::Role> {
+        Some(roles::role(node, options, lang))
     }
 
     fn face(kind: u8) -> Face {

@@ -1,31 +1,22 @@
 //! What the machines are called.
 
 use lamplight_protocol::NodeId;
-use lamplight_scene::names::{Form, Names};
+use lamplight_scene::names::{Names, Role};
 use lamplight_scene::{Lang, say, word};
 
 use crate::protocol::{Options, Service};
 
 /// The options do not say how many lock servers there are, so even a single one has a number.
-pub(super) fn name(node: NodeId, options: &Options, lang: Lang) -> String {
+pub(super) fn role(node: NodeId, options: &Options, lang: Lang) -> Role {
     let product = match options.service {
         Service::Redis | Service::Redlock => "Redis",
         Service::Etcd => "etcd",
         Service::Zookeeper => "ZooKeeper",
     };
     match node.0.checked_sub(options.storage().0) {
-        None => worker(node, lang),
-        Some(0) => say!(lang, "storage", "存储节点"),
-        Some(number) => format!("{product} {number}"),
-    }
-}
-
-/// The grammar of [`name`].
-pub(super) fn form(node: NodeId, options: &Options, lang: Lang) -> Form {
-    match node.0.checked_sub(options.storage().0) {
-        None => Form::Member { many: word!(lang, "workers", "个工作节点") },
-        Some(0) => Form::Definite,
-        Some(_) => Form::Member { many: word!(lang, "servers", "台服务器") },
+        None => Role::member(worker(node, lang), word!(lang, "workers", "个工作节点")),
+        Some(0) => Role::definite(word!(lang, "storage", "存储节点")),
+        Some(number) => Role::member(format!("{product} {number}"), word!(lang, "servers", "台服务器")),
     }
 }
 

@@ -104,6 +104,12 @@ impl Labels {
         Labels(self.0, self.1.filter(|_| keeps_job))
     }
 
+    /// The node that `instance` names.
+    pub fn target(&self) -> Option<NodeId> {
+        let [instance, ..] = self.0;
+        instance.checked_sub(1).map(NodeId)
+    }
+
     /// The name and value of each label that is present.
     pub fn pairs(&self) -> Vec<(&'static str, String)> {
         let present = LABEL_NAMES.into_iter().zip(self.0).filter(|(_, value)| *value != 0);

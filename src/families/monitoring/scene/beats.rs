@@ -5,7 +5,7 @@ use lamplight_scene::model::Tone;
 use lamplight_scene::playback::{Cue, Parties};
 use lamplight_scene::{Lang, say};
 
-use crate::protocol::{Message as M, Reason as R};
+use crate::protocol::{Message as M, PROMETHEUS, Reason as R};
 
 pub(super) fn cue(message: &M, from: &Parties, to: &Parties, lang: Lang) -> Option<Cue> {
     let s = from.s();
@@ -59,8 +59,9 @@ pub(super) fn outcome(why: &R, who: &Parties, lang: Lang) -> Option<String> {
         R::Expires => say!(lang, "The alerts expire without renewal.", "告警未获续期而过期。"),
         R::WatchdogPages => say!(
             lang,
-            "The watchdog pages about Prometheus's silence.",
-            "看门狗等待 Prometheus 超时，发出告警通知。"
+            "The watchdog pages about {}'s silence.",
+            "看门狗等待 {} 超时，发出告警通知。",
+            who.other(PROMETHEUS)
         ),
         R::Finds { hits } => say!(lang, "It finds {hits} hit{}.", "找到 {hits} 条结果{:.0}。", plural(hits)),
         R::Indexes { .. } => say!(lang, "{who} add{s} the lines.", "{who} 存入这批日志。"),

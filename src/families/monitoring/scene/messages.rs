@@ -2,12 +2,12 @@
 
 use lamplight_scene::lang::{plural, time};
 use lamplight_scene::model::{Field, Tone};
-use lamplight_scene::names::Names;
+use lamplight_scene::names::{Names, given_or};
 use lamplight_scene::portray::Face;
 use lamplight_scene::{Lang, say, word};
 
 use super::{commands, names, seconds};
-use crate::protocol::metrics::{COUNT, QUEUE, REJECTED, SERVED, SUM};
+use crate::protocol::metrics::{COUNT, Labels, QUEUE, REJECTED, SERVED, SUM};
 use crate::protocol::{Answer, Line, Message, Record};
 
 pub(super) fn face(kind: u8) -> Face {
@@ -81,7 +81,7 @@ pub(super) fn fields(message: &Message, lang: Lang) -> Vec<Field> {
             vec![timestamp(at_ms), Field::shown(word!(lang, "firing", "触发中"), names(firing))]
         }
         Message::Bulk(lines) => {
-            lines.iter().map(|line| Field::shown(id_text(line.id), line_text(line))).collect()
+            lines.iter().map(|line| Field::shown(id_text(line.id), line_text(line, &lang))).collect()
         }
         Message::BulkAck(last) => vec![Field::shown(word!(lang, "last line", "最后一行"), id_text(*last))],
     }
@@ -93,8 +93,18 @@ pub(super) fn id_text(id: u64) -> String {
 }
 
 /// A line in the syntax of a search.
-fn line_text(line: &Line) -> String {
-    format!("host:{} request:{} status:{} level:{}", line.host, line.request, line.status, line.level())
+fn line_text(line: &Line, names: &dyn Names) -> String {
+    let host = given_or(line.host, names, &line.host.to_string());
+    format!("host:{host} request:{} status:{} level:{}", line.request, line.status, line.level())
+}
+
+fn labels_text(labels: &Labels, names: &dyn Names) -> String {
+    let pair = |(label, value): (&str, String)| {
+        let target = labels.target().filter(|_| label == "instance");
+        let value = target.map(|node| given_or(node, names, &value)).unwrap_or(value);
+        format!("{label}=\"{value}\"")
+    };
+    labels.pairs().into_iter().map(pair).collect::<Vec<_>>().join(",")
 }
 
 pub(super) fn record_text(record: &Record, lang: Lang) -> String {
@@ -115,12 +125,14 @@ pub(super) fn answer_text(answer: &Answer, names: &dyn Names) -> String {
     match answer {
         Answer::Vector(vector) if vector.is_empty() => say!(lang, "no data", "没有数据"),
         Answer::Vector(vector) => {
-            let elements =
-                vector.iter().map(|(labels, value)| format!("{labels} {value}").trim_start().to_owned());
+            let elements = vector.iter().map(|(labels, value)| {
+                format!("{} {value}", labels_text(labels, names)).trim_start().to_owned()
+            });
             elements.collect::<Vec<_>>().join("; ")
         }
         Answer::Hits(hits, lines) => {
-            let mut newest: String = lines.iter().map(|line| format!(" [{}]", line_text(line))).collect();
+            let mut newest: String =
+                lines.iter().map(|line| format!(" [{}]", line_text(line, names))).collect();
             if *hits > lines.len() as u64 {
                 newest.push_str(" …");
             }

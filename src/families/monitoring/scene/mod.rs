@@ -19,7 +19,8 @@ use lamplight_scene::chart::Chart;
 use lamplight_scene::facts::{ClusterFactOf, FactOf, Verb};
 use lamplight_scene::model::{Cell, Field, Prompt, Table, Tone};
 use lamplight_scene::moment::Moment;
-use lamplight_scene::names::{Form, Names};
+use lamplight_scene::names::{Names, Role as NodeRole};
+use lamplight_scene::option_group::SetupForm;
 use lamplight_scene::picture::Picture;
 use lamplight_scene::playback::{Cue, Parties};
 use lamplight_scene::portray::{Face, Portrait, Portray};
@@ -105,8 +106,9 @@ impl Portray for Monitoring {
         word!(lang, "Scrapes metrics, fires alerts and ships logs.", "抓取指标、触发告警并传送日志。")
     }
 
-    fn omitted_options() -> Vec<(&'static str, SettingValue)> {
-        vec![("prometheus_3", SettingValue::Switch(false))]
+    fn setup_form(_: Lang) -> SetupForm {
+        let omitted = vec![("prometheus_3", SettingValue::Switch(false))];
+        SetupForm { omitted, ..SetupForm::default() }
     }
 
     fn option_label(field: &str, lang: Lang) -> Option<&'static str> {
@@ -176,12 +178,8 @@ impl Portray for Monitoring {
         commands::sliders(cluster, lang)
     }
 
-    fn role_name(node: NodeId, _: &Options, lang: Lang) -> Option<String> {
-        Some(roles::name(node, lang))
-    }
-
-    fn role_form(node: NodeId, _: u16, _: &Options, lang: Lang) -> Form {
-        roles::form(node, lang)
+    fn role(node: NodeId, _: Option<u16>, _: &Options, lang: Lang) -> Option<NodeRole> {
+        Some(roles::role(node, lang))
     }
 
     fn face(kind: u8) -> Face {
@@ -237,8 +235,13 @@ impl Portray for Monitoring {
     }
 
     fn headline_text(headline: &Headline, lang: Lang) -> String {
+        Self::named_headline(headline, &lang)
+    }
+
+    fn named_headline(headline: &Headline, machines: &dyn Names) -> String {
+        let lang = machines.lang();
         let mut text = match headline.firing.as_deref() {
-            None => say!(lang, "Prometheus is down.", "Prometheus 未运行。"),
+            None => say!(lang, "{} is down.", "{} 未运行。", roles::prometheus(machines)),
             Some([]) => say!(lang, "No alert is firing.", "没有告警触发。"),
             Some(firing) => say!(lang, "Firing: {}.", "触发中：{}。", names(firing)),
         };

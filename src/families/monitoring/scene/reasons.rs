@@ -5,7 +5,7 @@ use lamplight_scene::lang::{plural, time};
 use lamplight_scene::names::Names;
 use lamplight_scene::say;
 
-use super::roles::verb_ending;
+use super::roles::{index, pager, prometheus, verb_ending};
 use super::seconds;
 use crate::protocol::Reason;
 
@@ -107,8 +107,9 @@ pub(super) fn text(why: &Reason, id: NodeId, names: &dyn Names) -> String {
         ),
         R::Ships { lines } => say!(
             lang,
-            "{node} ships {lines} log line{} to the index.",
-            "{node} 向索引发送 {lines} 行日志。{:.0}",
+            "{node} ships {lines} log line{1} to {0}.",
+            "{node} 向{0}发送 {lines} 行日志。{1:.0}",
+            index(names),
             plural(lines)
         ),
         R::Retries { lines } => say!(
@@ -196,8 +197,9 @@ pub(super) fn text(why: &Reason, id: NodeId, names: &dyn Names) -> String {
         R::Resolves { name } => say!(lang, "{name} stops firing at {node}.", "{name} 在 {node} 上解除。"),
         R::Notifies => say!(
             lang,
-            "{node} tells the pager which rules are firing.",
-            "{node} 告知通知器哪些规则正在触发。"
+            "{node} tells {} which rules are firing.",
+            "{node} 告知{}哪些规则正在触发。",
+            pager(names)
         ),
         R::AnswersQuery { series } => say!(
             lang,
@@ -217,18 +219,21 @@ pub(super) fn text(why: &Reason, id: NodeId, names: &dyn Names) -> String {
         }
         R::NoNewAlert => say!(
             lang,
-            "{node} hears from Prometheus, and has no new alert to page about.",
-            "{node} 收到 Prometheus 的消息，没有需要通知的新告警。"
+            "{node} hears from {}, and has no new alert to page about.",
+            "{node} 收到 {} 的消息，没有需要通知的新告警。",
+            prometheus(names)
         ),
         R::Expires => say!(
             lang,
-            "{node}'s alerts expire, because no notification has renewed them.",
-            "Prometheus 没有再发来告警，{node} 上的告警过期。"
+            "{node}'s alerts expire, because no notification has renewed them.{:.0}",
+            "{} 没有再发来告警，{node} 上的告警过期。",
+            prometheus(names)
         ),
         R::WatchdogPages => say!(
             lang,
-            "{node}'s watchdog times out waiting for Prometheus, and pages the on-call engineer.",
-            "{node} 的看门狗等待 Prometheus 超时，通知值班工程师。"
+            "{node}'s watchdog times out waiting for {}, and pages the on-call engineer.",
+            "{node} 的看门狗等待 {} 超时，通知值班工程师。",
+            prometheus(names)
         ),
         R::IndexStarts { documents } => say!(
             lang,

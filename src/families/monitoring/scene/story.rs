@@ -4,6 +4,7 @@ use lamplight_scene::names::Names;
 use lamplight_scene::say;
 use lamplight_scene::story::{Clue, Harm, Kind, Topic};
 
+use super::roles;
 use crate::protocol::{Monitoring, Reason as R, Violation as V};
 
 pub(super) fn topics(clue: Clue<'_, Monitoring>) -> Vec<Topic> {
@@ -39,8 +40,9 @@ pub(super) fn harm(harm: Harm<'_, Monitoring>, names: &dyn Names) -> Option<Stri
     let Harm::Violation(V::NegativeRate { target }) = harm else { return None };
     Some(say!(
         names.lang(),
-        "Prometheus reports a negative request rate for {}.",
-        "Prometheus 报告 {} 的请求速率为负。",
+        "{} reports a negative request rate for {}.",
+        "{} 报告 {} 的请求速率为负。",
+        roles::prometheus(names),
         names.of(*target)
     ))
 }

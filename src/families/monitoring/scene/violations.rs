@@ -4,11 +4,12 @@ use lamplight_scene::lang::plural;
 use lamplight_scene::names::Names;
 use lamplight_scene::{say, word};
 
-use super::seconds;
+use super::{roles, seconds};
 use crate::protocol::Violation;
 
 pub(super) fn text(violation: &Violation, names: &dyn Names) -> (String, String) {
     let lang = names.lang();
+    let (prometheus, index, pager) = (roles::prometheus(names), roles::index(names), roles::pager(names));
     let (name, facts) = match *violation {
         Violation::NegativeRate { target } => (word!(lang, "Non-Negative Rate", "速率非负"), {
             let target = names.of(target);
@@ -38,8 +39,8 @@ pub(super) fn text(violation: &Violation, names: &dyn Names) -> (String, String)
             word!(lang, "Sample Durability", "样本持久性"),
             say!(
                 lang,
-                "Prometheus used the samples of {}, but restarted without them.",
-                "Prometheus 使用过 {} 的样本，重启后却没有它们。",
+                "{prometheus} used the samples of {}, but restarted without them.",
+                "{prometheus} 使用过 {} 的样本，重启后却没有它们。",
                 seconds(at_ms)
             ),
         ),
@@ -65,8 +66,8 @@ pub(super) fn text(violation: &Violation, names: &dyn Names) -> (String, String)
                 let server = names.of(server);
                 say!(
                     lang,
-                    "{server} discarded {lines} log line{} that the index had not made durable.",
-                    "{server} 丢弃了 {lines} 行尚未在索引中持久化的日志。{:.0}",
+                    "{server} discarded {lines} log line{} that {index} had not made durable.",
+                    "{server} 丢弃了 {lines} 行尚未在{index}中持久化的日志。{:.0}",
                     plural(lines)
                 )
             })
@@ -75,16 +76,16 @@ pub(super) fn text(violation: &Violation, names: &dyn Names) -> (String, String)
             word!(lang, "Index Durability", "索引持久性"),
             say!(
                 lang,
-                "the index acknowledged a document count of {acknowledged}, but restarted with {recovered}.",
-                "索引曾确认 {acknowledged} 个文档，重启后却只有 {recovered} 个。"
+                "{index} acknowledged a document count of {acknowledged}, but restarted with {recovered}.",
+                "{index}曾确认 {acknowledged} 个文档，重启后却只有 {recovered} 个。"
             ),
         ),
         Violation::Idempotence { copies } => (
             word!(lang, "Idempotent Indexing", "幂等写入"),
             say!(
                 lang,
-                "document IDs must be unique, but the index has stored {copies} duplicate{}.",
-                "文档 ID 必须唯一，但索引已存入 {copies} 个重复文档。{:.0}",
+                "document IDs must be unique, but {index} has stored {copies} duplicate{}.",
+                "文档 ID 必须唯一，但{index}已存入 {copies} 个重复文档。{:.0}",
                 plural(copies)
             ),
         ),
@@ -109,8 +110,8 @@ pub(super) fn text(violation: &Violation, names: &dyn Names) -> (String, String)
             word!(lang, "Alert Resolution", "告警解除"),
             say!(
                 lang,
-                "{name} has resolved, but Prometheus did not notify the pager.",
-                "{name} 已解除，但 Prometheus 没有告知通知器。"
+                "{name} has resolved, but {prometheus} did not notify {pager}.",
+                "{name} 已解除，但 {prometheus} 没有告知{pager}。"
             ),
         ),
     };

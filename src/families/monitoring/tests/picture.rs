@@ -21,7 +21,7 @@ fn a_crashed_prometheus_is_not_shown_at_work() {
     for fact in [
         "Prometheus down",
         "3 servers slow",
-        r#""HighLatency", short: Some("alert") }), content: Empty"#,
+        r#""HighLatency", short: Some("alert"), shorter: [] }), content: Empty"#,
         "Prometheus is silent, so the watchdog paged",
     ] {
         assert!(picture.contains(fact), "{fact}");

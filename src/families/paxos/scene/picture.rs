@@ -1,6 +1,7 @@
 //! What the pictures of Paxos and Multi-Paxos have in common.
 
 use lamplight_protocol::NodeSet;
+use lamplight_scene::names::Names;
 use lamplight_scene::picture::Label;
 use lamplight_scene::{Lang, say, word};
 
@@ -27,10 +28,11 @@ pub(super) fn quoted(value: &str) -> String {
 }
 
 /// Up to two names, or else their number.
-pub(super) fn names(nodes: NodeSet, lang: Lang) -> String {
+pub(super) fn few(nodes: NodeSet, names: &dyn Names) -> String {
+    let lang = names.lang();
     match nodes.len() {
         count @ 3.. => say!(lang, "{count} nodes", "{count} 个节点"),
-        _ => nodes.iter().map(|node| node.to_string()).collect::<Vec<_>>().join(word!(lang, " and ", " 和 ")),
+        _ => nodes.iter().map(|node| names.of(node)).collect::<Vec<_>>().join(word!(lang, " and ", " 和 ")),
     }
 }
 
@@ -52,8 +54,8 @@ pub(super) fn quorum_note(quorums: Quorums, acceptors: u16, lang: Lang) -> Strin
     )
 }
 
-pub(super) fn duel_note(rivals: NodeSet, back_off: bool, lang: Lang) -> String {
-    let rivals = names(rivals, lang);
+pub(super) fn duel_note(rivals: NodeSet, back_off: bool, names: &dyn Names) -> String {
+    let (lang, rivals) = (names.lang(), few(rivals, names));
     if back_off {
         return say!(lang, "{rivals} compete: the higher ballot wins.", "{rivals} 在竞争：编号高者胜出。");
     }

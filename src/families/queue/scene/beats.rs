@@ -4,6 +4,7 @@ use lamplight_scene::model::Tone;
 use lamplight_scene::playback::{Cue, Parties};
 use lamplight_scene::{Lang, say};
 
+use super::messages;
 use crate::protocol::{Error, Fetched, Message, Reason as R};
 
 pub(super) fn cue(message: &Message, from: &Parties, to: &Parties, lang: Lang) -> Option<Cue> {
@@ -17,6 +18,9 @@ pub(super) fn cue(message: &Message, from: &Parties, to: &Parties, lang: Lang) -
             [only] => cue.face(only.item.to_string()),
             [first, .., last] => cue.face(format!("{}…{}", first.item, last.item)),
         },
+        Message::AlterPartition(_) | Message::Metadata(_) => {
+            cue.face(messages::gist(message, lang, |node| from.other(node)))
+        }
         _ => cue,
     })
 }

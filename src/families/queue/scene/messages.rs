@@ -1,13 +1,12 @@
 //! How messages and disk records look and read.
 
-use lamplight_protocol::Participant;
+use lamplight_protocol::{NodeId, Participant};
 use lamplight_raft::group;
 use lamplight_scene::model::Tone;
 use lamplight_scene::names::Names;
 use lamplight_scene::portray::Face;
 use lamplight_scene::{Lang, say, word};
 
-use super::roles;
 use crate::protocol::{Error, Fetched, Image, Item, Message, Queue, Record};
 
 fn kind_name(kind: u8) -> &'static str {
@@ -120,7 +119,7 @@ pub(super) fn content(message: &Message, names: &dyn Names) -> String {
 }
 
 /// The one field that a message's pill shows. Partition 0 is not named, because it is usually the only one.
-pub(super) fn gist(message: &Message, lang: Lang) -> String {
+pub(super) fn gist(message: &Message, lang: Lang, broker: impl Fn(NodeId) -> String) -> String {
     let of = |partition: u8, text: String| if partition == 0 { text } else { format!("p{partition} {text}") };
     let record = |item: Item| say!(lang, "record {item}", "记录 {item}");
     match message {
@@ -158,14 +157,14 @@ pub(super) fn gist(message: &Message, lang: Lang) -> String {
             } else {
                 word!(lang, "remove", "移除")
             };
-            of(request.partition, format!("{verb} {}", roles::broker(request.follower)))
+            of(request.partition, format!("{verb} {}", broker(request.follower)))
         }
         Message::OffsetCommit(commit) => {
             of(commit.partition, say!(lang, "offset {}", "位移 {}", commit.offset))
         }
         Message::Raft(message) => say!(lang, "term {}", "任期 {}", message.term()),
         Message::Metadata(metadata) => match metadata.partitions.as_slice() {
-            [only] => match only.leader.map(roles::broker) {
+            [only] => match only.leader.map(broker) {
                 Some(leader) => say!(lang, "{leader} leads", "{leader} 当选"),
                 None => say!(lang, "no leader", "没有领导者"),
             },

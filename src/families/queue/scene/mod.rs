@@ -16,7 +16,8 @@ use lamplight_scene::facts::{ClusterFactOf, FactOf, Verb};
 use lamplight_scene::grid::Grid;
 use lamplight_scene::model::{Cell, Field, Outline, Prompt, Row, Table, Tone};
 use lamplight_scene::moment::Moment;
-use lamplight_scene::names::{Form, Names, Roles};
+use lamplight_scene::names::{self, Names, Roles};
+use lamplight_scene::option_group::SetupForm;
 use lamplight_scene::picture::Picture;
 use lamplight_scene::playback::{Cue, Parties};
 use lamplight_scene::portray::{Face, Portrait, Portray};
@@ -93,12 +94,13 @@ impl Portray for Queue {
         )
     }
 
-    fn omitted_options() -> Vec<(&'static str, SettingValue)> {
-        vec![
+    fn setup_form(_: Lang) -> SetupForm {
+        let omitted = vec![
             ("auto_offset_reset", SettingValue::Word(String::new())),
             ("elect_last_known_leader", SettingValue::Switch(false)),
             ("compare_offsets_only", SettingValue::Switch(false)),
-        ]
+        ];
+        SetupForm { omitted, ..SetupForm::default() }
     }
 
     fn option_label(field: &str, lang: Lang) -> Option<&'static str> {
@@ -216,15 +218,11 @@ impl Portray for Queue {
     }
 
     fn message_gist(message: &Message, lang: Lang) -> String {
-        messages::gist(message, lang)
+        messages::gist(message, lang, roles::broker)
     }
 
-    fn role_name(node: NodeId, options: &Options, lang: Lang) -> Option<String> {
-        Some(roles::name(node, options, lang))
-    }
-
-    fn role_form(node: NodeId, _: u16, options: &Options, lang: Lang) -> Form {
-        roles::form(node, options, lang)
+    fn role(node: NodeId, _: Option<u16>, options: &Options, lang: Lang) -> Option<names::Role> {
+        Some(roles::role(node, options, lang))
     }
 
     fn face(kind: u8) -> Face {

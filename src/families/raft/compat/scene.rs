@@ -6,7 +6,7 @@ use lamplight_scene::circle::Circle;
 use lamplight_scene::facts::{FactOf, Verb};
 use lamplight_scene::model::{Cell, Field, Prompt, Quorum, Table, Tone};
 use lamplight_scene::names::Names;
-use lamplight_scene::option_group::OptionGroup;
+use lamplight_scene::option_group::SetupForm;
 use lamplight_scene::portray::{Face, Portrait, Portray, ViolationOf};
 use lamplight_scene::property::Property;
 use lamplight_scene::{Lang, Topic, word};
@@ -185,13 +185,13 @@ impl Portray for Raft {
         Server::rule_text(name, lang)
     }
 
-    fn rule_groups(lang: Lang) -> Vec<OptionGroup> {
-        let mut groups = Server::rule_groups(lang);
-        groups.retain_mut(|group| {
+    fn setup_form(lang: Lang) -> SetupForm {
+        let mut form = Server::setup_form(lang);
+        form.rule_groups.retain_mut(|group| {
             group.fields.retain(|name| Self::RULES.iter().any(|rule| rule.name == name));
             !group.fields.is_empty()
         });
-        groups
+        SetupForm { rule_groups: form.rule_groups, ..SetupForm::default() }
     }
 
     fn example_conditions(lang: Lang) -> Vec<Prompt> {

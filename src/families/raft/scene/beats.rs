@@ -181,10 +181,10 @@ fn base_outcome(why: &BaseReason, who: &Parties, lang: Lang) -> Option<String> {
         | R::RefusedOldTerm { candidate, .. }
         | R::RefusedOlderLastTerm { candidate, .. }
         | R::RefusedShorterLog { candidate, .. } => {
-            say!(lang, "{who} reject{s} {candidate}.", "{who} 拒绝 {candidate}。")
+            say!(lang, "{who} reject{s} {}.", "{who} 拒绝 {}。", who.other(*candidate))
         }
         R::IgnoredLeaderAlive { candidate, .. } => {
-            say!(lang, "{who} ignore{s} {candidate}.", "{who} 不理会 {candidate}。")
+            say!(lang, "{who} ignore{s} {}.", "{who} 不理会 {}。", who.other(*candidate))
         }
         R::AppendedForClient { index, .. } => {
             say!(lang, "{who} append{s} entry {index}.", "{who} 追加条目 {index}。")
@@ -203,6 +203,7 @@ fn base_outcome(why: &BaseReason, who: &Parties, lang: Lang) -> Option<String> {
         }
         R::ReadConfirmed { round: 0, .. } => say!(lang, "{who} serve{s} the read.", "{who} 执行读取。"),
         R::TransferBegins { to, .. } => {
+            let to = who.other(*to);
             say!(lang, "{who} start{s} handing leadership to {to}.", "{who} 开始向 {to} 移交领导权。")
         }
         R::ToldToTimeOutNow { .. } => say!(lang, "{who} campaign{s} at once.", "{who} 随即参选。"),

@@ -6,7 +6,7 @@ use lamplight_scene::{Lang, telling};
 use lamplight_scene::{say, word};
 use lamplight_sim::Cluster;
 
-use super::membership::names;
+use super::membership::listed;
 use crate::group::{Group, LogPayload, Options, Role, Server, Tally};
 
 /// How things stand. A node that is paused does nothing, so it neither leads nor stands here.
@@ -167,7 +167,8 @@ where
 /// `2 of (n1 n2 n3)`, or without the names if they would not fit in a line.
 fn majority_of(voters: NodeSet, lang: Lang) -> String {
     let needed = Tally::of(voters, voters).needed();
-    let voters = if voters.len() > 5 { voters.len().to_string() } else { format!("({})", names(voters)) };
+    let voters =
+        if voters.len() > 5 { voters.len().to_string() } else { format!("({})", listed(voters, &lang)) };
     say!(lang, "{needed} of {voters}", "{voters} 中的 {needed} 个")
 }
 

@@ -3,6 +3,7 @@
 use lamplight_protocol::key_value::Store;
 use lamplight_protocol::{NodeId, NodeSet};
 use lamplight_scene::model::{Cell, Field, Prompt, Quorum, Tone};
+use lamplight_scene::names::Names;
 use lamplight_scene::{Lang, say, word};
 use lamplight_sim::Address;
 
@@ -11,15 +12,18 @@ use crate::group::{Configuration, Group, LogPayload, Operation, Tally};
 const OLD: Tone = Tone::Contender;
 const NEW: Tone = Tone::Good;
 
-/// `n1 n2 n3`, or a dash for the empty set.
-pub(super) fn names(nodes: NodeSet) -> String {
-    let names: Vec<String> = nodes.iter().map(|node| node.to_string()).collect();
-    if names.is_empty() { "–".to_owned() } else { names.join(" ") }
+/// `n1 n2 n3`, or a dash for the empty set. A script's names may contain spaces, so they get commas.
+pub(super) fn listed(nodes: NodeSet, names: &dyn Names) -> String {
+    let is_named = nodes.iter().any(|node| names.role(node).is_some());
+    let separator = if is_named { word!(names.lang(), ", ", "、") } else { " " };
+    let all: Vec<String> = nodes.iter().map(|node| names.of(node)).collect();
+    if all.is_empty() { "–".to_owned() } else { all.join(separator) }
 }
 
-pub(super) fn configuration_text(configuration: &Configuration, lang: Lang) -> String {
-    let (old, new, learners) =
-        (names(configuration.old_voters), names(configuration.voters), names(configuration.learners));
+pub(super) fn configuration_text(configuration: &Configuration, names: &dyn Names) -> String {
+    let lang = names.lang();
+    let [old, new, learners] =
+        [configuration.old_voters, configuration.voters, configuration.learners].map(|it| listed(it, names));
     let voters = match configuration.is_joint() {
         true => say!(lang, "joint: old {old}, new {new}", "联合配置：旧 {old}，新 {new}"),
         false => say!(lang, "voters {new}", "投票成员 {new}"),
@@ -60,7 +64,7 @@ pub(crate) fn badge<P: LogPayload<Store>>(node: &Group<Store, P>, lang: Lang) ->
         tone,
         settled,
         changed: false,
-        hint: configuration_text(configuration, lang),
+        hint: configuration_text(configuration, &lang),
     })
 }
 
@@ -106,7 +110,7 @@ pub(super) fn fields<P: LogPayload<Store>>(
 ) -> Vec<Field> {
     let mut fields = Vec::new();
     if has_spares || node.configuration_index() > 0 {
-        let text = configuration_text(node.configuration(), lang);
+        let text = configuration_text(node.configuration(), &lang);
         fields.push(Field::new("configuration", word!(lang, "configuration", "配置"), text).hint(word!(
             lang,
             "the latest configuration in its log, committed or not",
@@ -114,7 +118,7 @@ pub(super) fn fields<P: LogPayload<Store>>(
         )));
     }
     if let Some(requested) = node.requested_configuration() {
-        let text = configuration_text(requested, lang);
+        let text = configuration_text(requested, &lang);
         fields.push(
             Field::new("requested_configuration", word!(lang, "requested", "请求的配置"), text).hint(word!(
                 lang,

@@ -97,7 +97,7 @@ pub(crate) fn fields<P: LogPayload<Store>>(message: &MessageOf<P>, lang: Lang) -
             put(word!(lang, "round", "轮次"), append.round.to_string());
             for (at, entry) in append.entries.as_slice().iter().enumerate() {
                 let index = append.previous_log_index + 1 + at as u64;
-                let (term, payload) = (entry.term, payload_text(&entry.payload, lang));
+                let (term, payload) = (entry.term, payload_text(&entry.payload, &lang));
                 put(
                     &say!(lang, "entry {index}", "条目 {index}"),
                     say!(lang, "term {term}, {payload}", "任期 {term}，{payload}"),

@@ -30,7 +30,7 @@ use lamplight_scene::model::Prompt;
 use lamplight_scene::model::{Cell, Field, Quorum, Table, Tone};
 use lamplight_scene::moment::Moment;
 use lamplight_scene::names::Names;
-use lamplight_scene::option_group::OptionGroup;
+use lamplight_scene::option_group::SetupForm;
 use lamplight_scene::picture::Picture;
 use lamplight_scene::playback::traffic::TokenLabel;
 use lamplight_scene::playback::{Because, Cue, Decision, Parties};
@@ -79,15 +79,16 @@ fn loss_text(loss: DiskLoss, lang: Lang) -> &'static str {
     }
 }
 
-pub(super) fn payload_text<P: LogPayload<Store>>(payload: &P, lang: Lang) -> String {
+pub(super) fn payload_text<P: LogPayload<Store>>(payload: &P, names: &dyn Names) -> String {
+    let lang = names.lang();
     match payload.view() {
         PayloadRef::NoOp => word!(lang, "no-op", "空操作").to_owned(),
         PayloadRef::Command(Some((client, _)), command) => {
-            format!("{client}: {}", key_value::command_text(command))
+            format!("{}: {}", names.party(client.into()), key_value::command_text(command))
         }
         PayloadRef::Command(None, command) => key_value::command_text(command),
-        PayloadRef::Readmit(node, _) => say!(lang, "readmit {node}", "重新接纳 {node}"),
-        PayloadRef::Configuration(configuration) => membership::configuration_text(configuration, lang),
+        PayloadRef::Readmit(node, _) => say!(lang, "readmit {}", "重新接纳 {}", names.of(node)),
+        PayloadRef::Configuration(configuration) => membership::configuration_text(configuration, names),
     }
 }
 
@@ -141,14 +142,16 @@ impl Portray for Server {
         true
     }
 
-    fn omitted_options() -> Vec<(&'static str, SettingValue)> {
-        vec![
+    fn setup_form(lang: Lang) -> SetupForm {
+        let omitted = vec![
             ("follower_reads", SettingValue::Switch(false)),
             (
                 "clock_drift_ppm_max",
                 SettingValue::Figure(crate::group::Options::default().clock_drift_ppm_max.into()),
             ),
-        ]
+        ];
+        let rule_groups = rule_groups::all(lang);
+        SetupForm { omitted, rule_groups, ..SetupForm::default() }
     }
 
     fn option_label(field: &str, lang: Lang) -> Option<&'static str> {
@@ -159,7 +162,8 @@ impl Portray for Server {
         Some(picture::of(moment))
     }
 
-    fn pill(body: &Body<Self>, _: &ClusterSetup<Self>, lang: Lang) -> Option<TokenLabel> {
+    fn pill(body: &Body<Self>, _: &ClusterSetup<Self>, names: &dyn Names) -> Option<TokenLabel> {
+        let lang = names.lang();
         // The whole text of a refusal is too long for a token.
         let Body::Answer { answer, .. } = body else { return None };
         let name = match answer {
@@ -396,10 +400,6 @@ impl Portray for Server {
         properties::rule_text(name, lang)
     }
 
-    fn rule_groups(lang: Lang) -> Vec<OptionGroup> {
-        rule_groups::all(lang)
-    }
-
     fn example_conditions(lang: Lang) -> Vec<Prompt> {
         properties::examples(lang)
     }
@@ -438,7 +438,7 @@ pub(crate) fn portrait<P: LogPayload<Store>>(node: &Group<Store, P>, lang: Lang)
                 tone: Tone::Era(entry.term),
                 settled: committed,
                 changed: false,
-                hint: entry_hint(index, entry.term, &entry.payload, committed, lang),
+                hint: entry_hint(index, entry.term, &entry.payload, committed, &lang),
             }
         })
         .collect();
@@ -494,7 +494,7 @@ pub(crate) fn fields<P: LogPayload<Store>>(
         fields.push(Field::new("kept_out", word!(lang, "quarantined", "已停用"), loss_text(out.loss, lang)));
     }
     if let Some(votes) = node.votes() {
-        let list = membership::names;
+        let list = |nodes| membership::listed(nodes, &lang);
         fields.push(Field::new("votes", word!(lang, "votes granted", "赞成票"), list(votes.granted)));
         fields.push(Field::new("refusals", word!(lang, "votes denied", "反对票"), list(votes.refused)));
     }
@@ -536,7 +536,7 @@ pub(crate) fn extra_tables<P: LogPayload<Store>>(
 
 pub(crate) fn record_text<P: LogPayload<Store>>(record: &RecordOf<Store, P>, lang: Lang) -> String {
     match record {
-        RecordOf::Configuration { configuration, .. } => membership::configuration_text(configuration, lang),
+        RecordOf::Configuration { configuration, .. } => membership::configuration_text(configuration, &lang),
         RecordOf::Formatted { node } => say!(lang, "{node}'s disk", "{node} 的磁盘"),
         RecordOf::KeptOut => word!(lang, "quarantined", "已停用").to_owned(),
         RecordOf::HardState { term, voted_for } => match voted_for {
@@ -547,7 +547,7 @@ pub(crate) fn record_text<P: LogPayload<Store>>(record: &RecordOf<Store, P>, lan
             say!(lang, "snapshot to {}", "快照至 {}", snapshot.last_included_index)
         }
         RecordOf::LogStart { index, .. } => say!(lang, "log after {index}", "日志起于 {index} 之后"),
-        RecordOf::Entry { index, entry } => format!("{index}: {}", payload_text(&entry.payload, lang)),
+        RecordOf::Entry { index, entry } => format!("{index}: {}", payload_text(&entry.payload, &lang)),
     }
 }
 
@@ -556,9 +556,9 @@ pub(super) fn entry_hint<P: LogPayload<Store>>(
     term: u64,
     payload: &P,
     committed: bool,
-    lang: Lang,
+    names: &dyn Names,
 ) -> String {
-    let payload = payload_text(payload, lang);
+    let (lang, payload) = (names.lang(), payload_text(payload, names));
     let state = if committed {
         word!(lang, "committed", "已提交")
     } else {

@@ -60,7 +60,7 @@ struct Hints<'a, P> {
 
 impl<'a, P: LogPayload<Store>> Hints<'a, P> {
     fn of(&mut self, index: u64, entry: &'a EntryOf<P>, committed: bool) -> String {
-        let hint = || entry_hint(index, entry.term, &entry.payload, committed, self.lang);
+        let hint = || entry_hint(index, entry.term, &entry.payload, committed, &self.lang);
         let column = self.columns.get_mut((index - self.first) as usize);
         match column {
             Some(Some((known, was_committed, text))) if *known == entry && *was_committed == committed => {

@@ -67,7 +67,7 @@ fn a_finding_is_in_the_language_of_the_reader() {
 
 fn assert_grouped<P: Portray>() {
     let mut grouped: Vec<String> =
-        P::rule_groups(Lang::En).into_iter().flat_map(|group| group.fields).collect();
+        P::setup_form(Lang::En).rule_groups.into_iter().flat_map(|group| group.fields).collect();
     let mut names: Vec<&str> = P::RULES.iter().map(|rule| rule.name).collect();
     grouped.sort_unstable();
     names.sort_unstable();

@@ -168,7 +168,7 @@ pub(super) const CLUSTER_FACTS: &[ClusterFactOf<Swim>] = &[
 ];
 
 pub(super) fn fields(node: &Swim, options: &Options, lang: Lang) -> Vec<Field> {
-    let names = |key: &'static str, name: &str, nodes| Field::new(key, name, words::names(nodes, lang));
+    let names = |key: &'static str, name: &str, nodes| Field::new(key, name, words::names(nodes, &lang));
     let mut fields = vec![
         Field::new("state", word!(lang, "state", "状态"), state(node, lang).1),
         names("members", word!(lang, "members", "成员"), node.listed(State::is_member)),

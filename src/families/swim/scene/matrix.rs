@@ -3,6 +3,7 @@
 use lamplight_protocol::NodeId;
 use lamplight_scene::grid::{Grid, GridKey, GridRow, KeyStyle};
 use lamplight_scene::model::{Cell, Row, Table, Tone};
+use lamplight_scene::names::Names;
 use lamplight_scene::{Lang, say, word};
 use lamplight_sim::{Address, Cluster};
 
@@ -42,7 +43,8 @@ pub(super) fn text(belief: Belief, has_room: bool, lang: Lang) -> String {
     if belief.incarnation == 0 { state.to_owned() } else { format!("{state} {}", belief.incarnation) }
 }
 
-pub(super) fn hint(id: NodeId, of: NodeId, belief: Belief, options: &Options, lang: Lang) -> String {
+pub(super) fn hint(id: NodeId, of: NodeId, belief: Belief, options: &Options, names: &dyn Names) -> String {
+    let (lang, id, of) = (names.lang(), names.of(id), names.of(of));
     let entry = match options.detector.probes() {
         true => words::belief(belief, lang),
         false => words::state(belief.state, lang).to_owned(),
@@ -67,7 +69,7 @@ fn cells(id: NodeId, node: Option<&Swim>, options: &Options, lang: Lang) -> Vec<
             tone: tone(belief.state),
             settled: of != id,
             changed: false,
-            hint: hint(id, of, belief, options, lang),
+            hint: hint(id, of, belief, options, &lang),
         })
     };
     (0..).map(NodeId).zip(view).map(cell).collect()

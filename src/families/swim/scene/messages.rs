@@ -1,5 +1,6 @@
 //! Messages in words.
 
+use lamplight_protocol::NodeId;
 use lamplight_scene::model::{Field, Tone};
 use lamplight_scene::portray::Face;
 use lamplight_scene::{Lang, say, word};
@@ -21,20 +22,20 @@ pub(super) fn face(kind: u8) -> Face {
 }
 
 /// A PingReq's target, or else the gravest news that a message carries.
-pub(super) fn gist(message: &Message, lang: Lang) -> String {
+pub(super) fn gist(message: &Message, name: &dyn Fn(NodeId) -> String, lang: Lang) -> String {
     if let Kind::PingReq(_, target) = message.kind {
-        return say!(lang, "ping {target} for me", "代我探测 {target}");
+        return say!(lang, "ping {} for me", "代我探测 {}", name(target));
     }
     let gravest = [State::Dead, State::Suspect, State::Left, State::Alive]
         .into_iter()
         .find_map(|state| message.updates.iter().find(|update| update.belief.state == state));
-    let claim = |node, state| match state {
+    let claim = |node: String, state| match state {
         State::Left => say!(lang, "“{node} has left”", "“{node} 已退出”"),
         _ => say!(lang, "“{node} is {}”", "“{node} {}”", words::state(state, lang)),
     };
     let more = if message.updates.len() > 1 { say!(lang, " and more", "等") } else { String::new() };
     let Some(update) = gravest else { return String::new() };
-    let claim = claim(update.node, update.belief.state);
+    let claim = claim(name(update.node), update.belief.state);
     match update.belief.incarnation {
         0 => claim + &more,
         number => say!(lang, "{claim} (inc. {number}){more}", "{claim}（inc. {number}）{more}"),

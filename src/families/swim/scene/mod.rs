@@ -18,6 +18,8 @@ use lamplight_scene::grid::Grid;
 use lamplight_scene::lang::time;
 use lamplight_scene::model::{Field, Prompt, Table, Tone};
 use lamplight_scene::moment::Moment;
+use lamplight_scene::names::Names;
+use lamplight_scene::option_group::SetupForm;
 use lamplight_scene::picture::Picture;
 use lamplight_scene::playback::{Cue, Parties};
 use lamplight_scene::portray::{Face, Portrait, Portray};
@@ -81,8 +83,9 @@ impl Portray for Swim {
         )
     }
 
-    fn omitted_options() -> Vec<(&'static str, SettingValue)> {
-        vec![("fixed_ack_timeout", SettingValue::Switch(false))]
+    fn setup_form(_: Lang) -> SetupForm {
+        let omitted = vec![("fixed_ack_timeout", SettingValue::Switch(false))];
+        SetupForm { omitted, ..SetupForm::default() }
     }
 
     fn option_label(field: &str, lang: Lang) -> Option<&'static str> {
@@ -143,7 +146,7 @@ impl Portray for Swim {
     }
 
     fn message_gist(message: &Message, lang: Lang) -> String {
-        messages::gist(message, lang)
+        messages::gist(message, &|node| node.to_string(), lang)
     }
 
     fn face(kind: u8) -> Face {
@@ -184,10 +187,10 @@ impl Portray for Swim {
         let Headline { dead, suspected, detection_us, false_positives } = *headline;
         let mut text = String::new();
         if !dead.is_empty() {
-            text += &say!(lang, "Marked dead: {}. ", "被标记为死亡：{}。", words::names(dead, lang));
+            text += &say!(lang, "Marked dead: {}. ", "被标记为死亡：{}。", words::names(dead, &lang));
         }
         if !suspected.is_empty() {
-            text += &say!(lang, "Suspected: {}. ", "被怀疑：{}。", words::names(suspected, lang));
+            text += &say!(lang, "Suspected: {}. ", "被怀疑：{}。", words::names(suspected, &lang));
         }
         if text.is_empty() {
             text += word!(lang, "No node is suspected or marked dead. ", "没有节点被怀疑或被标记为死亡。");
@@ -267,9 +270,13 @@ impl Portray for Swim {
     }
 
     fn answer_text(answer: &Answer, lang: Lang) -> String {
+        Self::named_answer(answer, &lang)
+    }
+
+    fn named_answer(answer: &Answer, names: &dyn Names) -> String {
         match answer {
-            Answer::Members(_, members) => words::names(*members, lang),
-            Answer::Unavailable => say!(lang, "unavailable", "不可用"),
+            Answer::Members(_, members) => words::names(*members, names),
+            Answer::Unavailable => say!(names.lang(), "unavailable", "不可用"),
         }
     }
 

@@ -19,7 +19,8 @@ use lamplight_protocol::{NodeId, Participant, RuleSet, Standing, Watched};
 use lamplight_scene::facts::{ClusterFactOf, FactOf, Verb};
 use lamplight_scene::model::{Field, Outline, Prompt, Table, Tone};
 use lamplight_scene::moment::Moment;
-use lamplight_scene::names::{Form, Names};
+use lamplight_scene::names::{Names, Role};
+use lamplight_scene::option_group::SetupForm;
 use lamplight_scene::picture::Picture;
 use lamplight_scene::playback::traffic::TokenLabel;
 use lamplight_scene::playback::{Cue, Parties};
@@ -76,11 +77,12 @@ impl Portray for Transactions {
         )
     }
 
-    fn omitted_options() -> Vec<(&'static str, SettingValue)> {
-        vec![
+    fn setup_form(_: Lang) -> SetupForm {
+        let omitted = vec![
             ("hold_safe_point", SettingValue::Switch(false)),
             ("probe_destination", SettingValue::Switch(false)),
-        ]
+        ];
+        SetupForm { omitted, ..SetupForm::default() }
     }
 
     fn option_label(field: &str, lang: Lang) -> Option<&'static str> {
@@ -146,12 +148,8 @@ impl Portray for Transactions {
         Outline::Card
     }
 
-    fn role_name_among(node: NodeId, nodes: u16, options: &Options, lang: Lang) -> Option<String> {
-        Some(names::node(node, nodes, options, lang))
-    }
-
-    fn role_form(node: NodeId, nodes: u16, options: &Options, lang: Lang) -> Form {
-        names::form(node, nodes, options, lang)
+    fn role(node: NodeId, nodes: Option<u16>, options: &Options, lang: Lang) -> Option<Role> {
+        Some(names::role(node, nodes?, options, lang))
     }
 
     fn face(kind: u8) -> Face {
@@ -160,10 +158,6 @@ impl Portray for Transactions {
 
     fn replica_group(node: NodeId, nodes: u16, options: &Options) -> Option<u16> {
         options.group_of(node, nodes).map(|group| options.members(group, nodes).start)
-    }
-
-    fn group_name(node: NodeId, nodes: u16, options: &Options, lang: Lang) -> Option<String> {
-        options.group_of(node, nodes).map(|group| names::group(group, lang))
     }
 
     fn portrait(&self, _: NodeId, _: &Options, lang: Lang) -> Portrait {
@@ -210,12 +204,12 @@ impl Portray for Transactions {
         Some(picture::picture(moment))
     }
 
-    fn pill(body: &Body<Self>, _: &ClusterSetup<Self>, lang: Lang) -> Option<TokenLabel> {
+    fn pill(body: &Body<Self>, _: &ClusterSetup<Self>, names: &dyn Names) -> Option<TokenLabel> {
         // With the values that a transaction has read, its outcome is too long for a token.
         let Body::Answer { answer: Answer::Committed { start_ts, commit_ts: Some(_), .. }, .. } = body else {
             return None;
         };
-        let name = say!(lang, "T{start_ts} committed", "T{start_ts} 已提交");
+        let name = say!(names.lang(), "T{start_ts} committed", "T{start_ts} 已提交");
         Some(TokenLabel { name, face: String::new(), tone: Tone::Plain })
     }
 

@@ -2,31 +2,25 @@
 
 use lamplight_protocol::{NodeId, Participant};
 use lamplight_scene::lang::plural;
-use lamplight_scene::names::Form;
+use lamplight_scene::names::Role;
 use lamplight_scene::{Lang, say, word};
 
 use crate::protocol::{GroupId, Key, Options, ShardId, Slots, Timestamp, Transactions, WriteSkew};
 
 /// `gateway 1`, `PD 2` or `shard 1a`. A shard's replicas have letters, because its number is taken.
-pub(super) fn node(node: NodeId, nodes: u16, options: &Options, lang: Lang) -> String {
+pub(super) fn role(node: NodeId, nodes: u16, options: &Options, lang: Lang) -> Role {
     let Some(id) = options.group_of(node, nodes) else {
-        return say!(lang, "gateway {}", "网关 {}", node.index() + 1);
+        let name = say!(lang, "gateway {}", "网关 {}", node.index() + 1);
+        return Role::member(name, word!(lang, "gateways", "个网关"));
     };
     let position = node.0.saturating_sub(options.members(id, nodes).start);
-    match id {
+    let name = match id {
         GroupId::Pd => format!("PD {}", position + 1),
         GroupId::Shard(id) => {
             format!("{}{}", shard(id, lang), ('a'..='z').nth(position.into()).unwrap_or('?'))
         }
-    }
-}
-
-/// The grammar of [`node`].
-pub(super) fn form(node: NodeId, nodes: u16, options: &Options, lang: Lang) -> Form {
-    match options.group_of(node, nodes) {
-        None => Form::Member { many: word!(lang, "gateways", "个网关") },
-        Some(_) => Form::Member { many: word!(lang, "replicas", "个副本") },
-    }
+    };
+    Role { group: Some(group(id, lang)), ..Role::member(name, word!(lang, "replicas", "个副本")) }
 }
 
 /// People count shards from 1.

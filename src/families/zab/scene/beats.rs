@@ -80,13 +80,15 @@ pub(super) fn outcome(why: &R, who: &Parties, lang: Lang) -> Option<String> {
     let s = who.s();
     Some(match *why {
         R::LeaderTimedOut(leader) => {
-            say!(lang, "{who} time{s} out on {leader}.", "{who} 等待 {leader} 超时。")
+            say!(lang, "{who} time{s} out on {}.", "{who} 等待 {} 超时。", who.other(leader))
         }
         R::ChangesVote { vote, .. } => {
-            say!(lang, "{who} now vote{s} for {}.", "{who} 改投 {}。", vote.leader)
+            say!(lang, "{who} now vote{s} for {}.", "{who} 改投 {}。", who.other(vote.leader))
         }
         R::Leads => say!(lang, "{who} win{s} the election.", "{who} 赢得选举。"),
-        R::Follows { leader, .. } => say!(lang, "{who} follow{s} {leader}.", "{who} 跟随 {leader}。"),
+        R::Follows { leader, .. } => {
+            say!(lang, "{who} follow{s} {}.", "{who} 跟随 {}。", who.other(leader))
+        }
         R::AdoptsEpoch(_) => say!(lang, "{who} start{s} synchronization.", "{who} 开始同步。"),
         R::WritesHistory { kind: SyncKind::Trunc(zxid), .. } => {
             say!(lang, "{who} discard{s} transactions after {zxid}.", "{who} 丢弃 {zxid} 之后的事务。")

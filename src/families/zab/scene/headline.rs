@@ -1,7 +1,8 @@
 //! The state of the ensemble in one line.
 
 use lamplight_protocol::NodeId;
-use lamplight_scene::{Lang, say};
+use lamplight_scene::names::Names;
+use lamplight_scene::say;
 use lamplight_sim::Cluster;
 
 use crate::protocol::{Phase, Server, State, Zab, Zxid};
@@ -48,7 +49,8 @@ pub(super) fn of(cluster: &Cluster<Zab>) -> Headline {
     furthest.map_or(Headline::Leaderless, |(phase, leader)| Headline::Recovering { leader, phase })
 }
 
-pub(super) fn text(headline: &Headline, lang: Lang) -> String {
+pub(super) fn text(headline: &Headline, names: &dyn Names) -> String {
+    let lang = names.lang();
     match *headline {
         Headline::NoQuorum { available, needed } => say!(
             lang,
@@ -57,6 +59,7 @@ pub(super) fn text(headline: &Headline, lang: Lang) -> String {
         ),
         Headline::Leaderless => say!(lang, "No running server leads.", "运行中的服务器里没有领导者。"),
         Headline::Recovering { leader, phase: Phase::Discovery } => {
+            let leader = names.of(leader);
             say!(
                 lang,
                 "Discovery: {leader} was elected and needs a new epoch.",
@@ -65,21 +68,25 @@ pub(super) fn text(headline: &Headline, lang: Lang) -> String {
         }
         Headline::Recovering { leader, .. } => say!(
             lang,
-            "Synchronization: {leader} waits for a quorum to adopt its history.",
-            "同步阶段：{leader} 等待过半节点采纳它的历史。"
+            "Synchronization: {} waits for a quorum to adopt its history.",
+            "同步阶段：{} 等待过半节点采纳它的历史。",
+            names.of(leader)
         ),
         Headline::Leading { leader, epoch, deposed: Some(other), .. } => say!(
             lang,
-            "{leader} leads epoch {epoch}, but {other} has not stepped down yet.",
-            "{leader} 是纪元 {epoch} 的领导者，但 {other} 尚未退位。"
+            "{} leads epoch {epoch}, but {} has not stepped down yet.",
+            "{} 是纪元 {epoch} 的领导者，但 {} 尚未退位。",
+            names.of(leader),
+            names.of(other)
         ),
         Headline::Leading { leader, epoch, committed: Zxid::ZERO, .. } => {
-            say!(lang, "{leader} leads epoch {epoch}.", "{leader} 是纪元 {epoch} 的领导者。")
+            say!(lang, "{} leads epoch {epoch}.", "{} 是纪元 {epoch} 的领导者。", names.of(leader))
         }
         Headline::Leading { leader, epoch, committed, .. } => say!(
             lang,
-            "{leader} leads epoch {epoch} and has committed up to {committed}.",
-            "{leader} 是纪元 {epoch} 的领导者，已提交至 {committed}。"
+            "{} leads epoch {epoch} and has committed up to {committed}.",
+            "{} 是纪元 {epoch} 的领导者，已提交至 {committed}。",
+            names.of(leader)
         ),
     }
 }

@@ -18,7 +18,8 @@ use lamplight_protocol::NodeId;
 use lamplight_scene::facts::{FactOf, Verb};
 use lamplight_scene::model::{Field, Outline, Prompt, Table, Tone};
 use lamplight_scene::moment::Moment;
-use lamplight_scene::names::{Form, Names, Roles};
+use lamplight_scene::names::{Names, Role, Roles};
+use lamplight_scene::option_group::SetupForm;
 use lamplight_scene::picture::Picture;
 use lamplight_scene::playback::{Cue, Parties};
 use lamplight_scene::portray::{Face, Portrait, Portray};
@@ -111,13 +112,14 @@ impl Portray for Zab {
         )
     }
 
-    fn omitted_options() -> Vec<(&'static str, SettingValue)> {
-        vec![
+    fn setup_form(_: Lang) -> SetupForm {
+        let omitted = vec![
             ("snap_across_epochs", SettingValue::Switch(false)),
             ("join_by_quorum", SettingValue::Switch(false)),
             ("fail_queued_requests", SettingValue::Switch(false)),
             ("separate_committed_log", SettingValue::Switch(false)),
-        ]
+        ];
+        SetupForm { omitted, ..SetupForm::default() }
     }
 
     fn option_label(field: &str, lang: Lang) -> Option<&'static str> {
@@ -164,13 +166,9 @@ impl Portray for Zab {
     }
 
     /// The servers are equal peers.
-    fn role_name(node: NodeId, options: &Options, lang: Lang) -> Option<String> {
+    fn role(node: NodeId, _: Option<u16>, options: &Options, lang: Lang) -> Option<Role> {
         let number = u32::from(node.0.checked_sub(options.servers)?) + 1;
-        Some(say!(lang, "app {number}", "应用 {number}"))
-    }
-
-    fn role_form(_: NodeId, _: u16, _: &Options, lang: Lang) -> Form {
-        Form::Member { many: word!(lang, "apps", "个应用") }
+        Some(Role::member(say!(lang, "app {number}", "应用 {number}"), word!(lang, "apps", "个应用")))
     }
 
     fn picture(moment: &Moment<'_, Self>) -> Option<Picture> {
@@ -220,7 +218,7 @@ impl Portray for Zab {
     }
 
     fn headline_text(headline: &Headline, lang: Lang) -> String {
-        headline::text(headline, lang)
+        headline::text(headline, &lang)
     }
 
     fn timer_name(timer: Timer, lang: Lang) -> String {

@@ -13,7 +13,7 @@ use crate::body::Answer;
 use crate::node::monitor::exchanges::Exchange;
 
 pub(super) fn card(scene: &Scene, id: ClientId) -> Block {
-    let name = scene.label(&id.to_string());
+    let name = scene.name(id);
     let last = scene.exchanges.latest.iter().rfind(|it| it.client == id);
     let (status, tone, content) = match last.map(|it| state(scene, it)) {
         Some((status, tone, tile)) => (status, tone, Content::Tile(tile)),

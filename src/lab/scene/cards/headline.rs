@@ -45,7 +45,9 @@ fn detector(scene: &Scene, field: &str) -> Option<Headline> {
     let lang = scene.lang;
     let judge = |node: NodeId, (name, guess): (Option<&Value>, &Value)| {
         let other = scene.node_named(name?)?;
-        Some(match (guess.as_str(), scene.moment.cluster.node(other).is_some()) {
+        let is_up = scene.moment.cluster.node(other).is_some();
+        let (node, other) = (scene.name(node), scene.name(other));
+        Some(match (guess.as_str(), is_up) {
             (Some("alive"), true) => (
                 say!(
                     lang,
@@ -151,8 +153,8 @@ fn replicas(scene: &Scene, field: &str) -> Option<Headline> {
         }
         let values = values.join(comma);
         match groups.iter_mut().find(|(known, _)| *known == values) {
-            Some((_, nodes)) => nodes.push(node.to_string()),
-            None => groups.push((values, vec![node.to_string()])),
+            Some((_, nodes)) => nodes.push(scene.name(node)),
+            None => groups.push((values, vec![scene.name(node)])),
         }
     }
     let clause = |(values, nodes): &(String, Vec<String>)| {
@@ -180,7 +182,7 @@ fn replicas(scene: &Scene, field: &str) -> Option<Headline> {
 /// A client's name, and the value in its response.
 fn told(scene: &Scene, exchange: &Exchange) -> Option<(String, String)> {
     let value = exchange.response()?.fields().remove("value")?;
-    Some((scene.label(&exchange.client.to_string()), text(scene.figure, &value, scene.lang)))
+    Some((scene.name(exchange.client), text(scene.figure, &value, scene.lang)))
 }
 
 /// Only a response is a decision. A node's value may be a mere vote.
@@ -208,7 +210,7 @@ fn cut_off(scene: &Scene) -> Option<Headline> {
         client.outstanding.is_some()
             && others.all(|other| !network.is_open(Address::Node(other), Address::Node(*node)))
     })?;
-    let who = scene.label(&client.id.to_string());
+    let (who, node) = (scene.name(client.id), scene.name(node));
     let text = say!(scene.lang, "{who} waits, but {node} is cut off.", "{who} 在等待，{node} 却被隔开了。");
     Some((text, Tone::Plain))
 }
@@ -227,7 +229,7 @@ fn bad_answer(scene: &Scene) -> Option<Headline> {
                 lang,
                 "{}'s request did not complete.",
                 "{} 的请求没能完成。",
-                scene.label(&client.id.to_string())
+                scene.name(client.id)
             ));
         }
         let newer = text(scene.figure, &scene.store.as_ref()?.missed_by(last)?, lang);

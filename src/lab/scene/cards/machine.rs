@@ -81,7 +81,7 @@ fn tiles(scene: &Scene, field: &str, items: &[(Option<&Value>, &Value)]) -> Slot
             // Without a title, the key needs no line of its own.
             Some(key) if title.is_empty() => {
                 let short = tile.text.short.as_ref().map(|short| format!("{key}:{short}"));
-                let text = Label { text: format!("{key}: {}", tile.text.text), short };
+                let text = Label { text: format!("{key}: {}", tile.text.text), short, ..Label::default() };
                 Content::Tile(Tile { text, ..tile }).into()
             }
             Some(key) => Content::Tile(tile).under(Label::or(format!("{title} {key}"), key)),

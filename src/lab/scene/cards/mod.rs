@@ -43,6 +43,16 @@ impl Scene<'_> {
         self.figure.label(word, self.lang)
     }
 
+    /// The script's name for a machine, or else the title of its card.
+    fn name(&self, machine: impl Into<Address>) -> String {
+        let address = machine.into();
+        let usual = match address {
+            Address::Node(node) => node.to_string(),
+            Address::Client(client) => self.label(&client.to_string()),
+        };
+        self.moment.name_or(address, usual).text
+    }
+
     /// Whether a lesson is about the two sides of a partition, and not about how the nodes replicate.
     fn is_about_cap(&self) -> bool {
         self.moment.is_chosen("verdicts")

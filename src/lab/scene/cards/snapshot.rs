@@ -46,10 +46,9 @@ impl<'a> Snapshot<'a> {
         let term = |field, amount: Option<i64>| {
             Content::from(amount.map(|it| values::tile(scene.figure, &it.into(), field, scene.lang)))
         };
-        let saved = scene
-            .moment
-            .node_ids()
-            .map(|id| term(self.field, scene.integer(id, self.field)).under(id.to_string()));
+        let saved = scene.moment.node_ids().map(|id| {
+            term(self.field, scene.integer(id, self.field)).under(scene.moment.name_or(id, id.to_string()))
+        });
         let caught =
             self.caught.map(|(field, it)| term(field, (it != 0).then_some(it)).under(scene.label(field)));
         let (mark, fill, tone) = match self.missing {

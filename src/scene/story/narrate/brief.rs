@@ -3,6 +3,7 @@
 use super::Narrator;
 use crate::detail::Detail;
 use crate::names::{self, Names};
+use crate::narration;
 use crate::playback::Parties;
 use crate::playback::because::Grounds;
 use crate::protocol::EffectBody;
@@ -22,7 +23,7 @@ impl<P: Portray> Narrator<'_, P> {
         let is_rule_step = selection.rule_steps.contains(&record.index);
         let write = |names: &dyn Names| match &detail.happening {
             Happening::Answered { command, answer, .. } if detail.cause.is_some() => {
-                let (command, answer) = (P::command_text(command), P::named_answer(answer, names));
+                let (command, answer) = (P::command_text(command), narration::answer::<P>(answer, names));
                 let send = self.log.first_attempt(record).and_then(|index| selection.picks.get(&index));
                 let is_told = send.is_some_and(|it| it.need > Need::None);
                 Some(match is_told {

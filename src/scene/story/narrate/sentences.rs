@@ -3,6 +3,7 @@
 use super::Narrator;
 use crate::detail::Detail;
 use crate::names::{self, Names};
+use crate::narration;
 use crate::protocol::{EffectBody, NodeId};
 use crate::sim::step::Loss;
 use crate::sim::{Address, Happening, Intervention, InterventionOf, Unsynced};
@@ -14,7 +15,8 @@ use crate::{Portray, say, telling, word};
 impl<P: Portray> Narrator<'_, P> {
     pub(super) fn sentence(&self, record: &Record, detail: &Detail<P>, has_unsynced: bool) -> String {
         let lang = self.names.lang();
-        let text = names::sentence(&self.names, &|names| P::step_text(detail, names).unwrap_or_default());
+        let text =
+            names::sentence(&self.names, &|names| narration::step::<P>(detail, names).unwrap_or_default());
         if !text.is_empty() && !record.is_forced {
             return text;
         }
@@ -40,8 +42,9 @@ impl<P: Portray> Narrator<'_, P> {
             }
             // What a node finds on its disk is often the point of the restart.
             Happening::Intervention { act: Intervention::Restart { node }, .. } => {
-                let reason = telling::leading_effect(&detail.effects)
-                    .map(|it| names::sentence(&self.names, &|names| P::named_reason(&it.why, *node, names)));
+                let reason = telling::leading_effect(&detail.effects).map(|it| {
+                    names::sentence(&self.names, &|names| narration::reason::<P>(&it.why, *node, names))
+                });
                 let restart = names::sentence(&self.names, &|names| {
                     say!(lang, "{} restarts.", "{} 重启。", telling::machine(*node, names))
                 });
@@ -51,7 +54,7 @@ impl<P: Portray> Narrator<'_, P> {
             Happening::Ask { command, node, retries, .. } => names::sentence(&self.names, &|names| {
                 let client = detail.party.map(|party| names.party(party)).unwrap_or_default();
                 let note = P::command_note(command, lang).unwrap_or_default();
-                let (command, node) = (P::command_text(command), names.of(*node));
+                let (command, node) = (narration::command::<P>(command, names), names.of(*node));
                 let attempt = match retries {
                     0 => String::new(),
                     _ => say!(lang, " (retry {retries})", "（第 {retries} 次重试）"),
@@ -66,7 +69,8 @@ impl<P: Portray> Narrator<'_, P> {
             Happening::Answered { command, answer, .. } if detail.cause.is_some() => {
                 names::sentence(&self.names, &|names| {
                     let client = detail.party.map(|party| names.party(party)).unwrap_or_default();
-                    let (command, answer) = (P::command_text(command), P::named_answer(answer, names));
+                    let (command, answer) =
+                        (narration::command::<P>(command, names), narration::answer::<P>(answer, names));
                     say!(
                         lang,
                         "Client {client} gets the response to “{command}”: {answer}.",
@@ -106,8 +110,8 @@ impl<P: Portray> Narrator<'_, P> {
         let sends = detail.effects.iter().filter(|effect| matches!(effect.body, EffectBody::Send { .. }));
         let send = sends.max_by_key(|effect| P::reason_weight(&effect.why));
         let Some((send, node)) = send.zip(detail.party.and_then(Address::node)) else { return };
-        let more = names::sentence(&self.names, &|names| P::named_reason(&send.why, node, names));
-        if *sentence != more && P::step_text(detail, &self.names).is_none() {
+        let more = names::sentence(&self.names, &|names| narration::reason::<P>(&send.why, node, names));
+        if *sentence != more && narration::step::<P>(detail, &self.names).is_none() {
             sentence.extend([word!(self.names.lang(), " ", ""), &more]);
         }
     }

@@ -52,7 +52,7 @@ pub(super) fn draw(sheet: &mut Sheet<'_>, plane: &Plane<'_>, focus: Option<&Focu
 
 fn disc(plane: &Plane<'_>, event: &Event, center: Point, tone: Tone) -> Vec<Item> {
     let radius = plane.radius(event);
-    let disc = Item::circle(center, radius).class("body");
+    let disc = Item::circle(center, radius).key("body").class("body");
     if let Some(saved) = event.saved.filter(|_| event.name.is_empty()) {
         return tags::items(&cut::tag(saved), center, plane.font, &[]);
     }

@@ -13,7 +13,7 @@ use self::plane::Plane;
 use super::arrows::plain_arrow;
 use super::machine::{self, Look};
 use super::rect::{Extent, Rect};
-use super::sheet::{Sheet, TEXT, TITLE, line};
+use super::sheet::{Sheet, TEXT, line};
 use crate::kit::picture::spacetime::SpaceTime;
 use crate::list::{Anchor, Item};
 use crate::model::Tone;
@@ -49,7 +49,7 @@ fn lanes(sheet: &mut Sheet<'_>, plane: &Plane<'_>, left: f64) {
         sheet.zones.extend(plain_arrow(&[(name.right(), y), (plane.rect.right(), y)], Paint::Absent));
         let look = Look::card(Tone::Plain, party.node().is_none());
         machine::draw(sheet, &[party], name.area(7.0), look, |sheet| {
-            sheet.push(line(name.center(), party.to_string(), TITLE, Anchor::Middle).class("name"));
+            sheet.name_disc(party, &party.to_string(), name.center(), name.width);
         });
     }
 }

@@ -18,6 +18,7 @@ use crate::scene::roles;
 /// More balancers than this share one card.
 const CARDS_MAX: usize = 3;
 const PICKS_SHOWN: usize = 7;
+const HEADER_CHARS_MAX: usize = 3;
 
 pub(super) fn balancer<'a>(view: &View<'a>, node: NodeId) -> Option<&'a Balancer> {
     view.cluster.node(node).and_then(Balancing::balancer)
@@ -56,21 +57,21 @@ fn row(title: &str, tiles: impl IntoIterator<Item = Option<Tile>>) -> Slots {
     Slots::new(140, tiles.into_iter().map(|tile| Content::from(tile).into())).titled(title)
 }
 
-/// The numbers of the servers that a balancer picked last, oldest first.
-fn picks(view: &View, state: Option<&Balancer>) -> Slots {
+/// The servers that a balancer picked last, oldest first.
+fn picks(view: &View, moment: &Moment, state: Option<&Balancer>) -> Slots {
     // Numbers with two digits need wider tiles.
     let shown = if view.servers().len() < 10 { PICKS_SHOWN } else { PICKS_SHOWN - 2 };
     let tile = |at| {
         let picks = &state?.picks;
         let server = *picks.get(picks.len().saturating_sub(shown) + at)?;
         let number = roles::server_number(server, view.options).to_string();
-        Some(Tile::new(number, Fill::Filled, Tone::Plain).hint(view.name(server)))
+        Some(Tile::new(moment.name_or(server, number), Fill::Filled, Tone::Plain).hint(view.name(server)))
     };
     row(word!(view.lang, "picks", "最近选中"), (0..shown).map(tile))
 }
 
 /// Each server's share of the attempts, or that it is out of rotation.
-fn shares(view: &View, node: NodeId) -> Slots {
+fn shares(view: &View, moment: &Moment, node: NodeId) -> Slots {
     let slot = |server| {
         let tile = match avoidance(view, node, server) {
             Some(how) => Some(
@@ -94,7 +95,8 @@ fn shares(view: &View, node: NodeId) -> Slots {
                 .hint(hint)
             }),
         };
-        Content::from(tile).under(format!("→{}", roles::server_number(server, view.options)))
+        let number = roles::server_number(server, view.options).to_string();
+        Content::from(tile).under(format!("→{}", moment.brief_name(server, HEADER_CHARS_MAX, number)))
     };
     Slots::new(80, view.servers().take(GAUGED_SERVERS_MAX).map(slot))
 }
@@ -137,7 +139,7 @@ fn rows(view: &View, moment: &Moment, node: NodeId, count: usize) -> impl Iterat
     let state = balancer(view, node);
     let takes_turns = matches!(options.policy, Policy::RoundRobin | Policy::Weighted);
     let can_avoid = options.check_us > 0 || options.max_fails > 0 || options.eject_after > 0;
-    let mut routing = [("picks", picks(view, state)), ("shares", shares(view, node))];
+    let mut routing = [("picks", picks(view, moment, state)), ("shares", shares(view, moment, node))];
     // The shares cover all balancers together.
     if (can_avoid || !takes_turns) && options.balancers == 1 {
         routing.reverse();

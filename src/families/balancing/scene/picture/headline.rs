@@ -2,8 +2,9 @@
 
 use lamplight_protocol::NodeId;
 use lamplight_scene::model::Tone;
+use lamplight_scene::names::{Form, given_or, sentence};
 use lamplight_scene::picture::Headline;
-use lamplight_scene::say;
+use lamplight_scene::{say, word};
 
 use super::{Moment, View, balancers, servers};
 use crate::protocol::balancer::Balancer;
@@ -12,7 +13,6 @@ use crate::protocol::episodes::Condition;
 use crate::protocol::metrics::SECOND_US;
 use crate::protocol::{Message, Outcome, SOURCE};
 use crate::scene::charts::WINDOW_US;
-use crate::scene::roles::server_number;
 
 type Line = (String, Tone);
 
@@ -69,7 +69,11 @@ fn outage(view: &View) -> Option<Line> {
     } else if view.cluster.now_us() == 0 {
         return None;
     } else if !view.is_running(SOURCE) {
-        say!(lang, "The clients have stopped sending.", "客户端已停止发送请求。")
+        sentence(view.names, &|names| {
+            let source = given_or(SOURCE, names, word!(lang, "The clients", "客户端"));
+            let has = if names.form(SOURCE) == Form::Plural { "have" } else { "has" };
+            say!(lang, "{source} {has} stopped sending.", "{source}已停止发送请求。")
+        })
     } else if down == view.balancers().len() {
         say!(lang, "No balancer is running.", "没有均衡器在运行。")
     } else if down > 0 {
@@ -85,9 +89,11 @@ fn suspect(view: &View) -> Option<(NodeId, String)> {
     view.servers().find_map(|server| {
         let (fault, _) = servers::fault(view, server)?;
         let fault = fault.short.unwrap_or(fault.text);
-        let number = server_number(server, view.options);
         let is_used = view.balancers().any(|node| balancers::avoidance(view, node, server).is_none());
-        is_used.then(|| (server, say!(view.lang, "Server {number} is {fault}", "服务器 {number} {fault}")))
+        let clause = || {
+            sentence(view.names, &|names| say!(view.lang, "{} is {fault}", "{} {fault}", names.of(server)))
+        };
+        is_used.then(|| (server, clause()))
     })
 }
 
@@ -120,8 +126,7 @@ fn safeguard(view: &View) -> Option<Line> {
     let avoided: Vec<_> = view
         .servers()
         .filter_map(|server| {
-            let how = view.balancers().find_map(|node| balancers::avoidance(view, node, server))?;
-            Some((server_number(server, view.options), how))
+            view.balancers().find_map(|node| Some((node, balancers::avoidance(view, node, server)?, server)))
         })
         .collect();
     let text = match avoided.as_slice() {
@@ -130,9 +135,11 @@ fn safeguard(view: &View) -> Option<Line> {
             "Too few servers are healthy, so health is ignored.",
             "健康的服务器太少，均衡器不再理会健康状态。"
         ),
-        [(number, how)] => {
-            say!(lang, "The balancer has {how} server {number}.", "均衡器已{how}服务器 {number}。")
-        }
+        [(balancer, how, server)] => sentence(view.names, &|names| {
+            let balancer = given_or(*balancer, names, word!(lang, "The balancer", "均衡器"));
+            let server = names.of(*server);
+            say!(lang, "{balancer} has {how} {server}.", "{balancer}已{how}{server}。")
+        }),
         [_, ..] => say!(lang, "{} servers are out of rotation.", "{} 台服务器已被停用。", avoided.len()),
         [] => {
             let has_hedged = view.cluster.monitor().metrics().hedges > 0 && recent.attempts > recent.offered;
@@ -186,12 +193,14 @@ fn overload(view: &View) -> Option<Line> {
     let lengths = gauges.map(|(server, gauge)| (gauge.latest(view.cluster.now_us()).unwrap_or(0), *server));
     let (shortest, _) = lengths.clone().min()?;
     let (_, server) = lengths.max().filter(|(longest, _)| *longest >= LONG_QUEUE.max(3 * shortest))?;
-    let name = view.name(server);
-    let text = if view.options.load_reports {
-        say!(lang, "Stale reports have piled up requests at {name}.", "负载报告过时，请求堆积在{name}。")
-    } else {
-        say!(lang, "Requests pile up at {name}.", "请求堆积在{name}。")
-    };
+    let text = sentence(view.names, &|names| {
+        let name = names.of(server);
+        if view.options.load_reports {
+            say!(lang, "Stale reports have piled up requests at {name}.", "负载报告过时，请求堆积在{name}。")
+        } else {
+            say!(lang, "Requests pile up at {name}.", "请求堆积在{name}。")
+        }
+    });
     Some((text, Tone::Bad))
 }
 

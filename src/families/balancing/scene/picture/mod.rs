@@ -7,14 +7,16 @@ mod servers;
 
 use lamplight_protocol::{ClientId, NodeId};
 use lamplight_scene::model::Tone;
+use lamplight_scene::names::{Names, Roles};
 use lamplight_scene::picture::{Block, Card, Content, Importance, Label, Part, Picture, Slots, Symbol};
 use lamplight_scene::{Lang, word};
 use lamplight_sim::{Address, Cluster};
 
 use crate::protocol::{Balancing, Options, SOURCE, Settings, Summary};
-use crate::scene::roles;
 
 type Moment<'a> = lamplight_scene::moment::Moment<'a, Balancing>;
+
+const CHART_NAME_CHARS_MAX: usize = 12;
 
 /// What all parts of the picture read.
 struct View<'a> {
@@ -23,6 +25,7 @@ struct View<'a> {
     recent: Summary,
     /// The settings of the first balancer that is up.
     settings: Settings,
+    names: &'a dyn Names,
     lang: Lang,
 }
 
@@ -36,7 +39,13 @@ impl View<'_> {
     }
 
     fn name(&self, node: NodeId) -> String {
-        roles::name(node, self.options, self.lang)
+        self.names.of(node)
+    }
+
+    /// A name for a chart, which has little room.
+    fn brief_name(&self, node: NodeId) -> String {
+        let brief = self.names.of_run().and_then(|run| run.naming().brief(node.into(), CHART_NAME_CHARS_MAX));
+        brief.map_or_else(|| self.name(node), str::to_owned)
     }
 
     fn is_running(&self, node: NodeId) -> bool {
@@ -45,7 +54,7 @@ impl View<'_> {
 }
 
 /// The source, together with the simulator's clients that have sent a request.
-fn clients(view: &View) -> Block {
+fn clients(view: &View, moment: &Moment) -> Block {
     let metrics = view.cluster.monitor().metrics();
     let senders = (0..).zip(view.cluster.clients()).filter(|(_, client)| client.issued > 0);
     let addresses =
@@ -56,24 +65,24 @@ fn clients(view: &View) -> Block {
         Content::Number(metrics.succeeded as i64).under(word!(view.lang, "ok", "成功")),
         Content::Number(metrics.failed as i64).under(word!(view.lang, "failed", "失败")),
     ];
-    let card = Card { status, ..Card::new(addresses, view.name(SOURCE)) };
+    let card = Card { status, ..Card::new(addresses, moment.name(SOURCE)) };
     card.with(Slots::new(60, outcomes)).block()
 }
 
-fn view(cluster: &Cluster<Balancing>, lang: Lang) -> View<'_> {
+fn view<'a>(cluster: &'a Cluster<Balancing>, names: &'a dyn Names) -> View<'a> {
     let options = &cluster.setup().options;
     let balancer = options.balancers().find_map(|node| cluster.node(NodeId(node)));
     let settings = balancer.map_or_else(|| Settings::of(options), |node| node.settings);
     let recent = cluster.monitor().metrics().summary(cluster.now_us());
-    View { cluster, options, recent, settings, lang }
+    View { cluster, options, recent, settings, names, lang: names.lang() }
 }
 
 pub(super) fn fault_periods(cluster: &Cluster<Balancing>, lang: Lang) -> Vec<(u64, u64, Tone, String)> {
-    plots::periods(&view(cluster, lang), 0)
+    plots::periods(&view(cluster, &Roles::in_cluster(cluster.setup(), lang)), 0)
 }
 
 pub(super) fn picture(moment: &Moment) -> Picture {
-    let view = &view(moment.cluster, moment.lang);
+    let view = &view(moment.cluster, moment.names());
     let mut picture = Picture::new(Block::either(wide(view, moment), narrow(view, moment)));
     for balancer in view.balancers() {
         let servers = balancers::linked_servers(view, balancer).into_iter().map(Address::Node);
@@ -108,7 +117,7 @@ fn corridor(weight: u8) -> Block {
 
 fn wide(view: &View, moment: &Moment) -> Block {
     let machines = Block::row(vec![
-        clients(view).width(104),
+        clients(view, moment).width(104),
         corridor(4),
         balancers::wide(view, moment).width(156),
         corridor(4),
@@ -122,11 +131,11 @@ fn narrow(view: &View, moment: &Moment) -> Block {
     let balancers = balancers::shared(view, moment, false);
     let servers = servers::cards(view, moment, false);
     let machines = if servers::fit_one_row(view) {
-        let front = Block::row(vec![clients(view).weight(10), corridor(6), balancers.weight(15)]);
+        let front = Block::row(vec![clients(view, moment).weight(10), corridor(6), balancers.weight(15)]);
         Block::column(vec![front.gaps(0, 0), Block::row(servers).gaps(6, 0)]).gaps(0, 100)
     } else {
         // Messages to a second row would cross the first.
-        let front = Block::column(vec![clients(view), balancers]).gaps(0, 60);
+        let front = Block::column(vec![clients(view, moment), balancers]).gaps(0, 60);
         Block::row(vec![front.weight(14), corridor(6), Block::column(servers).gaps(0, 4).weight(11)])
             .gaps(0, 0)
     };

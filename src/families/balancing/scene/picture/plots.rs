@@ -54,7 +54,7 @@ pub(super) fn periods(view: &View, left_us: u64) -> Vec<(u64, u64, Tone, String)
     }
     let period = |(episode, to_us, count): (Episode, u64, usize)| {
         let who = if count == 1 {
-            view.name(episode.node)
+            view.brief_name(episode.node)
         } else {
             say!(lang, "{count} servers", "{count} 台服务器")
         };

@@ -14,7 +14,7 @@ use crate::protocol::{Cache, Key, Message, options};
 /// A queue's picture has at most this many workers.
 const SLOTS_SHOWN: usize = 4;
 
-fn id(moment: &Moment) -> NodeId {
+pub(super) fn id(moment: &Moment) -> NodeId {
     options::database(moment.cluster.setup().nodes)
 }
 

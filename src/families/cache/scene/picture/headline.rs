@@ -3,9 +3,10 @@
 use lamplight_protocol::load::Distribution;
 use lamplight_scene::lang::plural;
 use lamplight_scene::model::Tone;
-use lamplight_scene::say;
+use lamplight_scene::names::{Names, as_name, sentence, with_article};
+use lamplight_scene::{say, word};
 
-use super::{Moment, cache_ids, caches, database, has_hot_key, has_load, worst_copy};
+use super::{Moment, cache_ids, caches, database, has_hot_key, has_load, sole_cache, worst_copy};
 use crate::protocol::database::{Database, State};
 use crate::protocol::history::{Event, Holding};
 use crate::protocol::statistics::{INTERVAL_US, RECENT_US};
@@ -14,15 +15,31 @@ use crate::scene::entries::count;
 use crate::scene::facts::recent;
 
 pub(super) fn headline(moment: &Moment) -> (String, Tone) {
-    match harm(moment) {
-        Some(text) => (text, Tone::Bad),
-        None if has_load(moment.cluster) => (traffic(moment), Tone::Plain),
-        None => (followed_key(moment), Tone::Plain),
+    let harm = sentence(moment.names(), &|names| harm(moment, names).unwrap_or_default());
+    if !harm.is_empty() {
+        return (harm, Tone::Bad);
+    }
+    let text = sentence(moment.names(), &|names| {
+        if has_load(moment.cluster) { traffic(moment, names) } else { followed_key(moment, names) }
+    });
+    (text, Tone::Plain)
+}
+
+/// The only cache node, or else all of them together.
+fn the_cache(moment: &Moment, names: &dyn Names) -> String {
+    match sole_cache(moment) {
+        Some(node) => with_article(node.into(), names),
+        None => as_name(word!(moment.lang, "the cache", "缓存")),
     }
 }
 
-fn harm(moment: &Moment) -> Option<String> {
+fn the_database(moment: &Moment, names: &dyn Names) -> String {
+    with_article(database::id(moment).into(), names)
+}
+
+fn harm(moment: &Moment, names: &dyn Names) -> Option<String> {
     let lang = moment.lang;
+    let cache = the_cache(moment, names);
     let monitor = moment.cluster.monitor();
     let database = database::running(moment).filter(|database| database.state != State::Lost);
     Some(match (monitor.lost_writes, monitor.stale_entries, database) {
@@ -31,19 +48,19 @@ fn harm(moment: &Moment) -> Option<String> {
             say!(lang, "{lost} acknowledged writes are lost.", "{lost} 次已确认的写入丢失了。")
         }
         (_, 1, _) if is_late_fill(moment) => {
-            say!(lang, "A slow reader has cached a stale value.", "较慢的读取方把旧值写入了缓存。")
+            say!(lang, "A slow reader has cached a stale value.", "较慢的读取方把旧值写入了{cache}。")
         }
-        (_, 1, _) => say!(lang, "The cache holds a stale value.", "缓存里有一个值已过时。"),
+        (_, 1, _) => say!(lang, "{cache} holds a stale value.", "{cache}里有一个值已过时。"),
         (_, stale @ 2.., _) => {
-            say!(lang, "The cache holds {stale} stale values.", "缓存中有 {stale} 个陈旧的值。")
+            say!(lang, "{cache} holds {stale} stale values.", "{cache}中有 {stale} 个陈旧的值。")
         }
-        (.., None) => say!(lang, "The database is unavailable.", "数据库不可用。"),
-        (.., Some(database)) => return overload(moment, database),
+        (.., None) => say!(lang, "{} is unavailable.", "{}不可用。", the_database(moment, names)),
+        (.., Some(database)) => return overload(moment, database, names),
     })
 }
 
 /// It stays for a while after a rejection, because a full queue has room again after each query.
-fn overload(moment: &Moment, database: &Database) -> Option<String> {
+fn overload(moment: &Moment, database: &Database, names: &dyn Names) -> Option<String> {
     let lang = moment.lang;
     let statistics = &moment.cluster.monitor().statistics;
     statistics.last_rejection_us.filter(|at_us| at_us + RECENT_US > moment.cluster.now_us())?;
@@ -53,31 +70,29 @@ fn overload(moment: &Moment, database: &Database) -> Option<String> {
     let is_most = |count: usize| count > 2 && 2 * count > queue.len();
     let hot = moment.cluster.monitor().history.key;
     let same = keys.clone().filter(|key| *key == hot).count();
+    let name = the_database(moment, names);
     Some(if is_most(keys.filter(|key| !database.row(*key).exists()).count()) {
-        say!(
-            lang,
-            "Reads of absent rows have overloaded the database.",
-            "大量请求读取不存在的行，数据库过载。"
-        )
+        say!(lang, "Reads of absent rows have overloaded {name}.", "大量请求读取不存在的行，{name}过载。")
     } else if is_most(same) {
         say!(
             lang,
             "Overload: {same} queries wait for the same key.",
-            "数据库过载：{same} 个查询在排队读同一个键。"
+            "{name}过载：{same} 个查询在排队读同一个键。"
         )
     } else if let stray @ 2.. = caches::moved(moment, cache_ids(moment)) {
         say!(
             lang,
-            "With {stray} keys on the wrong node, the database is overloaded.",
-            "{stray} 个已缓存的键错位，数据库过载。"
+            "With {stray} keys on the wrong node, {name} is overloaded.",
+            "{stray} 个已缓存的键错位，{name}过载。"
         )
     } else {
-        say!(lang, "The database's queue has overflowed.", "数据库的队列溢出了。")
+        say!(lang, "{name}'s queue has overflowed.", "{name}的队列溢出了。")
     })
 }
 
-fn traffic(moment: &Moment) -> String {
+fn traffic(moment: &Moment, names: &dyn Names) -> String {
     let lang = moment.lang;
+    let (cache, database) = (the_cache(moment, names), the_database(moment, names));
     let monitor = moment.cluster.monitor();
     let statistics = &monitor.statistics;
     let mut servers = caches::running(moment, cache_ids(moment)).peekable();
@@ -92,9 +107,9 @@ fn traffic(moment: &Moment) -> String {
             Some((Holding::Current, ..)) if reads > 0 => say!(
                 lang,
                 "{key} is cached, after {reads} database read{s}.",
-                "{key} 已回填，共查询数据库 {reads} 次。"
+                "{key} 已回填，共查询{database} {reads} 次。"
             ),
-            _ => followed_key(moment),
+            _ => followed_key(moment, names),
         };
     }
     if let stray @ 2.. = caches::moved(moment, cache_ids(moment)) {
@@ -116,7 +131,7 @@ fn traffic(moment: &Moment) -> String {
         );
     }
     if servers.all(|server| count(server) == 0) {
-        return say!(lang, "The cache is empty.", "缓存是空的。");
+        return say!(lang, "{cache} is empty.", "{cache}是空的。");
     }
     // The hit rate lags, since it counts a miss only when the read returns.
     let events = |meter| recent(meter, monitor) * INTERVAL_US as i64 / 1_000_000;
@@ -126,41 +141,44 @@ fn traffic(moment: &Moment) -> String {
     if queries > 1 && queries > 2 * reads.saturating_sub(hits) {
         return say!(
             lang,
-            "{queries} reads reached the database in the last second.",
-            "上一秒有 {queries} 次读取落到了数据库。"
+            "{queries} reads reached {database} in the last second.",
+            "上一秒有 {queries} 次读取落到了{database}。"
         );
     }
     match (100 * hits).checked_div(reads) {
         Some(percent) => {
             say!(lang, "The last second's hit rate was {percent}%.", "上一秒的命中率是 {percent}%。")
         }
-        None => say!(lang, "The cache holds no stale value.", "缓存中没有陈旧的值。"),
+        None => say!(lang, "{cache} holds no stale value.", "{cache}中没有陈旧的值。"),
     }
 }
 
-fn followed_key(moment: &Moment) -> String {
+fn followed_key(moment: &Moment, names: &dyn Names) -> String {
     let lang = moment.lang;
+    let cache = the_cache(moment, names);
     let history = &moment.cluster.monitor().history;
     let key = history.key;
     match worst_copy(moment, key).map(|(holding, ..)| holding) {
         Some(Holding::Lease) if !moment.options().leases => {
-            say!(lang, "The cache is loading {key}.", "缓存正在加载 {key}。")
+            say!(lang, "{cache} is loading {key}.", "{cache}正在加载 {key}。")
         }
         Some(Holding::Lease) => {
             say!(lang, "Only the lease's holder may fill {key}.", "只有租约持有者可以回填 {key}。")
         }
-        Some(Holding::Current) => say!(lang, "The cached {key} is up to date.", "缓存中的 {key} 是最新的。"),
-        Some(Holding::Dirty) => {
-            say!(lang, "The cache has yet to finish saving {key}.", "缓存中的 {key} 还没有回写完成。")
+        Some(Holding::Current) => {
+            say!(lang, "The cached {key} is up to date.", "{cache}中的 {key} 是最新的。")
         }
-        Some(Holding::Stale) => say!(lang, "The cached {key} is stale.", "缓存中的 {key} 已陈旧。"),
+        Some(Holding::Dirty) => {
+            say!(lang, "{cache} has yet to finish saving {key}.", "{cache}中的 {key} 还没有回写完成。")
+        }
+        Some(Holding::Stale) => say!(lang, "The cached {key} is stale.", "{cache}中的 {key} 已陈旧。"),
         None if matches!(history.events.last(), Some((_, Event::SetRefused(_)))) => {
             say!(lang, "The late fill was refused, so nothing is stale.", "迟到的回填被拒绝，没有留下旧值。")
         }
         None if history.expired_us.is_some() => {
             say!(lang, "{key} expired, so the next read will miss.", "{key} 已过期，下次读取不会命中。")
         }
-        None => say!(lang, "{key} is not in the cache.", "缓存中没有 {key}。"),
+        None => say!(lang, "{key} is not in {cache}.", "{cache}中没有 {key}。"),
     }
 }
 

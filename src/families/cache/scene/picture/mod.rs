@@ -17,7 +17,6 @@ use lamplight_scene::{Lang, word};
 use lamplight_sim::Intervention;
 
 use super::load::has_load;
-use super::roles;
 use crate::describe::row_text;
 use crate::protocol::history::{Holding, holding};
 use crate::protocol::{Cache, Command, Key, Mode, Placement, Row};
@@ -26,6 +25,7 @@ type Moment<'a> = lamplight_scene::moment::Moment<'a, Cache>;
 
 const SLOT_WIDTH: u16 = 104;
 const KEYS_MAX: u16 = 3;
+const CHART_NAME_CHARS_MAX: usize = 12;
 
 pub(super) fn picture(moment: &Moment) -> Picture {
     let (headline, tone) = headline::headline(moment);
@@ -121,11 +121,21 @@ fn row_label(row: Row, lang: Lang) -> Label {
 }
 
 fn name(moment: &Moment, node: NodeId) -> String {
-    roles::name(node, moment.cluster.setup().nodes, moment.options(), moment.lang)
+    moment.names().of(node)
+}
+
+/// A name for a chart or a timeline, which have little room.
+fn brief_name(moment: &Moment, node: NodeId) -> String {
+    moment.brief_name(node, CHART_NAME_CHARS_MAX, name(moment, node))
 }
 
 fn cache_ids(moment: &Moment) -> Range<u16> {
     moment.options().caches(moment.cluster.setup().nodes)
+}
+
+fn sole_cache(moment: &Moment) -> Option<NodeId> {
+    let ids = cache_ids(moment);
+    (ids.len() == 1).then_some(NodeId(ids.start))
 }
 
 /// The running cache node with the most harmful copy of a key.

@@ -7,7 +7,7 @@ use lamplight_scene::picture::{Block, Plot, Threshold};
 use lamplight_scene::{say, word};
 use lamplight_sim::Intervention;
 
-use super::{Moment, database, name};
+use super::{CHART_NAME_CHARS_MAX, Moment, brief_name, database};
 use crate::protocol::Operation;
 use crate::protocol::history::Outage;
 use crate::protocol::statistics::{INTERVAL_US, Meter};
@@ -32,7 +32,7 @@ fn plot(moment: &Moment, title: &str, series: Vec<Series>) -> Plot {
     let lang = moment.lang;
     let now_us = moment.cluster.now_us();
     let period = |&Outage { node, from_us, to_us }: &Outage| {
-        let text = say!(lang, "{} down", "{} 宕机", name(moment, node));
+        let text = say!(lang, "{} down", "{} 宕机", brief_name(moment, node));
         (from_us, to_us.unwrap_or(now_us), Tone::Bad, text)
     };
     // The window grows with a short run, so that its first seconds are not squeezed into a corner.
@@ -58,14 +58,12 @@ pub(super) fn all(moment: &Moment) -> [(&'static str, Block); 2] {
     let statistics = &moment.cluster.monitor().statistics;
     let station = database::running(moment).map(|database| &database.station);
 
+    let arrivals =
+        moment.brief_name(database::id(moment), CHART_NAME_CHARS_MAX, word!(lang, "database", "到达数据库"));
     let series = vec![
         Series::new(word!(lang, "apps", "应用发起"), Tone::Plain, rates(&statistics.reads_begun, now_us))
             .dashed(),
-        Series::new(
-            word!(lang, "database", "到达数据库"),
-            Tone::Member,
-            rates(&statistics.database_reads, now_us),
-        ),
+        Series::new(&arrivals, Tone::Member, rates(&statistics.database_reads, now_us)),
     ];
     let mut reads = plot(moment, word!(lang, "Reads", "读取"), series);
     reads.unit = "/s".to_owned();

@@ -5,7 +5,7 @@ use lamplight_scene::picture::{Block, Part};
 use lamplight_scene::timeline::{BarKind, BarStyle, Timeline, TimelineMark, TimelineRow};
 use lamplight_scene::{Lang, say, word};
 
-use super::{Moment, cache_ids, name};
+use super::{Moment, brief_name, cache_ids, database, name, sole_cache};
 use crate::protocol::Mode;
 use crate::protocol::history::{Event, Holding, Outcome};
 use crate::scene::load::WINDOW_US;
@@ -70,9 +70,9 @@ pub(super) fn block(moment: &Moment) -> Block {
     let history = &monitor.history;
     let kinds = kinds(moment);
     let from_us = history.since_us.max(now_us.saturating_sub(WINDOW_US));
-    let row = |place, name: &str| {
+    let row = |place, name: String| {
         let mut row = TimelineRow::default();
-        row.name = name.to_owned();
+        row.name = name;
         let mut committed = 0;
         for &(at_us, event) in history.events.iter().filter(|(at_us, _)| *at_us >= from_us) {
             if let Event::Committed(row) = event {
@@ -92,7 +92,7 @@ pub(super) fn block(moment: &Moment) -> Block {
         }
         row
     };
-    let mut database = row(Place::Database, word!(lang, "database", "数据库"));
+    let mut database = row(Place::Database, brief_name(moment, database::id(moment)));
     let is_created =
         history.events.iter().any(|(_, event)| matches!(event, Event::Committed(row) if row.version == 1));
     let start_us = (monitor.committed(history.key) > 0 && !is_created).then_some(from_us);
@@ -104,16 +104,18 @@ pub(super) fn block(moment: &Moment) -> Block {
     let ends = starts.iter().copied().skip(1).chain([now_us]);
     // As in the cache's row, a bar shows what was true at its time, so each version is current.
     database.bars.extend(starts.iter().zip(ends).map(|(start_us, end_us)| (0, *start_us, end_us)));
-    let mut cache = row(Place::Cache, word!(lang, "cache", "缓存"));
+    let sole = sole_cache(moment).map(|node| brief_name(moment, node));
+    let mut cache = row(Place::Cache, sole.unwrap_or_else(|| say!(lang, "cache", "缓存")));
     let ends = history.holdings.iter().skip(1).map(|(at_us, _)| *at_us).chain([now_us]);
     for (&(start_us, holding), end_us) in history.holdings.iter().zip(ends) {
         let kind = kinds.iter().position(|(other, _)| Some(*other) == holding);
         cache.bars.extend(kind.map(|kind| (kind as u8, start_us, end_us)));
     }
-    let mut apps = row(Place::Apps, word!(lang, "apps", "应用"));
+    let mut apps = row(Place::Apps, say!(lang, "apps", "应用"));
     for outage in history.outages.iter().filter(|outage| outage.node.0 < cache_ids(moment).start) {
-        let text = say!(lang, "{} crashes", "{} 崩溃", name(moment, outage.node));
-        apps.marks.push(TimelineMark::new(outage.from_us, text.clone(), text, Tone::Bad));
+        let [text, hint] = [brief_name(moment, outage.node), name(moment, outage.node)]
+            .map(|app| say!(lang, "{app} crashes", "{app} 崩溃"));
+        apps.marks.push(TimelineMark::new(outage.from_us, text, hint, Tone::Bad));
     }
     apps.marks.sort_by_key(|mark| mark.at_us);
     // The kind for reads is the last.

@@ -1,11 +1,15 @@
 //! The short sentences of playback.
 
 use lamplight_scene::model::Tone;
+use lamplight_scene::names::{Names, phrase};
+use lamplight_scene::playback::traffic::TokenLabel;
 use lamplight_scene::playback::{Cue, Parties};
 use lamplight_scene::{Lang, say};
+use lamplight_sim::step::Body;
 
 use crate::protocol::Outcome;
-use crate::protocol::paxos_commit::{Ballot, Message, Reason as R};
+use crate::protocol::paxos_commit::{Ballot, Message, PaxosCommit, Reason as R};
+use crate::scene::beats::{client_pill, transaction_name};
 
 pub(super) fn cue(message: &Message, from: &Parties, to: &Parties, lang: Lang) -> Option<Cue> {
     let s = from.s();
@@ -55,10 +59,20 @@ pub(super) fn cue(message: &Message, from: &Parties, to: &Parties, lang: Lang) -
     })
 }
 
+/// `Discarded` has no cue that could give it a face.
+pub(super) fn pill(body: &Body<PaxosCommit>, names: &dyn Names) -> Option<TokenLabel> {
+    let Body::Peer(Message::Discarded { txn }) = body else { return client_pill(body, names) };
+    let face = phrase(names, &|names| transaction_name(txn.id, names.lang()));
+    Some(TokenLabel { name: "Discarded".to_owned(), face, tone: Tone::Member })
+}
+
 pub(super) fn outcome(why: &R, who: &Parties, lang: Lang) -> Option<String> {
     let s = who.s();
+    let name = |t| transaction_name(t, lang);
     Some(match *why {
-        R::WaitsForLock { t, holder } => say!(lang, "{t} waits for {holder}.", "{t} 等待 {holder}。"),
+        R::WaitsForLock { t, holder } => {
+            say!(lang, "{} waits for {}.", "{} 等待 {}。", name(t), name(holder))
+        }
         R::Executes { .. } => {
             say!(lang, "{who} execute{s} it.", "{who} 执行操作。")
         }
@@ -86,11 +100,13 @@ pub(super) fn outcome(why: &R, who: &Parties, lang: Lang) -> Option<String> {
         R::Rejects { .. } => say!(lang, "{who} promised a higher ballot.", "{who} 已承诺更高的提案。"),
         R::BacksOff { .. } => say!(lang, "{who} back{s} off.", "{who} 退避。"),
         R::Decides { t, outcome: Outcome::Commit } => {
-            say!(lang, "{who} commit{s} {t}.", "{who} 决定提交 {t}。")
+            say!(lang, "{who} commit{s} {}.", "{who} 决定提交 {}。", name(t))
         }
-        R::Decides { t, .. } => say!(lang, "{who} abort{s} {t}.", "{who} 决定中止 {t}。"),
-        R::Learns { t, outcome: Outcome::Commit } => say!(lang, "{who} commit{s} {t}.", "{who} 提交 {t}。"),
-        R::Learns { t, .. } => say!(lang, "{who} abort{s} {t}.", "{who} 中止 {t}。"),
+        R::Decides { t, .. } => say!(lang, "{who} abort{s} {}.", "{who} 决定中止 {}。", name(t)),
+        R::Learns { t, outcome: Outcome::Commit } => {
+            say!(lang, "{who} commit{s} {}.", "{who} 提交 {}。", name(t))
+        }
+        R::Learns { t, .. } => say!(lang, "{who} abort{s} {}.", "{who} 中止 {}。", name(t)),
         _ => return None,
     })
 }

@@ -56,9 +56,13 @@ pub(super) fn of(cluster: &Cluster<PaxosCommit>) -> PaxosCommitHeadline {
     H::Finished { t, outcome, cost: watch.cost, paper }
 }
 
-pub(super) fn text(headline: &PaxosCommitHeadline, lang: Lang) -> String {
+pub(super) fn text(
+    headline: &PaxosCommitHeadline,
+    name: &dyn Fn(TransactionId) -> String,
+    lang: Lang,
+) -> String {
     use PaxosCommitHeadline as H;
-    let ended = |t, outcome| format!("{t} {}", ended_text(outcome, lang));
+    let ended = |t, outcome| format!("{} {}", name(t), ended_text(outcome, lang));
     match *headline {
         H::Idle { acceptors, quorum } => {
             let s = plural(acceptors);
@@ -69,7 +73,7 @@ pub(super) fn text(headline: &PaxosCommitHeadline, lang: Lang) -> String {
             )
         }
         H::Undecided { t, chosen, instances } => {
-            let s = plural(instances);
+            let (t, s) = (name(t), plural(instances));
             say!(
                 lang,
                 "{t} is undecided, with {chosen} of {instances} vote{s} chosen.",
@@ -77,7 +81,7 @@ pub(super) fn text(headline: &PaxosCommitHeadline, lang: Lang) -> String {
             )
         }
         H::Blocked { t, working, quorum } => {
-            let s = plural(working);
+            let (t, s) = (name(t), plural(working));
             say!(
                 lang,
                 "{t} is undecided, with {working} working acceptor{s}. A new ballot needs {quorum}.",

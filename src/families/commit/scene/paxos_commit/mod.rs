@@ -19,13 +19,15 @@ use lamplight_scene::facts::{ClusterFactOf, FactOf, Verb};
 use lamplight_scene::grid::Grid;
 use lamplight_scene::model::{Cell, Field, Outline, Prompt, Table};
 use lamplight_scene::moment::Moment;
-use lamplight_scene::names::{Form, Names};
+use lamplight_scene::names::{Names, Role, naming};
 use lamplight_scene::picture::Picture;
+use lamplight_scene::playback::traffic::TokenLabel;
 use lamplight_scene::playback::{Cue, Parties};
 use lamplight_scene::portray::{Face, Layout, Portrait, Portray};
 use lamplight_scene::property::Property;
 use lamplight_scene::story::Hints;
 use lamplight_scene::{Lang, Topic, say, word};
+use lamplight_sim::step::Body;
 use lamplight_sim::{Address, Cluster, ClusterSetup};
 use serde_json::Value;
 
@@ -110,6 +112,14 @@ impl Portray for PaxosCommit {
         beats::outcome(why, who, lang)
     }
 
+    fn client_cue(body: &Body<Self>, from: &Parties, to: &Parties, lang: Lang) -> Option<String> {
+        super::beats::client_cue(body, from, to, lang)
+    }
+
+    fn pill(body: &Body<Self>, _: &ClusterSetup<Self>, names: &dyn Names) -> Option<TokenLabel> {
+        beats::pill(body, names)
+    }
+
     fn message_gist(message: &Message, lang: Lang) -> String {
         messages::gist(message, lang)
     }
@@ -142,12 +152,8 @@ impl Portray for PaxosCommit {
         Some(votes::grid(cluster, lang))
     }
 
-    fn role_name_among(node: NodeId, nodes: u16, options: &PaxosCommitOptions, lang: Lang) -> Option<String> {
-        Some(roles::name(node, nodes, options, lang))
-    }
-
-    fn role_form(node: NodeId, nodes: u16, options: &PaxosCommitOptions, lang: Lang) -> Form {
-        roles::form(node, nodes, options, lang)
+    fn role(node: NodeId, nodes: Option<u16>, options: &PaxosCommitOptions, lang: Lang) -> Option<Role> {
+        Some(roles::role(node, nodes?, options, lang))
     }
 
     fn face(kind: u8) -> Face {
@@ -171,7 +177,7 @@ impl Portray for PaxosCommit {
     }
 
     fn headline_text(headline: &PaxosCommitHeadline, lang: Lang) -> String {
-        headline::text(headline, lang)
+        headline::text(headline, &|t| t.to_string(), lang)
     }
 
     fn timer_rank(timer: Timer) -> Option<u8> {
@@ -230,7 +236,7 @@ impl Portray for PaxosCommit {
     }
 
     fn tables(nodes: &[Option<Self>], options: &PaxosCommitOptions, lang: Lang) -> Vec<Table> {
-        let names = roles::ByRole { nodes: nodes.len() as u16, options, lang };
+        let names = naming::<Self>(nodes.len() as u16, options).names(lang);
         vec![votes::table(nodes, &names), inspector::accounts(nodes, &names)]
     }
 

@@ -71,7 +71,7 @@ pub(super) fn text(why: &Reason, id: NodeId, names: &dyn Names) -> String {
             "{node} 目前无法担任该事务的领导者，让客户端重试。"
         ),
         R::Refuses(why) => {
-            let why = refusal_text(why, lang);
+            let why = refusal_text(why, names);
             say!(lang, "{node} rejects the request: {why}.", "{node} 拒绝请求：{why}。")
         }
 

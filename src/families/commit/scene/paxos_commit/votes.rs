@@ -1,14 +1,15 @@
 //! The votes per acceptor and instance: a grid for the transaction on the stage, and a table for all stored ones.
 
+use std::fmt::Display;
+
 use lamplight_protocol::sorted::SortedSet;
 use lamplight_protocol::{NodeId, NodeSet};
 use lamplight_scene::grid::{Grid, GridKey, GridRow, KeyStyle};
 use lamplight_scene::model::{Cell, Row, Table, Tone};
-use lamplight_scene::names::Names;
+use lamplight_scene::names::{Names, Roles};
 use lamplight_scene::{Lang, say, word};
 use lamplight_sim::Cluster;
 
-use super::roles::ByRole;
 use crate::describe::paxos_commit::vote_name;
 use crate::protocol::paxos_commit::acceptor::Instances;
 use crate::protocol::paxos_commit::{Ballot, PaxosCommit};
@@ -25,13 +26,15 @@ fn vote_cell(ballot: Ballot, prepared: bool, settled: bool, hint: String) -> Opt
     cell(format!("{letter} {ballot}"), tone, settled, hint)
 }
 
+/// `t` is what its tooltip calls the transaction.
 pub(super) fn accepted_cell(
     acceptor: NodeId,
     instances: &Instances,
     site: NodeId,
+    t: &dyn Display,
     names: &dyn Names,
 ) -> Option<Cell> {
-    let (t, accepted) = (instances.txn.id, instances.vote_of(site)?);
+    let accepted = instances.vote_of(site)?;
     let (ballot, prepared, settled) =
         (accepted.ballot, accepted.vote.is_prepared(), instances.settled.contains(site));
     let (lang, acceptor, site) = (names.lang(), names.of(acceptor), names.of(site));
@@ -55,7 +58,7 @@ pub(super) fn accepted_cell(
 /// One row per acceptor and one column per instance, then the acceptor's promise. The last row is what was chosen.
 pub(super) fn grid(cluster: &Cluster<PaxosCommit>, lang: Lang) -> Grid {
     let (options, nodes) = (&cluster.setup().options, cluster.setup().nodes);
-    let (watch, names) = (cluster.monitor().focus(), &ByRole::new(cluster, lang));
+    let (watch, names) = (cluster.monitor().focus(), &Roles::in_cluster(cluster.setup(), lang));
     let sites = watch.map_or_else(NodeSet::default, |watch| watch.txn.participants);
     let mut columns: Vec<String> =
         sites.iter().map(|site| say!(lang, "{}'s vote", "{} 的票", names.of(site))).collect();
@@ -72,8 +75,8 @@ pub(super) fn grid(cluster: &Cluster<PaxosCommit>, lang: Lang) -> Grid {
             }
             (Some(node), Some(watch)) => {
                 if let Some(instances) = node.acceptor.transactions.get(&watch.txn.id) {
-                    cells =
-                        sites.iter().map(|site| accepted_cell(acceptor, instances, site, names)).collect();
+                    let accepted = |site| accepted_cell(acceptor, instances, site, &watch.txn.id, names);
+                    cells = sites.iter().map(accepted).collect();
                     let ballot = instances.promised;
                     let hint =
                         say!(lang, "{name} has promised ballot {ballot}", "{name} 已承诺提案 {ballot}");
@@ -125,7 +128,7 @@ pub(super) fn table(nodes: &[Option<PaxosCommit>], names: &dyn Names) -> Table {
         key: None,
         is_current: false,
         cells: acceptors()
-            .map(|node| accepted_cell(node.id, node.acceptor.transactions.get(t)?, *site, names))
+            .map(|node| accepted_cell(node.id, node.acceptor.transactions.get(t)?, *site, t, names))
             .collect(),
     });
     Table {

@@ -3,11 +3,13 @@
 use lamplight_protocol::NodeId;
 use lamplight_scene::model::Tone;
 use lamplight_scene::moment::Moment;
+use lamplight_scene::names::phrase;
 use lamplight_scene::picture::{Block, Content, Fill, Label, Slot, Slots, Tile};
 use lamplight_scene::{Portray, say, word};
 
 use crate::protocol::store::Store;
 use crate::protocol::{Key, LockTable, TransactionId};
+use crate::scene::beats::{transaction_name, transaction_tag};
 
 /// Longer account names are cut.
 const KEY_CHARS_MAX: usize = 6;
@@ -48,7 +50,8 @@ impl<'a> Account<'a> {
         let name: String = self.key.chars().take(KEY_CHARS_MAX).chain(cut.chars()).collect();
         let tone = if headline == Tone::Bad { Tone::Bad } else { Tone::Member };
         let lock = self.holder.map_or(Content::Nothing, |t| {
-            Content::Lock(tone, say!(lang, "{name} locked by {t}", "{name} 被 {t} 锁住"))
+            let t = transaction_name(t, lang);
+            Content::Lock(tone, phrase(&lang, &|_| say!(lang, "{name} locked by {t}", "{name} 被 {t} 锁住")))
         });
         let change = self.pending.map_or(Content::Nothing, |after| {
             let text = format!("{:+}", after.saturating_sub(self.committed)).replace('-', "−");
@@ -56,17 +59,21 @@ impl<'a> Account<'a> {
             Content::Tile(Tile::new(text, Fill::Bare, Tone::Plain).hint(hint))
         });
         let owner = self.holder.filter(|_| self.holder != focus || self.waiter.is_some());
-        let owner = owner.map(|t| t.to_string()).unwrap_or_default();
+        let owner = owner.map(transaction_tag).unwrap_or_default();
         let waiting = self.waiter.zip(self.holder).map_or(Content::Nothing.into(), |(waiter, holder)| {
             // A holder that upgrades its lock waits for the other holders.
             let blocker = self.locks.waits_for(waiter).first().copied().unwrap_or(holder);
-            let hint = say!(lang, "{waiter} waits for {blocker}", "{waiter} 等待 {blocker}");
-            Content::Tile(Tile::new(waiter.to_string(), Fill::Outlined, Tone::Contender).hint(hint))
-                .under(word!(lang, "queue", "排队"))
+            let tile = Tile::new(transaction_tag(waiter), Fill::Outlined, Tone::Contender);
+            let [waiter, blocker] = [waiter, blocker].map(|t| transaction_name(t, lang));
+            let hint =
+                phrase(&lang, &|_| say!(lang, "{waiter} waits for {blocker}", "{waiter} 等待 {blocker}"));
+            Content::Tile(tile.hint(hint)).under(word!(lang, "queue", "排队"))
         });
-        // Captions quote commands, which name an account this way.
-        let name =
-            if moment.shows("addresses") { Label::or(format!("{name}@{site}"), name) } else { name.into() };
+        // A command names an account this way.
+        let name = match moment.is_chosen("addresses") && moment.shows("addresses") {
+            true => Label::or(format!("{name}@{}", moment.name_or(site, site.to_string()).text), name),
+            false => name.into(),
+        };
         [Content::Number(self.committed).under(name), change.into(), lock.under(owner), waiting]
     }
 }

@@ -11,7 +11,8 @@ use super::focus::Focus;
 use super::{log, parts};
 use crate::protocol::{AbortCause, COORDINATOR, Duty, Ended, Node, Phase, Vote};
 use crate::scenario::Staged;
-use crate::scene::{phase_text, roles};
+use crate::scene::beats::transaction_tag;
+use crate::scene::phase_text;
 
 pub(super) fn card<V: Staged>(
     moment: &Moment<'_, Node<V>>,
@@ -26,9 +27,9 @@ pub(super) fn card<V: Staged>(
             say!(lang, "executing", "执行中")
         }
         (_, Some(Focus { book: Some(book), .. })) => phase_text(book, lang),
-        (_, Some(focus @ Focus { t, .. })) => match focus.decision_of(COORDINATOR) {
+        (_, Some(focus)) => match focus.decision_of(COORDINATOR) {
             Some(outcome) => parts::ended(outcome, focus.is_split(), lang).0.to_owned(),
-            None => say!(lang, "not tracking {t}", "无 {t} 记录"),
+            None => say!(lang, "not tracking {}", "无 {} 记录", transaction_tag(focus.t)),
         },
         (_, None) => String::new(),
     };
@@ -39,19 +40,17 @@ pub(super) fn card<V: Staged>(
         moment.part("votes", votes(moment, focus).block()),
         log::tail(moment, focus.map(|focus| focus.t), COORDINATOR, if is_wide { 3 } else { 2 }),
     ];
-    Card::new([Address::Node(COORDINATOR)], roles::name(COORDINATOR, lang))
+    Card::new([Address::Node(COORDINATOR)], moment.name(COORDINATOR))
         .status(status, tone)
         .with(Block::column(body).gaps(0, 4))
 }
 
 fn votes<V: Staged>(moment: &Moment<'_, Node<V>>, focus: Option<&Focus<'_>>) -> Slots {
-    let lang = moment.lang;
     let mut sites =
         focus.map_or_else(|| moment.node_ids().skip(1).collect(), |focus| focus.account.participants.clone());
     sites.sort_unstable();
     let slot = |site: &NodeId| {
-        Content::from(focus.and_then(|focus| vote(moment, focus, *site)))
-            .under(parts::voter(&roles::bank(*site, lang)))
+        Content::from(focus.and_then(|focus| vote(moment, focus, *site))).under(parts::voter(moment, *site))
     };
     Slots::new(72, sites.iter().map(slot))
 }

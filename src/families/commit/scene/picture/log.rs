@@ -3,11 +3,13 @@
 use lamplight_protocol::NodeId;
 use lamplight_scene::model::Tone;
 use lamplight_scene::moment::Moment;
+use lamplight_scene::names::phrase;
 use lamplight_scene::picture::{Block, Content, Fill, Label, Slots, Tile};
 use lamplight_scene::{Lang, word};
 
 use crate::protocol::{COORDINATOR, Node, Record, TransactionId, Write};
 use crate::scenario::Staged;
+use crate::scene::beats::{transaction_name, transaction_tag};
 use crate::scene::records;
 
 /// How many of the last records are searched.
@@ -57,12 +59,14 @@ pub(super) fn tail<V: Staged>(
                 Record::Abort { .. } => (Fill::Solid, Tone::Plain),
                 _ => (Fill::Filled, Tone::Member),
             };
-            let text = match entry.record.transaction() == focus {
+            let t = entry.record.transaction().unwrap_or_default();
+            let text = match focus == Some(t) {
                 true => Label::from(*kind),
-                false => Label::or(records::text(&entry.record, lang), *kind),
+                false => Label::or(format!("{kind} {}", transaction_tag(t)), *kind),
             };
             let tile = Tile::new(text, if is_durable { fill } else { Fill::Outlined }, tone);
-            tiles.push(Some(tile.hint(records::hint(&entry.record, entry.write, is_durable, lang))));
+            let record = phrase(&lang, &|_| format!("{kind} {}", transaction_name(t, lang)));
+            tiles.push(Some(tile.hint(records::hint(&record, entry.write, is_durable, lang))));
         }
     }
     tiles.resize(most, None);

@@ -29,7 +29,9 @@ pub(super) fn picture<V: Staged>(moment: &Moment<'_, Node<V>>) -> Picture {
     let lang = moment.lang;
     let focus = Focus::of(moment.cluster);
     let focus = focus.as_ref();
-    let verdict = focus.map_or_else(|| Verdict::idle(lang), |focus| verdict::of(moment.cluster, focus, lang));
+    let verdict = Verdict::written(moment.names(), &|names| {
+        focus.map_or_else(|| Verdict::idle(lang), |focus| verdict::of(moment.cluster, focus, names))
+    });
     let sites: Vec<NodeId> = moment.node_ids().skip(1).collect();
     let is_in_doubt = |site| {
         moment.cluster.node(site).and_then(Node::site).is_some_and(|site| site.in_doubt().next().is_some())

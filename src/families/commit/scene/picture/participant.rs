@@ -13,7 +13,6 @@ use super::{log, parts};
 use crate::describe::branch_text;
 use crate::protocol::{Branch, BranchState, Duty, Node, Site, TransactionId};
 use crate::scenario::Staged;
-use crate::scene::roles;
 use crate::scene::view::View;
 
 /// A lock is red only if `verdict`, the tone of the outcome, is.
@@ -44,7 +43,7 @@ pub(super) fn card<V: Staged>(
     let site = moment.state(id).filter(|node| !matches!(node.duty(), Duty::Out(_))).and_then(Node::site);
     let slots =
         site.and_then(account).map_or_else(account::blank, |it| it.slots(moment, id, in_focus, verdict));
-    Card::new([Address::Node(id)], roles::bank(id, lang))
+    Card::new([Address::Node(id)], moment.name(id))
         .status(status, tone)
         .with(account::block(moment, slots))
         .with(log::tail(

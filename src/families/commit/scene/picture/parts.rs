@@ -8,6 +8,7 @@ use lamplight_scene::{Lang, Portray, say, word};
 use lamplight_sim::Address;
 
 use crate::protocol::{Outcome, TransactionId};
+use crate::scene::beats::transaction_tag;
 use crate::scene::causes::ended_text;
 
 /// The `A` of `bank A`.
@@ -16,8 +17,9 @@ pub(crate) fn initial(name: &str) -> &str {
 }
 
 /// The header of a bank's vote.
-pub(crate) fn voter(name: &str) -> Label {
-    Label::or(name, initial(name))
+pub(crate) fn voter<P: Portray>(moment: &Moment<'_, P>, site: NodeId) -> Label {
+    let name = moment.names().of(site);
+    moment.name_or(site, Label::or(name.as_str(), initial(&name)))
 }
 
 /// An outcome is harm only if another node has reached the opposite one.
@@ -36,7 +38,7 @@ pub(crate) fn quarantined(lang: Lang) -> Label {
 
 /// The verdict names the transaction in focus, so a state names only another one, where there is room.
 pub(crate) fn state_label(t: TransactionId, focus: Option<TransactionId>, state: &str) -> Label {
-    if focus == Some(t) { state.into() } else { Label::or(format!("{t} {state}"), state) }
+    if focus == Some(t) { state.into() } else { Label::or(format!("{} {state}", transaction_tag(t)), state) }
 }
 
 /// At most `most` cards. The last one summarizes the banks that do not fit.

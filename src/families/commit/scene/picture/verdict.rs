@@ -1,15 +1,18 @@
 //! The headline: what is going right or wrong with the transaction in focus.
 
+use std::cell::Cell;
+
 use lamplight_protocol::NodeId;
 use lamplight_scene::model::Tone;
+use lamplight_scene::names::{Names, sentence};
 use lamplight_scene::{Lang, say, word};
 use lamplight_sim::Cluster;
 
 use super::focus::{Focus, latest_aborts};
 use crate::protocol::deadlock::WaitForGraph;
 use crate::protocol::{AbortCause, COORDINATOR, Duty, Node, Phase, TransactionId, Variant};
-use crate::scene::causes;
-use crate::scene::roles::{self, ByRole};
+use crate::scene::beats::transaction_name;
+use crate::scene::{causes, roles};
 
 /// How many waiters of each bank are searched for a deadlock.
 const WAITERS_SEARCHED: usize = 8;
@@ -26,54 +29,68 @@ impl Verdict {
         Verdict { text, tone, detail: String::new() }
     }
 
+    /// Fits the names of machines and transactions into the text and the detail.
+    pub(crate) fn written(names: &dyn Names, write: &dyn Fn(&dyn Names) -> Verdict) -> Verdict {
+        let rest = Cell::new((Tone::Plain, String::new()));
+        let text = sentence(names, &|names| {
+            let Verdict { text, tone, detail } = write(names);
+            rest.set((tone, detail));
+            text
+        });
+        let (tone, detail) = rest.into_inner();
+        Verdict { text, tone, detail: sentence(names, &|_| detail.clone()) }
+    }
+
     pub(crate) fn idle(lang: Lang) -> Verdict {
         Verdict::new(say!(lang, "No transaction has started yet.", "事务尚未开始。"), Tone::Plain)
     }
 
     pub(crate) fn split(t: TransactionId, lang: Lang) -> Verdict {
-        let text = say!(lang, "Transaction {t} has both committed and aborted.", "事务 {t} 既提交又中止。");
+        let t = transaction_name(t, lang);
+        let text = say!(lang, "{t} has both committed and aborted.", "{t} 既提交又中止。");
         Verdict::new(text, Tone::Bad)
     }
 
     pub(crate) fn committed(t: TransactionId, is_in_doubt: bool, lang: Lang) -> Verdict {
+        let t = transaction_name(t, lang);
         let text = match is_in_doubt {
             true => {
                 say!(lang, "{t} commits, but not every bank knows yet.", "{t} 已提交，但还有银行不知道。")
             }
-            false => say!(lang, "Transaction {t} has committed.", "事务 {t} 已提交。"),
+            false => say!(lang, "{t} has committed.", "{t} 已提交。"),
         };
         Verdict::new(text, Tone::Good)
     }
 
     pub(crate) fn aborted(t: TransactionId, refused_by: Option<String>, lang: Lang) -> Verdict {
+        let t = transaction_name(t, lang);
         let text = match refused_by {
             Some(bank) => say!(lang, "{t} aborts because {bank} voted no.", "{bank} 投了反对票，{t} 中止。"),
-            None => say!(lang, "Transaction {t} aborts, so no money moves.", "事务 {t} 中止，钱没有转出。"),
+            None => say!(lang, "{t} aborts, so no money moves.", "{t} 中止，钱没有转出。"),
         };
         Verdict::new(text, Tone::Plain)
     }
 }
 
-pub(super) fn of<V: Variant>(cluster: &Cluster<Node<V>>, focus: &Focus<'_>, lang: Lang) -> Verdict {
-    let t = focus.t;
+pub(super) fn of<V: Variant>(cluster: &Cluster<Node<V>>, focus: &Focus<'_>, names: &dyn Names) -> Verdict {
+    let (lang, t) = (names.lang(), focus.t);
     match (focus.committed.is_empty(), focus.aborted.is_empty()) {
         (false, false) => {
             let detail =
-                focus.aborting_backup(cluster).map(|backup| termination(cluster, focus, backup, lang));
+                focus.aborting_backup(cluster).map(|backup| termination(cluster, focus, backup, names));
             Verdict { detail: detail.unwrap_or_default(), ..Verdict::split(t, lang) }
         }
         (false, true)
             if !is_coordinating(cluster)
                 && focus.account.participants.iter().all(|site| focus.committed.contains(*site)) =>
         {
-            Verdict::new(
-                say!(
-                    lang,
-                    "{t} has committed, although the coordinator is down.",
-                    "协调者不可用，但 {t} 已提交。"
-                ),
-                Tone::Good,
-            )
+            let (t, coordinator) = (transaction_name(t, lang), roles::coordinator(names));
+            let text = say!(
+                lang,
+                "{t} has committed, although {coordinator} is down.",
+                "{coordinator}不可用，但 {t} 已提交。"
+            );
+            Verdict::new(text, Tone::Good)
         }
         (false, true) => {
             let mut unaware =
@@ -81,9 +98,9 @@ pub(super) fn of<V: Variant>(cluster: &Cluster<Node<V>>, focus: &Focus<'_>, lang
             let is_one_down = unaware.any(|site| cluster.node(*site).is_none());
             Verdict::committed(t, is_one_down || !focus.in_doubt.is_empty(), lang)
         }
-        (true, false) => aborted(cluster, focus, lang),
-        (true, true) => stuck(cluster, focus, lang)
-            .unwrap_or_else(|| Verdict::new(progress(cluster, focus, lang), Tone::Plain)),
+        (true, false) => aborted(cluster, focus, names),
+        (true, true) => stuck(cluster, focus, names)
+            .unwrap_or_else(|| Verdict::new(progress(cluster, focus, names), Tone::Plain)),
     }
 }
 
@@ -96,9 +113,9 @@ fn termination<V: Variant>(
     cluster: &Cluster<Node<V>>,
     focus: &Focus<'_>,
     backup: NodeId,
-    lang: Lang,
+    names: &dyn Names,
 ) -> String {
-    let bank = roles::bank(backup, lang);
+    let (lang, bank, coordinator) = (names.lang(), names.of(backup), roles::coordinator(names));
     let cause = if cluster.network().is_whole() { "" } else { word!(lang, "Partition. ", "网络分区。") };
     let mut text = say!(
         lang,
@@ -109,24 +126,25 @@ fn termination<V: Variant>(
     let has_stayed_up =
         cluster.node(COORDINATOR).is_some_and(|node| node.incarnation() == focus.t.incarnation);
     if has_stayed_up && focus.committed.contains(COORDINATOR) {
-        text += word!(
+        text += &say!(
             lang,
-            " The coordinator took silence for a crash and committed.",
-            "协调者把没有响应当作崩溃，已经提交。"
+            " {coordinator} took silence for a crash and committed.",
+            "{coordinator}把没有响应当作崩溃，已经提交。"
         );
     }
     text
 }
 
-fn aborted<V: Variant>(cluster: &Cluster<Node<V>>, focus: &Focus<'_>, lang: Lang) -> Verdict {
-    let t = focus.t;
+fn aborted<V: Variant>(cluster: &Cluster<Node<V>>, focus: &Focus<'_>, names: &dyn Names) -> Verdict {
+    let lang = names.lang();
+    let t = transaction_name(focus.t, lang);
     let text = match (focus.abort_cause(cluster), focus.aborting_backup(cluster)) {
         (Some(AbortCause::VotedNo { site, why }), _) => {
-            let bank = roles::bank(site, lang);
+            let bank = names.of(site);
             let why = causes::no_vote_text(why, lang);
             let detail =
                 say!(lang, "Cause: {bank} voted no because {why}.", "原因：{bank} 投了反对票，因为{why}。");
-            return Verdict { detail, ..Verdict::aborted(t, Some(bank), lang) };
+            return Verdict { detail, ..Verdict::aborted(focus.t, Some(bank), lang) };
         }
         (Some(AbortCause::VoteTimeout { .. }), _) => {
             say!(lang, "{t} aborts because a vote did not arrive in time.", "有投票未按时到达，{t} 中止。")
@@ -137,23 +155,23 @@ fn aborted<V: Variant>(cluster: &Cluster<Node<V>>, focus: &Focus<'_>, lang: Lang
             "备份协调者没有发现预提交，{t} 中止。"
         ),
         (Some(cause), _) => {
-            let detail = say!(lang, "Cause: {}.", "原因：{}。", causes::abort_text(cause, &ByRole(lang)));
-            return Verdict { detail, ..Verdict::aborted(t, None, lang) };
+            let detail = say!(lang, "Cause: {}.", "原因：{}。", causes::abort_text(cause, names));
+            return Verdict { detail, ..Verdict::aborted(focus.t, None, lang) };
         }
         (None, None) => {
             let refused = focus.account.participants.iter().find(|site| focus.agreed(**site) == Some(false));
             // A bank that aborts without voting can still forget that in a crash.
             if refused.is_none() && focus.book.is_some_and(|book| book.phase == Phase::Voting) {
-                return Verdict::new(progress(cluster, focus, lang), Tone::Plain);
+                return Verdict::new(progress(cluster, focus, names), Tone::Plain);
             }
-            return Verdict::aborted(t, refused.map(|site| roles::bank(*site, lang)), lang);
+            return Verdict::aborted(focus.t, refused.map(|site| names.of(*site)), lang);
         }
     };
     Verdict::new(text, Tone::Plain)
 }
 
-fn stuck<V: Variant>(cluster: &Cluster<Node<V>>, focus: &Focus<'_>, lang: Lang) -> Option<Verdict> {
-    let t = focus.t;
+fn stuck<V: Variant>(cluster: &Cluster<Node<V>>, focus: &Focus<'_>, names: &dyn Names) -> Option<Verdict> {
+    let (lang, t) = (names.lang(), focus.t);
     if let Some(cycle) = deadlock(cluster, t) {
         let text = say!(
             lang,
@@ -161,7 +179,7 @@ fn stuck<V: Variant>(cluster: &Cluster<Node<V>>, focus: &Focus<'_>, lang: Lang) 
             "{} 个事务互相等锁，陷入死锁。",
             cycle.len()
         );
-        let cycle: Vec<String> = cycle.iter().chain([&t]).map(ToString::to_string).collect();
+        let cycle: Vec<String> = cycle.iter().chain([&t]).map(|t| transaction_name(*t, lang)).collect();
         return Some(Verdict {
             text,
             tone: Tone::Bad,
@@ -170,8 +188,13 @@ fn stuck<V: Variant>(cluster: &Cluster<Node<V>>, focus: &Focus<'_>, lang: Lang) 
     }
     let all_in_doubt = focus.account.participants.iter().all(|site| focus.in_doubt.contains(*site));
     let has_backup = V::settings(&cluster.setup().options).asks_outcomes;
+    let (t, coordinator) = (transaction_name(t, lang), roles::coordinator(names));
     (all_in_doubt && !has_backup && !is_coordinating(cluster)).then(|| Verdict {
-        text: say!(lang, "{t} is blocked until the coordinator replies.", "{t} 被阻塞，只能等协调者答复。"),
+        text: say!(
+            lang,
+            "{t} is blocked until {coordinator} replies.",
+            "{t} 被阻塞，只能等{coordinator}答复。"
+        ),
         tone: Tone::Bad,
         detail: say!(
             lang,
@@ -181,25 +204,31 @@ fn stuck<V: Variant>(cluster: &Cluster<Node<V>>, focus: &Focus<'_>, lang: Lang) 
     })
 }
 
-fn progress<V: Variant>(cluster: &Cluster<Node<V>>, focus: &Focus<'_>, lang: Lang) -> String {
-    let t = focus.t;
+fn progress<V: Variant>(cluster: &Cluster<Node<V>>, focus: &Focus<'_>, names: &dyn Names) -> String {
+    let lang = names.lang();
+    let (t, coordinator) = (transaction_name(focus.t, lang), roles::coordinator(names));
     if !is_coordinating(cluster) {
-        return say!(lang, "The coordinator is down, and {t} is undecided.", "协调者不可用，{t} 尚未决定。");
+        return say!(
+            lang,
+            "{coordinator} is down, and {t} is undecided.",
+            "{coordinator}不可用，{t} 尚未决定。"
+        );
     }
     let Some(book) = focus.book else {
-        return say!(lang, "The coordinator has forgotten {t}.", "协调者已不记得 {t}。");
+        return say!(lang, "{coordinator} has forgotten {t}.", "{coordinator}已不记得 {t}。");
     };
     match book.phase {
         Phase::Working => match latest_aborts(cluster)
             .into_iter()
-            .find(|(other, cause)| *other > t && *cause == AbortCause::Deadlock)
+            .find(|(other, cause)| *other > focus.t && *cause == AbortCause::Deadlock)
         {
             Some((victim, _)) => say!(
                 lang,
-                "The coordinator aborted {victim} to break a deadlock.",
-                "协调者中止了 {victim} 以解除死锁。"
+                "{coordinator} aborted {} to break a deadlock.",
+                "{coordinator}中止了 {} 以解除死锁。",
+                transaction_name(victim, lang)
             ),
-            None => say!(lang, "Transaction {t} is locking its accounts.", "事务 {t} 正在给账户加锁。"),
+            None => say!(lang, "{t} is locking its accounts.", "{t} 正在给账户加锁。"),
         },
         Phase::OnePhase => say!(lang, "The only bank in {t} decides alone.", "{t} 由唯一的银行自行决定。"),
         Phase::Initiating | Phase::Voting => {
@@ -212,7 +241,7 @@ fn progress<V: Variant>(cluster: &Cluster<Node<V>>, focus: &Focus<'_>, lang: Lan
             say!(lang, "The decision on {t} is not yet on disk.", "{t} 的决定尚未落盘。")
         }
         Phase::Asking => {
-            say!(lang, "The coordinator does not know how {t} ended.", "协调者不知道 {t} 的结果。")
+            say!(lang, "{coordinator} does not know how {t} ended.", "{coordinator}不知道 {t} 的结果。")
         }
     }
 }

@@ -16,7 +16,8 @@ use lamplight_scene::facts::{ClusterFactOf, FactOf, Verb};
 use lamplight_scene::grid::Grid;
 use lamplight_scene::model::{Field, Outline, Prompt, Table, Tone};
 use lamplight_scene::moment::Moment;
-use lamplight_scene::names::{Form, Names, Roles};
+use lamplight_scene::names::{self, Names, Roles};
+use lamplight_scene::option_group::SetupForm;
 use lamplight_scene::picture::Picture;
 use lamplight_scene::playback::{Cue, Parties};
 use lamplight_scene::portray::{Face, Portrait, Portray};
@@ -95,8 +96,9 @@ impl Portray for Gluster {
         word!(lang, "Replicates files without a metadata server.", "不依赖元数据服务器复制文件。")
     }
 
-    fn omitted_options() -> Vec<(&'static str, SettingValue)> {
-        vec![("blocking_locks", SettingValue::Switch(false))]
+    fn setup_form(_: Lang) -> SetupForm {
+        let omitted = vec![("blocking_locks", SettingValue::Switch(false))];
+        SetupForm { omitted, ..SetupForm::default() }
     }
 
     fn option_label(field: &str, lang: Lang) -> Option<&'static str> {
@@ -218,12 +220,8 @@ impl Portray for Gluster {
         (0..options.sets(cluster.setup().nodes)).map(zone).collect()
     }
 
-    fn role_name(node: NodeId, options: &Options, lang: Lang) -> Option<String> {
-        Some(roles::name(node, options, lang))
-    }
-
-    fn role_form(node: NodeId, _: u16, options: &Options, lang: Lang) -> Form {
-        roles::form(node, options, lang)
+    fn role(node: NodeId, _: Option<u16>, options: &Options, lang: Lang) -> Option<names::Role> {
+        Some(roles::role(node, options, lang))
     }
 
     fn face(kind: u8) -> Face {

@@ -17,7 +17,8 @@ use lamplight_scene::grid::Grid;
 use lamplight_scene::lang::plural;
 use lamplight_scene::model::{Field, Outline, Prompt, Table, Tone};
 use lamplight_scene::moment::Moment;
-use lamplight_scene::names::{Form, Names, Roles};
+use lamplight_scene::names::{self, Names, Roles};
+use lamplight_scene::option_group::SetupForm;
 use lamplight_scene::picture::Picture;
 use lamplight_scene::playback::{Cue, Parties};
 use lamplight_scene::portray::{Face, Portrait, Portray};
@@ -83,11 +84,12 @@ impl Portray for Hdfs {
         word!(lang, "Writes blocks through a pipeline across racks.", "通过跨机架的流水线写入数据块。")
     }
 
-    fn omitted_options() -> Vec<(&'static str, SettingValue)> {
-        vec![
+    fn setup_form(_: Lang) -> SetupForm {
+        let omitted = vec![
             ("replace_datanode", SettingValue::Switch(false)),
             ("close_without_sync", SettingValue::Switch(false)),
-        ]
+        ];
+        SetupForm { omitted, ..SetupForm::default() }
     }
 
     fn option_label(field: &str, lang: Lang) -> Option<&'static str> {
@@ -192,12 +194,8 @@ impl Portray for Hdfs {
             .unwrap_or_default()
     }
 
-    fn role_name(node: NodeId, options: &Options, lang: Lang) -> Option<String> {
-        Some(roles::name(node, options, lang))
-    }
-
-    fn role_form(node: NodeId, _: u16, options: &Options, lang: Lang) -> Form {
-        roles::form(node, options, lang)
+    fn role(node: NodeId, _: Option<u16>, options: &Options, lang: Lang) -> Option<names::Role> {
+        Some(roles::role(node, options, lang))
     }
 
     fn face(kind: u8) -> Face {

@@ -4,6 +4,7 @@ use lamplight_protocol::{NodeId, Watched};
 use lamplight_scene::names::Names;
 use lamplight_scene::{Lang, word};
 
+use super::roles::name_node;
 use crate::describe::hdfs::{error_text, obstacle_text};
 use crate::protocol::hdfs::{Block, Hdfs, Reason as R, Surplus};
 use crate::scene::list;
@@ -244,8 +245,9 @@ fn predicate(why: &R, names: &dyn Names) -> String {
             "上 {block} 的副本发生比特翻转，而它并未察觉。"
         ),
         R::DetectsCorruption(block, from) => {
-            tell!(names, [from] "finds that {block} from {from} fails its checksum, and tells the NameNode.",
-                "发现来自 {from} 的 {block} 校验和不符，并告知 NameNode。"
+            tell!(names, [from] "finds that {block} from {from} fails its checksum, and tells {}.",
+                "发现来自 {from} 的 {block} 校验和不符，并告知 {}。",
+                name_node(names)
             )
         }
         R::LeadsRecovery(block) => tell!(
@@ -273,8 +275,9 @@ fn predicate(why: &R, names: &dyn Names) -> String {
         ),
         R::ReportsRecovery(Block { id, length, .. }) => tell!(
             names,
-            "tells the NameNode that the recovery of {id} ends at length {length}.",
-            "告知 NameNode：{id} 恢复后的长度为 {length}。"
+            "tells {} that the recovery of {id} ends at length {length}.",
+            "告知 {}：{id} 恢复后的长度为 {length}。",
+            name_node(names)
         ),
         R::AbortsRecovery(block) => tell!(
             names,
@@ -289,10 +292,10 @@ fn predicate(why: &R, names: &dyn Names) -> String {
             tell!(names, "repeats its last response to {client}.", "向 {client} 重发上一个响应。")
         }
         R::Opens(file) => {
-            tell!(names, "asks the NameNode for the lease on {file}.", "向 NameNode 申请 {file} 的租约。")
+            tell!(names, "asks {} for the lease on {file}.", "向 {} 申请 {file} 的租约。", name_node(names))
         }
         R::RequestsBlock => {
-            tell!(names, "asks the NameNode for a new block.", "向 NameNode 申请一个新块。")
+            tell!(names, "asks {} for a new block.", "向 {} 申请一个新块。", name_node(names))
         }
         R::SetsUpPipeline(Block { id, stamp, .. }) => tell!(
             names,
@@ -331,14 +334,16 @@ fn predicate(why: &R, names: &dyn Names) -> String {
             )
         }
         R::Replaces(failed) => {
-            tell!(names, [failed] "drops {failed} from the pipeline, and asks the NameNode for a replacement.",
-                "把 {failed} 从流水线中剔除，并向 NameNode 申请替补节点。"
+            tell!(names, [failed] "drops {failed} from the pipeline, and asks {} for a replacement.",
+                "把 {failed} 从流水线中剔除，并向 {} 申请替补节点。",
+                name_node(names)
             )
         }
         R::RequestsReplacement => tell!(
             names,
-            "has a short pipeline, and asks the NameNode for another DataNode.",
-            "流水线长度不足，向 NameNode 再申请一个 DataNode。"
+            "has a short pipeline, and asks {} for another DataNode.",
+            "流水线长度不足，向 {} 再申请一个 DataNode。",
+            name_node(names)
         ),
         R::ChoosesReplacement(other) => {
             tell!(names, [other] "chooses {other} to join the pipeline.", "选择 {other} 加入流水线。")
@@ -360,24 +365,27 @@ fn predicate(why: &R, names: &dyn Names) -> String {
         }
         R::AnnouncesPipeline => tell!(
             names,
-            "tells the NameNode that the new pipeline is ready.",
-            "告知 NameNode 新的流水线已就绪。"
+            "tells {} that the new pipeline is ready.",
+            "告知 {} 新的流水线已就绪。",
+            name_node(names)
         ),
         R::Completes(file) => {
-            tell!(names, "asks the NameNode to close {file}.", "请求 NameNode 关闭 {file}。")
+            tell!(names, "asks {} to close {file}.", "请求 {} 关闭 {file}。", name_node(names))
         }
         R::StartsRead(file) => tell!(
             names,
-            "asks the NameNode where the blocks of {file} are.",
-            "向 NameNode 询问 {file} 各块的位置。"
+            "asks {} where the blocks of {file} are.",
+            "向 {} 询问 {file} 各块的位置。",
+            name_node(names)
         ),
         R::RequestsDeletion(file) => {
-            tell!(names, "asks the NameNode to delete {file}.", "请求 NameNode 删除 {file}。")
+            tell!(names, "asks {} to delete {file}.", "请求 {} 删除 {file}。", name_node(names))
         }
         R::RequestsRecovery(file) => tell!(
             names,
-            "asks the NameNode to recover the lease on {file}.",
-            "请求 NameNode 恢复 {file} 的租约。"
+            "asks {} to recover the lease on {file}.",
+            "请求 {} 恢复 {file} 的租约。",
+            name_node(names)
         ),
         R::ReadsBlock(block, from) => {
             tell!(names, [from] "requests {block} from {from}.", "向 {from} 请求 {block}。")
@@ -389,8 +397,9 @@ fn predicate(why: &R, names: &dyn Names) -> String {
         }
         R::Waits => tell!(
             names,
-            "cannot continue yet, and will ask the NameNode again.",
-            "暂时无法继续，稍后再询问 NameNode。"
+            "cannot continue yet, and will ask {} again.",
+            "暂时无法继续，稍后再询问 {}。",
+            name_node(names)
         ),
         R::Retries => tell!(names, "repeats its request.", "重发请求。"),
         R::Renews => tell!(names, "renews its lease.", "续租。"),

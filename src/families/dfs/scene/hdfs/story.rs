@@ -48,7 +48,7 @@ pub(super) fn harm(harm: Harm<'_, Hdfs>, names: &dyn Names) -> Option<String> {
             names.lang(),
             "Acknowledged data is missing: client {} reads file {file} without the synced “{text}”.",
             "已确认的数据不见了：客户端 {} 读到的文件 {file} 缺少已同步的“{text}”。",
-            wrong.client
+            names.party(wrong.client)
         )
     })
 }

@@ -41,8 +41,8 @@ fn table(moment: &Moment<'_, Dynamo>, placed: &Placed) -> Block {
     let is_modulo = options.algorithm == Algorithm::Modulo;
     let tile = |node: NodeId, among: &[NodeId], fill, tone| {
         let text = match among.iter().position(|other| *other == node).filter(|_| is_modulo) {
-            Some(bucket) => format!("{bucket}: {node}"),
-            None => node.to_string(),
+            Some(bucket) => moment.label(|names| format!("{bucket}: {}", names.of(node))),
+            None => moment.name(node),
         };
         Some(Tile::new(text, fill, tone))
     };

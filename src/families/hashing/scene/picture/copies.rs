@@ -10,6 +10,8 @@ use crate::protocol::store::{Dynamo, Held, Place, Ring, Siblings, Version};
 
 /// The colors before it resemble those of the latest and stale versions.
 const FIRST_SIBLING_COLOR: u16 = 2;
+/// About this many characters fit above a column of the table.
+const HEADER_CHARS_MAX: usize = 6;
 
 pub(super) struct Copies<'a> {
     /// The preference list.
@@ -94,7 +96,7 @@ pub(super) fn table(moment: &Moment<'_, Dynamo>, ring: &Ring, keys: &[Place], no
             let text: Label = match copies.on(node) {
                 Some(Held { hints, .. }) if !hints.is_empty() => {
                     let replica = hints.first()?;
-                    say!(lang, "for {replica}", "替 {replica}").into()
+                    moment.label(|names| say!(lang, "for {}", "替 {}", names.of(*replica)))
                 }
                 Some(_) if copies.is_stale(node) => word!(lang, "stale", "过时").into(),
                 Some(held) if copies.is_behind(node) => {
@@ -117,7 +119,7 @@ pub(super) fn table(moment: &Moment<'_, Dynamo>, ring: &Ring, keys: &[Place], no
     };
     Lanes {
         title: word!(lang, "Copies", "副本").into(),
-        columns: nodes.iter().map(NodeId::to_string).collect(),
+        columns: nodes.iter().map(|id| moment.brief_name(*id, HEADER_CHARS_MAX, id.to_string())).collect(),
         focus: Some(0),
         rows: keys.iter().map(row).collect(),
         name_width: 52,

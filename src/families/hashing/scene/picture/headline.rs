@@ -12,7 +12,7 @@ use crate::protocol::store::{Dynamo, Place, Status};
 use crate::scene::headline;
 
 pub(super) fn detail(moment: &Moment<'_, Dynamo>) -> String {
-    headline::text(&headline::of(moment.cluster), moment.lang)
+    headline::text(&headline::of(moment.cluster), moment.names())
 }
 
 fn not_running(moment: &Moment<'_, Dynamo>) -> Option<(String, Tone)> {
@@ -45,6 +45,7 @@ fn missing_keys(moment: &Moment<'_, Dynamo>, placed: &Placed) -> Option<String> 
         ));
     }
     if let Some(id) = running().find(|node| node.entry().refilling).map(Dynamo::id) {
+        let id = moment.names().of(id);
         return Some(say!(
             lang,
             "{id} lost its disk, and must fetch its keys again.",
@@ -59,6 +60,7 @@ fn missing_keys(moment: &Moment<'_, Dynamo>, placed: &Placed) -> Option<String> 
         .find_map(|id| {
             let missing = shares.get(id.index())?.missing;
             (missing > 0).then(|| {
+                let id = moment.names().of(id);
                 say!(
                     lang,
                     "{id} still lacks {missing} of the keys that it owns.",
@@ -72,6 +74,7 @@ fn change(moment: &Moment<'_, Dynamo>, placed: &Placed) -> Option<(String, Tone)
     let lang = moment.lang;
     let members = &placed.members;
     if let Some(id) = members.now.iter().chain(&members.then).find(|id| moment.cluster.node(**id).is_none()) {
+        let id = moment.names().of(*id);
         let text = match members.now == members.then {
             true => say!(
                 lang,
@@ -106,14 +109,16 @@ fn moves(moment: &Moment<'_, Dynamo>, placed: &Placed) -> (String, Tone) {
     }
     let is_joining = |id| moment.cluster.node(id).is_some_and(|node| node.entry().status == Status::Joining);
     let only = if 4 * moved <= keys { "Only " } else { "" };
+    let names = moment.names();
     let text = match (shares::sole(placed, |it| it.then), shares::sole(placed, |it| it.before)) {
         (Some(id), _) if has_arrived && is_joining(id) && moment.options().replicas > 1 => say!(
             lang,
-            "{id} has its own keys, and is fetching copies of others.",
-            "{id} 自己的键已到齐，还在拉取其他键的副本。"
+            "{} has its own keys, and is fetching copies of others.",
+            "{} 自己的键已到齐，还在拉取其他键的副本。",
+            names.of(id)
         ),
-        (Some(id), _) => say!(lang, "{only}{count}, all to {id}.", "{count}，全部迁往 {id}。"),
-        (_, Some(id)) => say!(lang, "{only}{count}, all from {id}.", "{count}，全部来自 {id}。"),
+        (Some(id), _) => say!(lang, "{only}{count}, all to {}.", "{count}，全部迁往 {}。", names.of(id)),
+        (_, Some(id)) => say!(lang, "{only}{count}, all from {}.", "{count}，全部来自 {}。", names.of(id)),
         _ => say!(lang, "{only}{count}.", "{count}。"),
     };
     (text, Tone::Plain)
@@ -126,19 +131,20 @@ fn balance(moment: &Moment<'_, Dynamo>, placed: &Placed) -> String {
     let Some((id, most @ 1..)) = moment.node_ids().zip(loads).max_by_key(|(_, load)| *load) else {
         return say!(lang, "The store has no keys.", "存储中没有键。");
     };
+    let name = moment.names().of(id);
     if moment.options().weights.is_empty() {
         let ratio = ratio_text(most, keys, placed.members.now.len());
         return say!(
             lang,
-            "{id} owns the most keys, {ratio} times the mean.",
-            "{id} 的键最多，是平均值的 {ratio} 倍。"
+            "{name} owns the most keys, {ratio} times the mean.",
+            "{name} 的键最多，是平均值的 {ratio} 倍。"
         );
     }
     let weight = moment.options().weight(id);
     say!(
         lang,
-        "With weight {weight}, {id} owns {most} of {keys} keys.",
-        "{id} 的权重为 {weight}，负责 {keys} 个键中的 {most} 个。"
+        "With weight {weight}, {name} owns {most} of {keys} keys.",
+        "{name} 的权重为 {weight}，负责 {keys} 个键中的 {most} 个。"
     )
 }
 
@@ -150,8 +156,10 @@ pub(super) fn of_walk(walk: &Walk<'_>) -> (String, Tone) {
         let text = match (walk.copies.hints().next(), walk.copies.latest.len()) {
             (Some((fallback, replica)), _) => say!(
                 lang,
-                "{fallback} keeps “{key}” on behalf of {replica}.",
-                "{fallback} 替 {replica} 暂存着“{key}”。"
+                "{} keeps “{key}” on behalf of {}.",
+                "{} 替 {} 暂存着“{key}”。",
+                walk.moment.names().of(fallback),
+                walk.moment.names().of(replica)
             ),
             (_, count @ 2..) => say!(
                 lang,
@@ -171,6 +179,7 @@ fn load(walk: &Walk<'_>) -> Option<(String, Tone)> {
     let total = busy().map(|id| walk.requests(id)).sum();
     if shares::is_hot(walk.requests(id), total, walk.members.len()) {
         let percent = (100 * walk.requests(id)).checked_div(total)?;
+        let id = walk.moment.names().of(id);
         return Some((
             say!(
                 lang,

@@ -44,17 +44,19 @@ impl Walk<'_> {
             let Some(version) = versions.next() else { return Slots::default().block() };
             // Of two siblings with one coordinator, the higher counter would seem to supersede the lower.
             let peers = latest.iter().filter(|other| other.dot.writer == version.dot.writer);
-            let vector = if peers.count() > 1 {
-                let dot = dot_text(version.dot);
-                let seen = vector_text(&version.context);
-                say!(lang, "({dot}), saw {seen}", "({dot})，基于 {seen}")
-            } else {
-                vector_text(&Siblings::of(version.clone()).context())
-            };
+            let shares_writer = peers.count() > 1;
             let tone = self.copies.version_tone(version);
             let age = if tone == Tone::Bad { word!(lang, "stale: ", "过时：") } else { "" };
             let name = format!("{age}“{}”", self.name(version));
-            let tile = Tile::new(Label::or(format!("{name} {vector}"), name), Fill::Filled, tone);
+            let with_vector = self.moment.label(|names| {
+                if shares_writer {
+                    let (dot, seen) = (dot_text(version.dot, names), vector_text(&version.context, names));
+                    say!(lang, "{name} ({dot}), saw {seen}", "{name} ({dot})，基于 {seen}")
+                } else {
+                    format!("{name} {}", vector_text(&Siblings::of(version.clone()).context(), names))
+                }
+            });
+            let tile = Tile::new(with_vector.or_else(&name), Fill::Filled, tone);
             Slots::new(VERSION_WIDTH, [Content::Tile(tile).into()]).block()
         }));
         Block::column(rows).gaps(0, 3)

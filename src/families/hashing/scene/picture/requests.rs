@@ -55,9 +55,11 @@ pub(super) fn tally(walk: &Walk<'_>) -> Block {
         (None, Some(open)) => {
             let action =
                 if open.is_write { word!(lang, "writes", "写入") } else { word!(lang, "reads", "读取") };
-            let short = format!("{} {action}", open.coordinator.id());
-            let title = Text::new(Label::or(format!("{short} {}", open.request.place.key), short));
-            (title, responses(walk, &open))
+            let title = walk.moment.label(|names| {
+                let short = format!("{} {action}", names.of(open.coordinator.id()));
+                Label::or(format!("{short} {}", open.request.place.key), short)
+            });
+            (Text::new(title), responses(walk, &open))
         }
         (None, None) => (Text::new(""), Slots::new(SLOT_WIDTH, []).titled("")),
     };
@@ -82,10 +84,14 @@ fn finished(walk: &Walk<'_>) -> Option<(Text, Slots)> {
         };
         match answer {
             Answer::Written { place, dot } => Some((
-                say!(lang, "{} wrote {}", "{} 已写入 {}", dot.writer.node, place.key),
+                walk.moment.label(|names| {
+                    say!(lang, "{} wrote {}", "{} 已写入 {}", names.of(dot.writer.node), place.key)
+                }),
                 options.write_quorum,
             )),
-            Answer::Versions { .. } => Some((say!(lang, "read complete", "读取完成"), options.read_quorum)),
+            Answer::Versions { .. } => {
+                Some((word!(lang, "read complete", "读取完成").into(), options.read_quorum))
+            }
             Answer::TooManySiblings | Answer::Unavailable => None,
         }
     })?;
@@ -97,14 +103,19 @@ fn responses(walk: &Walk<'_>, &Open { coordinator, request, is_write }: &Open<'_
     let lang = walk.moment.lang;
     let counted = request.slots.iter().filter(|slot| slot.counts(!is_write));
     let tiles = counted.map(|slot| {
-        let name = slot.asked.to_string();
+        let label = |prefix: &str, suffix: &str| {
+            walk.moment.label(|names| {
+                let name = names.of(slot.asked);
+                Label::or(format!("{prefix}{name}{suffix}"), name)
+            })
+        };
         let Some(read) = slot.answer.as_ref().filter(|_| !is_write && request.place == *walk.place) else {
-            return Tile::new(Label::or(format!("✓ {name}"), name), Fill::Solid, Tone::Member);
+            return Tile::new(label("✓ ", ""), Fill::Solid, Tone::Member);
         };
         let values: Vec<String> = read.iter().map(|version| walk.name(version)).collect();
         let values = if values.is_empty() { say!(lang, "none", "无") } else { values.join(", ") };
         let tone = if is_latest(walk, read) { Tone::Member } else { Tone::Bad };
-        Tile::new(Label::or(format!("{name}: {values}"), name), Fill::Filled, tone)
+        Tile::new(label("", &format!(": {values}")), Fill::Filled, tone)
     });
     let (_, needed) = coordinator.quorum(request, walk.moment.options());
     toward_quorum(tiles, request.slots.len(), needed, lang)
@@ -126,7 +137,7 @@ fn stale_read(walk: &Walk<'_>, &Open { coordinator, request, is_write }: &Open<'
     if is_write || !request.is_answered() || request.place != *walk.place {
         return None;
     }
-    let node = coordinator.id();
+    let node = walk.moment.names().of(coordinator.id());
     let lang = walk.moment.lang;
     let responses = || request.slots.iter().filter_map(|slot| slot.answer.as_ref());
     let seen = responses().fold(Siblings::default(), |all, siblings| all.merge(siblings));

@@ -166,11 +166,15 @@ pub(super) fn of_keys(moment: &Moment<'_, Dynamo>, placed: &Placed) -> Block {
         let after = share.after();
         let count = if placed.has_change() { format!("{before} → {after}") } else { after.to_string() };
         let (note, tone) = condition(moment, placed, id, *share).unwrap_or_else(|| {
+            if let Some(to) = receiver.filter(|_| share.given_up > 0) {
+                let note = moment.label(|names| {
+                    Label::or(say!(lang, "{} to {}", "{} 个迁往 {}", share.given_up, names.of(to)), "")
+                });
+                return (note, Tone::Plain);
+            }
             let ratio = ratio_text(after, keys, members);
             let weight = options.weight(id);
-            let text = if let Some(to) = receiver.filter(|_| share.given_up > 0) {
-                say!(lang, "{} to {to}", "{} 个迁往 {to}", share.given_up)
-            } else if placed.has_change() {
+            let text = if placed.has_change() {
                 let given_up = share.given_up;
                 let changes = [('+', gained), ('−', given_up)].into_iter().filter(|(_, count)| *count > 0);
                 changes.map(|(sign, count)| format!("{sign}{count}")).collect::<Vec<_>>().join(" ")
@@ -185,7 +189,7 @@ pub(super) fn of_keys(moment: &Moment<'_, Dynamo>, placed: &Placed) -> Block {
         });
         let count = Label::or(count, after.to_string());
         let tiles = bar(&segments, unit);
-        Lane::new(Some(Address::Node(id)), id.to_string(), tiles).status(count, Tone::Plain).note(note, tone)
+        Lane::new(Some(Address::Node(id)), moment.name(id), tiles).status(count, Tone::Plain).note(note, tone)
     };
     let rows: Vec<Lane> = moment.node_ids().zip(&shares).map(row).collect();
     let title = if moment.shows("scale") { title(moment, placed, unit) } else { Label::default() };
@@ -272,7 +276,8 @@ pub(super) fn of_requests(moment: &Moment<'_, Dynamo>, nodes: &[NodeId], members
         let (fill, tone) = if is_hot { (Fill::Solid, Tone::Bad) } else { (Fill::Filled, Tone::Plain) };
         let tiles = bar(&[(count, fill, tone)], unit);
         let note = if is_hot { word!(lang, "hot spot", "热点") } else { "" };
-        Lane::new(Some(Address::Node(id)), format!("{id}: {count}"), tiles).note(note, Tone::Bad)
+        let name = moment.label(|names| format!("{}: {count}", names.of(id)));
+        Lane::new(Some(Address::Node(id)), name, tiles).note(note, Tone::Bad)
     };
     Lanes {
         title: word!(lang, "Requests coordinated", "已协调的请求").into(),

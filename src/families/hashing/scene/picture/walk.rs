@@ -131,10 +131,13 @@ impl Walk<'_> {
             ),
             (Some(rank), _) => (say!(lang, "replica {rank}", "副本 {rank}").into(), Tone::Member),
             (None, Some(replica)) => (
-                Label::or(
-                    say!(lang, "fallback: hint for {replica}", "后备：替 {replica} 暂存"),
-                    say!(lang, "hint for {replica}", "替 {replica} 暂存"),
-                ),
+                self.moment.label(|names| {
+                    let replica = names.of(*replica);
+                    Label::or(
+                        say!(lang, "fallback: hint for {replica}", "后备：替 {replica} 暂存"),
+                        say!(lang, "hint for {replica}", "替 {replica} 暂存"),
+                    )
+                }),
                 Tone::Contender,
             ),
             (None, None) if self.members.contains(&node) => (Label::default(), Tone::Plain),

@@ -5,7 +5,7 @@ use lamplight_scene::lang::plural;
 use lamplight_scene::model::Tone;
 use lamplight_scene::say;
 
-use super::{Moment, workers};
+use super::{Moment, about, workers};
 use crate::protocol::Locks;
 use crate::protocol::history::{Event, State};
 use crate::protocol::worker::{Phase, Worker};
@@ -28,19 +28,18 @@ pub(super) fn headline(moment: &Moment) -> (String, Tone) {
         return (text, Tone::Bad);
     }
     if let Some((worker, Event::Rejected { token, highest })) = access {
-        let n = worker.0 + 1;
-        let text = match token < highest {
+        let text = about(moment, worker, |worker| match token < highest {
             true => say!(
                 lang,
-                "Fencing stopped worker {n}: token {token} is older than {highest}.",
-                "工作节点 {n} 被拦下：令牌 {token} 小于 {highest}。"
+                "Fencing stopped {worker}: token {token} is older than {highest}.",
+                "{worker} 被拦下：令牌 {token} 小于 {highest}。"
             ),
             false => say!(
                 lang,
-                "Fencing stopped worker {n}: token {token} was issued twice.",
-                "工作节点 {n} 被拦下：令牌 {token} 签发了两次。"
+                "Fencing stopped {worker}: token {token} was issued twice.",
+                "{worker} 被拦下：令牌 {token} 签发了两次。"
             ),
-        };
+        });
         return (text, Tone::Good);
     }
     if let lost @ 1.. = monitor.lost_updates {
@@ -50,7 +49,7 @@ pub(super) fn headline(moment: &Moment) -> (String, Tone) {
             Tone::Bad,
         );
     }
-    match monitor.believers.first().and_then(|id| Some(workers::loss(moment, id)?.sentence(id, lang))) {
+    match monitor.believers.first().and_then(|id| Some(workers::loss(moment, id)?.sentence(moment, id))) {
         Some(text) => (text, Tone::Bad),
         None => (late_write(moment).unwrap_or_else(|| ownership(moment)), Tone::Plain),
     }
@@ -71,12 +70,14 @@ fn last_access(moment: &Moment) -> Option<(NodeId, Event)> {
 
 fn late_write(moment: &Moment) -> Option<String> {
     let phase = |id| Some(moment.cluster.node(id)?.worker()?.phase);
-    let n = moment.node_ids().find(|id| phase(*id) == Some(Phase::Unconfirmed))?.0 + 1;
-    Some(say!(
-        moment.lang,
-        "Worker {n} noticed the timeout only after sending its write.",
-        "工作节点 {n} 发出写入后才发现锁已过期。"
-    ))
+    let worker = moment.node_ids().find(|id| phase(*id) == Some(Phase::Unconfirmed))?;
+    Some(about(moment, worker, |worker| {
+        say!(
+            moment.lang,
+            "{worker} noticed the timeout only after sending its write.",
+            "{worker} 发出写入后才发现锁已过期。"
+        )
+    }))
 }
 
 fn ownership(moment: &Moment) -> String {
@@ -85,30 +86,29 @@ fn ownership(moment: &Moment) -> String {
     let Some(holder) = monitor.holder else {
         return say!(lang, "No worker holds the lock.", "没有工作节点持有锁。");
     };
-    let n = holder.0 + 1;
     let worker = moment.cluster.node(holder).and_then(Locks::worker);
     let held = monitor.history.open.iter().find(|period| period.state == State::Holds);
     let events =
         monitor.history.events.iter().filter(|(at_us, ..)| held.is_some_and(|held| held.from_us <= *at_us));
     let woken = events.clone().filter(|(.., event)| *event == Event::Woken).count();
-    if worker.is_none() || events.clone().any(|(_, id, event)| *id == holder && *event == Event::Crashed) {
-        say!(lang, "Worker {n} crashed and left its lock behind.", "工作节点 {n} 崩溃后，它的锁没有释放。")
-    } else if !worker.is_some_and(|worker| worker.believes() || worker.is_waiting()) {
-        say!(
-            lang,
-            "Worker {n} is no longer using the lock it owns.",
-            "工作节点 {n} 已不再用锁，但锁仍属于它。"
-        )
-    } else if woken > 0 && moment.options().workers > 2 {
-        let s = plural(woken);
-        say!(
-            lang,
-            "Worker {n} has the lock, after {woken} wake-up{s}.",
-            "锁交给了工作节点 {n}，唤醒了 {woken} 次。"
-        )
-    } else if worker.is_some_and(Worker::believes) {
-        say!(lang, "Only worker {n} holds the lock.", "只有工作节点 {n} 持有锁。")
-    } else {
-        say!(lang, "The lock is granted to worker {n}.", "锁已授予工作节点 {n}。")
-    }
+    let has_crashed =
+        worker.is_none() || events.clone().any(|(_, id, event)| *id == holder && *event == Event::Crashed);
+    about(moment, holder, |holder| {
+        if has_crashed {
+            say!(lang, "{holder} crashed and left its lock behind.", "{holder} 崩溃后，它的锁没有释放。")
+        } else if !worker.is_some_and(|worker| worker.believes() || worker.is_waiting()) {
+            say!(lang, "{holder} is no longer using the lock it owns.", "{holder} 已不再用锁，但锁仍属于它。")
+        } else if woken > 0 && moment.options().workers > 2 {
+            let s = plural(woken);
+            say!(
+                lang,
+                "{holder} has the lock, after {woken} wake-up{s}.",
+                "锁交给了 {holder}，唤醒了 {woken} 次。"
+            )
+        } else if worker.is_some_and(Worker::believes) {
+            say!(lang, "Only {holder} holds the lock.", "只有 {holder} 持有锁。")
+        } else {
+            say!(lang, "The lock is granted to {holder}.", "锁已授予 {holder}。")
+        }
+    })
 }

@@ -12,13 +12,14 @@ use crate::scene::{roles, timeline};
 
 /// With more workers than this, the last row stands for several.
 const ROWS_MAX: usize = 5;
+const NAME_CHARS_MAX: usize = 10;
 
 pub(super) fn timeline(moment: &Moment) -> Timeline {
     let lang = moment.lang;
     let history = &moment.cluster.monitor().history;
     let mut timeline = timeline::timeline(moment.cluster, mark, lang);
     for (worker, row) in (0..).map(NodeId).zip(&mut timeline.rows) {
-        row.name = roles::worker(worker, lang);
+        row.name = moment.brief_name(worker, NAME_CHARS_MAX, roles::worker(worker, lang));
         let of_worker = |state| move |period: &&Period| period.worker == worker && period.state == state;
         for held in history.closed.iter().filter(of_worker(State::Holds)) {
             let mut beliefs = history.closed.iter().chain(&history.open).filter(of_worker(State::Believes));

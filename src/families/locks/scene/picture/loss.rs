@@ -1,8 +1,10 @@
 //! Why the lock service stopped listing a worker as the owner.
 
 use lamplight_protocol::NodeId;
+use lamplight_scene::names::sentence;
 use lamplight_scene::{Lang, say, word};
 
+use super::Moment;
 use crate::protocol::history::{Event, History, Period, State};
 use crate::protocol::{Options, Rule};
 
@@ -27,31 +29,36 @@ impl Loss {
     }
 
     /// About a worker that is still in its critical section.
-    pub(super) fn sentence(self, worker: NodeId, lang: Lang) -> String {
-        let n = worker.0 + 1;
-        match self {
-            Loss::Expired => say!(
-                lang,
-                "Worker {n} is unaware that its lock has expired.",
-                "工作节点 {n} 不知道自己的锁已过期。"
-            ),
-            Loss::Overwritten(other) => say!(
-                lang,
-                "Worker {n} is unaware that worker {} stole its lock.",
-                "工作节点 {n} 不知道锁已被工作节点 {} 抢走。",
-                other.0 + 1
-            ),
-            Loss::ReleasedEarly => say!(
-                lang,
-                "Worker {n} has unlocked before finishing its work.",
-                "工作节点 {n} 还没做完就解锁了。"
-            ),
-            Loss::Other => say!(
-                lang,
-                "Worker {n} wrongly believes it holds the lock.",
-                "工作节点 {n} 误以为自己持有锁。"
-            ),
-        }
+    pub(super) fn sentence(self, moment: &Moment, worker: NodeId) -> String {
+        let lang = moment.lang;
+        sentence(moment.names(), &|names| {
+            let worker = names.of(worker);
+            match self {
+                Loss::Expired => {
+                    say!(
+                        lang,
+                        "{worker} is unaware that its lock has expired.",
+                        "{worker} 不知道自己的锁已过期。"
+                    )
+                }
+                Loss::Overwritten(other) => say!(
+                    lang,
+                    "{worker} is unaware that {} stole its lock.",
+                    "{worker} 不知道锁已被 {} 抢走。",
+                    names.of(other)
+                ),
+                Loss::ReleasedEarly => {
+                    say!(
+                        lang,
+                        "{worker} has unlocked before finishing its work.",
+                        "{worker} 还没做完就解锁了。"
+                    )
+                }
+                Loss::Other => {
+                    say!(lang, "{worker} wrongly believes it holds the lock.", "{worker} 误以为自己持有锁。")
+                }
+            }
+        })
     }
 
     /// How a period of holding the lock ended.

@@ -12,8 +12,9 @@ use std::ops::Range;
 
 use lamplight_protocol::NodeId;
 use lamplight_scene::model::Tone;
+use lamplight_scene::names::sentence;
 use lamplight_scene::picture::{Block, Card, CardStyle, Content, Fill, Label, Part, Picture, Slot, Symbol};
-use lamplight_scene::{Lang, say, word};
+use lamplight_scene::{say, word};
 use lamplight_sim::Address;
 
 use super::roles;
@@ -84,8 +85,13 @@ fn server_ids(moment: &Moment) -> Range<u16> {
     moment.options().servers(moment.cluster.setup().nodes)
 }
 
-fn worker_label(id: NodeId, lang: Lang) -> Label {
-    Label::or(roles::worker(id, lang), format!("#{}", id.0 + 1))
+fn worker_label(moment: &Moment, id: NodeId) -> Label {
+    moment.name_or(id, Label::or(roles::worker(id, moment.lang), format!("#{}", id.0 + 1)))
+}
+
+/// A sentence around a worker's name.
+fn about(moment: &Moment, worker: NodeId, write: impl Fn(&str) -> String) -> String {
+    sentence(moment.names(), &|names| write(&names.of(worker)))
 }
 
 /// At most `most` cards. The last one stands for the machines that do not fit.

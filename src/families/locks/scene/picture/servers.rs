@@ -16,7 +16,7 @@ pub(super) fn card(moment: &Moment, id: NodeId) -> Card {
     let options = moment.options();
     let node = moment.cluster.node(id);
     let queue = node.map(Locks::queue).unwrap_or_default();
-    let owner = queue.first().map(|owner| Tile::new(worker_label(*owner, lang), Fill::Solid, Tone::Member));
+    let owner = queue.first().map(|owner| Tile::new(worker_label(moment, *owner), Fill::Solid, Tone::Member));
     let mut slots = vec![Content::from(owner).under(word!(lang, "lock", "锁"))];
     if options.uses_redis() {
         let header = Label::or(word!(lang, "expires in", "剩余时间"), "TTL");
@@ -26,14 +26,14 @@ pub(super) fn card(moment: &Moment, id: NodeId) -> Card {
         slots.extend((1..places).filter_map(|at| {
             let label = match queue.len().saturating_sub(at) {
                 rest @ 2.. if at + 1 == places => Some(format!("+{rest}").into()),
-                _ => queue.get(at).map(|waiter| worker_label(*waiter, lang)),
+                _ => queue.get(at).map(|waiter| worker_label(moment, *waiter)),
             };
             let content = label.map(|label| Tile::new(label, Fill::Outlined, Tone::Contender)).into();
             let header = (at == 1).then(|| word!(lang, "next", "排队").into());
             optional(moment, "queue", Slot { header, content })
         }));
     }
-    let name = roles::name(id, options, lang);
+    let name = roles::role(id, options, lang).name;
     let (status, tone) = node.map_or((Label::default(), Tone::Plain), |node| status(moment, id, node));
     Card::new([Address::Node(id)], Label::or(&name, name.replace("ZooKeeper", "ZK")))
         .status(status, tone)

@@ -8,7 +8,6 @@ use lamplight_sim::Address;
 use super::{Moment, optional};
 use crate::protocol::Locks;
 use crate::protocol::history::Event;
-use crate::scene::roles;
 
 pub(super) fn card(moment: &Moment) -> Block {
     let lang = moment.lang;
@@ -44,7 +43,7 @@ pub(super) fn card(moment: &Moment) -> Block {
     } else {
         word!(lang, "no checks", "不作检查")
     };
-    let card = Card::new([Address::Node(id)], roles::name(id, options, lang));
+    let card = Card::new([Address::Node(id)], moment.name(id));
     card.status(status, Tone::Plain).with(Slots::new(68, slots)).block()
 }
 

@@ -18,7 +18,7 @@ pub(super) fn card(moment: &Moment, id: NodeId) -> Card {
     let options = moment.options();
     let worker = moment.cluster.node(id).and_then(Locks::worker);
     let phase = worker.map_or(Phase::Idle, |worker| worker.phase);
-    let card = Card::new([Address::Node(id)], worker_label(id, lang));
+    let card = Card::new([Address::Node(id)], worker_label(moment, id));
     let lock = lock(moment, id, worker);
     let value = match phase {
         Phase::Working(value) | Phase::Writing(value) => Some(value),
@@ -85,7 +85,7 @@ fn lock(moment: &Moment, id: NodeId, worker: Option<&Worker>) -> Slot {
         return Content::from(worker.is_some_and(Worker::is_waiting).then_some(tile)).under(title);
     }
     match loss(moment, id) {
-        Some(loss) => Content::Lock(Tone::Bad, loss.sentence(id, lang))
+        Some(loss) => Content::Lock(Tone::Bad, loss.sentence(moment, id))
             .under(Label::or(word!(lang, "believes", "自认持有"), title)),
         None if has_stolen(moment, id) => {
             Content::Lock(Tone::Member, say!(lang, "It holds a stolen lock", "持有抢来的锁")).under(title)

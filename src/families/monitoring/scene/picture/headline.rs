@@ -3,13 +3,19 @@
 use lamplight_protocol::gauges::Gauge;
 use lamplight_scene::lang::plural;
 use lamplight_scene::model::Tone;
-use lamplight_scene::say;
+use lamplight_scene::names::{as_name, given_or, sentence};
+use lamplight_scene::{say, word};
 
 use super::{Subject, View};
 use crate::protocol::alerts::State;
 use crate::protocol::history::Seen;
 use crate::protocol::{INDEX, PAGER, PROMETHEUS, Role};
 use crate::scene::charts;
+
+fn about_index(view: &View, write: &dyn Fn(&str) -> String) -> String {
+    let usual = as_name(word!(view.lang, "the index", "索引"));
+    sentence(view.names, &|names| write(&given_or(INDEX, names, &usual)))
+}
 
 fn logs(view: &View) -> (String, Tone) {
     let lang = view.lang;
@@ -24,10 +30,10 @@ fn logs(view: &View) -> (String, Tone) {
             plural(wiped as u64)
         ),
         (0, 0) if !view.is_running(INDEX) && view.cluster.now_us() > 0 => {
-            return (
-                say!(lang, "The index is not running, so new lines must wait", "索引未运行，新日志只能等待"),
-                Tone::Plain,
-            );
+            let text = about_index(view, &|index| {
+                say!(lang, "{index} is not running, so new lines must wait", "{index}未运行，新日志只能等待")
+            });
+            return (text, Tone::Plain);
         }
         (0, 0) => {
             return (
@@ -35,18 +41,22 @@ fn logs(view: &View) -> (String, Tone) {
                 Tone::Plain,
             );
         }
-        (lost, 0) => say!(
-            lang,
-            "{lost} line{} got lost before reaching the index",
-            "{lost} 行日志在到达索引前丢失{:.0}",
-            plural(lost)
-        ),
-        (0, copies) => say!(
-            lang,
-            "The index has stored {copies} duplicate line{}",
-            "索引存入了 {copies} 行重复日志{:.0}",
-            plural(copies)
-        ),
+        (lost, 0) => about_index(view, &|index| {
+            say!(
+                lang,
+                "{lost} line{} got lost before reaching {index}",
+                "{lost} 行日志在到达{index}前丢失{:.0}",
+                plural(lost)
+            )
+        }),
+        (0, copies) => about_index(view, &|index| {
+            say!(
+                lang,
+                "{index} has stored {copies} duplicate line{}",
+                "{index}存入了 {copies} 行重复日志{:.0}",
+                plural(copies)
+            )
+        }),
         (lost, copies) => say!(
             lang,
             "Shipping lost {lost} line{} and duplicated {copies}",
@@ -103,6 +113,7 @@ fn paged(view: &View, at_us: u64) -> (String, Tone) {
 fn metrics(view: &View, shows_alerts: bool) -> (String, Tone) {
     let lang = view.lang;
     let history = view.history;
+    let prometheus = view.name(PROMETHEUS);
     let pages = view.pages().count();
     let last = history.seen.last().copied().unwrap_or_default();
     let has_alerted = view.seen().any(|seen| seen.state != State::Inactive);
@@ -116,28 +127,32 @@ fn metrics(view: &View, shows_alerts: bool) -> (String, Tone) {
             (
                 say!(
                     lang,
-                    "Prometheus is silent, so the watchdog paged",
-                    "Prometheus 没有消息，看门狗已发出通知"
+                    "{prometheus} is silent, so the watchdog paged",
+                    "{prometheus} 没有消息，看门狗已发出通知"
                 ),
                 Tone::Plain,
             )
         } else if history.paged_us.back().copied() > since_us {
             (
-                say!(lang, "Prometheus is silent, and a page went out", "Prometheus 没有消息，已发出通知"),
+                say!(
+                    lang,
+                    "{prometheus} is silent, and a page went out",
+                    "{prometheus} 没有消息，已发出通知"
+                ),
                 Tone::Plain,
             )
         } else {
             (
                 say!(
                     lang,
-                    "Prometheus is silent, but nobody is paged",
-                    "Prometheus 没有消息，却无人收到通知"
+                    "{prometheus} is silent, but nobody is paged",
+                    "{prometheus} 没有消息，却无人收到通知"
                 ),
                 Tone::Bad,
             )
         }
     } else if rate.is_some_and(|rate| rate < 0) {
-        (say!(lang, "Prometheus reports a negative rate", "Prometheus 算出了负的速率"), Tone::Bad)
+        (say!(lang, "{prometheus} reports a negative rate", "{prometheus} 算出了负的速率"), Tone::Bad)
     } else if history.counter_resets > 0 && view.options.break_rules.ignore_counter_resets {
         (say!(lang, "rate() read a counter reset as a drop", "rate() 把计数器重置当成下降"), Tone::Bad)
     } else if pages > 1 {
@@ -189,7 +204,7 @@ fn metrics(view: &View, shows_alerts: bool) -> (String, Tone) {
             Tone::Plain,
         )
     } else if last.failed.is_none() {
-        (say!(lang, "Prometheus is waiting for samples", "Prometheus 正在等待样本"), Tone::Plain)
+        (say!(lang, "{prometheus} is waiting for samples", "{prometheus} 正在等待样本"), Tone::Plain)
     } else if view.subject == Subject::Traffic
         && let Some(rate) = rate.filter(|it| *it < charts::MILLIONTHS_MAX)
     {
@@ -197,8 +212,8 @@ fn metrics(view: &View, shows_alerts: bool) -> (String, Tone) {
         (
             say!(
                 lang,
-                "Prometheus estimates the traffic at {rate} per second",
-                "Prometheus 估算的流量为每秒 {rate} 个"
+                "{prometheus} estimates the traffic at {rate} per second",
+                "{prometheus} 估算的流量为每秒 {rate} 个"
             ),
             Tone::Plain,
         )
@@ -227,9 +242,10 @@ pub(super) fn delay(view: &View) -> Option<String> {
     let seconds = |us: u64| (us + 500_000) / 1_000_000;
     let noticing = seconds(noticed_us.checked_sub(began_us)?);
     let pending = seconds(paged_us.checked_sub(began_us)?).checked_sub(noticing).filter(|it| *it > 0)?;
+    let prometheus = view.name(PROMETHEUS);
     Some(say!(
         view.lang,
-        "Prometheus took {noticing} s to notice, and then the alert waited {pending} s.",
+        "{prometheus} took {noticing} s to notice, and then the alert waited {pending} s.",
         "{noticing} 秒后才发现，告警又等了 {pending} 秒。"
     ))
 }

@@ -9,18 +9,19 @@ mod watchers;
 use lamplight_protocol::NodeId;
 use lamplight_scene::model::Tone;
 use lamplight_scene::moment::Moment;
+use lamplight_scene::names::{Names, Roles};
 use lamplight_scene::picture::{Block, Glyph, Part, Picture, Symbol};
 use lamplight_scene::{Lang, word};
 use lamplight_sim::{Address, Cluster};
 
 use super::charts::WINDOW_US;
-use super::roles;
 use crate::protocol::history::{History, Seen};
 use crate::protocol::options::FIRST_SERVER;
 use crate::protocol::{INDEX, Monitoring, Options, PAGER, PROMETHEUS, SOURCE};
 
 /// The time axis grows from this length to the whole window.
 const AXIS_US_MIN: u64 = 6_000_000;
+const CHART_NAME_CHARS_MAX: usize = 12;
 
 /// What the chart compares.
 #[derive(Clone, Copy, PartialEq, Eq)]
@@ -41,6 +42,7 @@ struct View<'a> {
     /// The ends of the time axis.
     from_us: u64,
     to_us: u64,
+    names: &'a dyn Names,
     lang: Lang,
 }
 
@@ -50,7 +52,13 @@ impl View<'_> {
     }
 
     fn name(&self, node: NodeId) -> String {
-        roles::name(node, self.lang)
+        self.names.of(node)
+    }
+
+    /// A name for a chart, which has little room.
+    fn brief_name(&self, node: NodeId) -> String {
+        let brief = self.names.of_run().and_then(|run| run.naming().brief(node.into(), CHART_NAME_CHARS_MAX));
+        brief.map_or_else(|| self.name(node), str::to_owned)
     }
 
     fn is_running(&self, node: NodeId) -> bool {
@@ -74,7 +82,7 @@ impl View<'_> {
     }
 }
 
-fn view(cluster: &Cluster<Monitoring>, lang: Lang) -> View<'_> {
+fn view<'a>(cluster: &'a Cluster<Monitoring>, names: &'a dyn Names) -> View<'a> {
     let options = &cluster.setup().options;
     let history = &cluster.monitor().history;
     let subject = match history.thresholds {
@@ -86,16 +94,17 @@ fn view(cluster: &Cluster<Monitoring>, lang: Lang) -> View<'_> {
     let from_us = cluster.now_us().saturating_sub(WINDOW_US);
     // The margin keeps the mark of a new page apart from the name of its row.
     let to_us = (cluster.now_us() + (cluster.now_us() - from_us) / 16).max(AXIS_US_MIN);
-    View { cluster, options, history, subject, from_us, to_us, lang }
+    View { cluster, options, history, subject, from_us, to_us, names, lang: names.lang() }
 }
 
 pub(super) fn fault_periods(cluster: &Cluster<Monitoring>, lang: Lang) -> Vec<(u64, u64, Tone, String)> {
-    plot::faults(&View { from_us: 0, ..view(cluster, lang) }, |_| true)
+    let roles = Roles::in_cluster(cluster.setup(), lang);
+    plot::faults(&View { from_us: 0, ..view(cluster, &roles) }, |_| true)
 }
 
 pub(super) fn picture(moment: &Moment<'_, Monitoring>) -> Picture {
     let lang = moment.lang;
-    let mut view = view(moment.cluster, lang);
+    let mut view = view(moment.cluster, moment.names());
     // A lesson on shipping needs the buffers even in a scenario that has alerting rules.
     if moment.is_chosen("logs") && view.options.logs {
         view.subject = Subject::Logs;
@@ -125,7 +134,7 @@ fn corridor(weight: u8) -> Block {
 
 fn wide(view: &View, moment: &Moment<'_, Monitoring>) -> Block {
     let machines = Block::row(vec![
-        servers::clients(view, true).width(74),
+        servers::clients(view, moment, true).width(74),
         corridor(1),
         servers::column(view, moment, true).width(132),
         corridor(1),
@@ -141,8 +150,8 @@ fn wide(view: &View, moment: &Moment<'_, Monitoring>) -> Block {
 
 /// Requests and scrapes share one corridor, which leaves the height to the chart.
 fn narrow(view: &View, moment: &Moment<'_, Monitoring>) -> Block {
-    let others =
-        Block::column(vec![servers::clients(view, false), watchers::column(view, moment, false)]).gaps(0, 4);
+    let clients = servers::clients(view, moment, false);
+    let others = Block::column(vec![clients, watchers::column(view, moment, false)]).gaps(0, 4);
     let machines =
         Block::row(vec![servers::column(view, moment, false).weight(12), corridor(7), others.weight(20)]);
     let mut rows =

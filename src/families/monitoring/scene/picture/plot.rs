@@ -38,7 +38,7 @@ pub(super) fn faults(view: &View, includes: fn(NodeId) -> bool) -> Vec<(u64, u64
     }
     let period = |(episode, to_us, count): (Episode, u64, usize)| {
         let who = if count == 1 {
-            view.name(episode.node)
+            view.brief_name(episode.node)
         } else {
             say!(lang, "{count} servers", "{count} 台服务器")
         };
@@ -94,7 +94,7 @@ fn compared(
     unit: i64,
 ) -> Plot {
     let points = view.seen().map(|seen| (seen.at_us, scaled(read(seen), unit)));
-    series.push(Series::new("Prometheus", Tone::Contender, points));
+    series.push(Series::new(&view.brief_name(PROMETHEUS), Tone::Contender, points));
     let label = say!(view.lang, "threshold", "告警阈值");
     let threshold = scaled(threshold, unit).map(|value| Threshold { value, label, tone: Tone::Bad });
     let chart = Chart::new("", view.cluster.now_us(), WINDOW_US, series);
@@ -106,8 +106,9 @@ fn range(query: &str) -> Option<&str> {
     Some(query.split_once('[')?.1.split_once(']')?.0).filter(|range| range.len() <= 8)
 }
 
-fn subtitle(query: &str, what: &str) -> Label {
-    range(query).map(|range| format!("Prometheus: {range} {what}")).unwrap_or_default().into()
+fn subtitle(view: &View, query: &str, what: &str) -> Label {
+    let name = view.brief_name(PROMETHEUS);
+    range(query).map(|range| format!("{name}: {range} {what}")).unwrap_or_default().into()
 }
 
 fn traffic(view: &View) -> Plot {
@@ -120,7 +121,7 @@ fn traffic(view: &View) -> Plot {
     let query = &view.options.traffic_query;
     let what =
         if query.contains("rate(") { word!(lang, "rate", "速率") } else { word!(lang, "value", "值") };
-    let subtitle = subtitle(query, what);
+    let subtitle = subtitle(view, query, what);
     Plot { title: word!(lang, "Responses/s", "每秒响应数").into(), subtitle, ..plot }
 }
 
@@ -155,7 +156,7 @@ fn latency(view: &View) -> Plot {
     };
     Plot {
         title: word!(lang, "Latency, ms", "延迟（ms）").into(),
-        subtitle: subtitle(query, what),
+        subtitle: subtitle(view, query, what),
         ..compared(view, series, |Seen { values: [_, latency], .. }| *latency, threshold, 1_000)
     }
 }

@@ -105,12 +105,12 @@ pub(super) fn has_operator(view: &View) -> bool {
 }
 
 /// The source. Without an operator's card, a client that sends a query shares this one.
-pub(super) fn clients(view: &View, is_wide: bool) -> Block {
+pub(super) fn clients(view: &View, moment: &Moment<'_, Monitoring>, is_wide: bool) -> Block {
     let rate = match role(view.cluster, SOURCE) {
         Some(Role::Source(source)) => source.rate,
         _ => 0,
     };
-    let mut card = Card::new([Address::Node(SOURCE)], view.name(SOURCE)).style(CardStyle::Supporting);
+    let mut card = Card::new([Address::Node(SOURCE)], moment.name(SOURCE)).style(CardStyle::Supporting);
     card.status = is_wide.then(|| format!("{rate}/s").into());
     let senders = view.cluster.clients().iter().filter(|it| it.issued > 0 && !has_operator(view));
     card.addresses.extend(senders.map(|it| Address::Client(it.id)));

@@ -22,7 +22,7 @@ pub(super) fn fields(message: &Message, lang: Lang) -> Vec<Field> {
                 put(word!(lang, "compacted up to", "已压缩至"), trimmed.to_string());
             }
             for report in reports.iter() {
-                let (slot, value) = (report.slot, value_text(&report.value, lang));
+                let (slot, value) = (report.slot, value_text(&report.value, &lang));
                 let value = match report.accepted {
                     Some(ballot) => say!(lang, "accepted {ballot} {value}", "接受 {ballot} {value}"),
                     None => say!(lang, "chosen {value}", "选定 {value}"),
@@ -33,7 +33,7 @@ pub(super) fn fields(message: &Message, lang: Lang) -> Vec<Field> {
         Message::Accept { ballot, slot, value } => {
             put(ballot_name, ballot.to_string());
             put(slot_name, slot.to_string());
-            put(word!(lang, "value", "值"), value_text(value, lang));
+            put(word!(lang, "value", "值"), value_text(value, &lang));
         }
         Message::Accepted { ballot, slot } => {
             put(ballot_name, ballot.to_string());
@@ -45,7 +45,7 @@ pub(super) fn fields(message: &Message, lang: Lang) -> Vec<Field> {
         }
         Message::Decision { slot, value } => {
             put(slot_name, slot.to_string());
-            put(word!(lang, "value", "值"), value_text(value, lang));
+            put(word!(lang, "value", "值"), value_text(value, &lang));
         }
         Message::Heartbeat { ballot, chosen_through, round } => {
             put(ballot_name, ballot.to_string());
@@ -60,7 +60,7 @@ pub(super) fn fields(message: &Message, lang: Lang) -> Vec<Field> {
         Message::Decisions { first, values, chosen_through } => {
             put(word!(lang, "chosen up to", "已选定至"), chosen_through.to_string());
             for (slot, value) in (*first..).zip(values.iter()) {
-                put(&say!(lang, "slot {slot}", "槽位 {slot}"), value_text(value, lang));
+                put(&say!(lang, "slot {slot}", "槽位 {slot}"), value_text(value, &lang));
             }
         }
         Message::Snapshot { through, total, offset, bytes } => {

@@ -43,11 +43,11 @@ use crate::protocol::multi::{
 /// How many slots are drawn beside a node.
 const TAIL_CELLS: u64 = 7;
 
-fn value_text(value: &Value, lang: Lang) -> String {
+fn value_text(value: &Value, names: &dyn Names) -> String {
     match value {
-        Value::NoOp => word!(lang, "no-op", "空操作").to_owned(),
+        Value::NoOp => word!(names.lang(), "no-op", "空操作").to_owned(),
         Value::Command(command) => {
-            format!("{}: {}", command.client, key_value::command_text(&command.command))
+            format!("{}: {}", names.party(command.client.into()), key_value::command_text(&command.command))
         }
     }
 }
@@ -174,7 +174,7 @@ impl Portray for MultiPaxos {
             None => String::new(),
         };
         let first = self.slots().last().saturating_sub(TAIL_CELLS - 1).max(1);
-        let tail = (first..=self.slots().last()).map(|slot| slots::cell(self, slot, lang)).collect();
+        let tail = (first..=self.slots().last()).map(|slot| slots::cell(self, slot, &lang)).collect();
         Portrait { role, figure, tone, tail }
     }
 
@@ -220,7 +220,7 @@ impl Portray for MultiPaxos {
     }
 
     fn message_text(message: &Message, lang: Lang) -> String {
-        describe::message_text(message, |value| value_text(value, lang), lang)
+        describe::message_text(message, |value| value_text(value, &lang), lang)
     }
 
     fn message_fields(message: &Message, lang: Lang) -> Vec<Field> {
@@ -354,7 +354,7 @@ impl Portray for MultiPaxos {
                             say!(lang, "slot {slot} accepted by", "已接受槽位 {slot}"),
                             set_text(in_flight.accepted_by),
                         )
-                        .hint(value_text(&in_flight.value, lang)),
+                        .hint(value_text(&in_flight.value, &lang)),
                     );
                 }
             }
@@ -376,12 +376,12 @@ impl Portray for MultiPaxos {
             Record::Formatted { node } => say!(lang, "{node}'s disk", "{node} 的磁盘"),
             Record::Promised { ballot } => say!(lang, "promised {ballot}", "承诺 {ballot}"),
             Record::Accepted { slot, ballot, value } => {
-                let value = value_text(value, lang);
+                let value = value_text(value, &lang);
                 say!(lang, "{slot}: accepted {ballot} {value}", "{slot}：接受 {ballot} {value}")
             }
             Record::Chosen { slot } => say!(lang, "{slot}: chosen", "{slot}：选定"),
             Record::Learned { slot, value } => {
-                let value = value_text(value, lang);
+                let value = value_text(value, &lang);
                 say!(lang, "{slot}: chosen {value}", "{slot}：选定 {value}")
             }
             Record::Snapshot { through, .. } => say!(lang, "snapshot to {through}", "快照至 {through}"),

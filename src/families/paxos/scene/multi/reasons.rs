@@ -365,7 +365,7 @@ pub(super) fn text(why: &Reason, node: NodeId, lang: Lang) -> String {
 pub(super) fn violation(violation: &Violation, lang: Lang) -> (String, String) {
     let facts = match violation {
         Violation::Agreement { slot, first, second, node } => {
-            let (first, second) = (value_text(&first.value, lang), value_text(second, lang));
+            let (first, second) = (value_text(&first.value, &lang), value_text(second, &lang));
             say!(
                 lang,
                 "{first} was chosen for slot {slot}, but {node} shows that {second} was also chosen.",
@@ -373,7 +373,7 @@ pub(super) fn violation(violation: &Violation, lang: Lang) -> (String, String) {
             )
         }
         Violation::Unproposed { slot, node, proposal } => {
-            let value = value_text(&proposal.value, lang);
+            let value = value_text(&proposal.value, &lang);
             say!(
                 lang,
                 "{node} adopts {value} for slot {slot}, but that value was never proposed.",
@@ -381,7 +381,7 @@ pub(super) fn violation(violation: &Violation, lang: Lang) -> (String, String) {
             )
         }
         Violation::TwoValues { slot, ballot, first, second } => {
-            let (first, second) = (value_text(first, lang), value_text(second, lang));
+            let (first, second) = (value_text(first, &lang), value_text(second, &lang));
             say!(
                 lang,
                 "{first} and {second} were both proposed for slot {slot} in ballot {ballot}.",
@@ -389,7 +389,7 @@ pub(super) fn violation(violation: &Violation, lang: Lang) -> (String, String) {
             )
         }
         Violation::LearnedOnlyIfChosen { slot, node, value } => {
-            let value = value_text(value, lang);
+            let value = value_text(value, &lang);
             say!(
                 lang,
                 "{node} learned {value} for slot {slot}, but no quorum has reported accepting that value in one ballot.",
@@ -411,7 +411,7 @@ pub(super) fn violation(violation: &Violation, lang: Lang) -> (String, String) {
             )
         }
         Violation::P2c { slot, chosen, proposed } => {
-            let (chosen, proposed) = (value_text(&chosen.value, lang), value_text(&proposed.value, lang));
+            let (chosen, proposed) = (value_text(&chosen.value, &lang), value_text(&proposed.value, &lang));
             say!(
                 lang,
                 "{chosen} was chosen for slot {slot}, but a higher ballot proposes {proposed}.",

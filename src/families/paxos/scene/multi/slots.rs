@@ -3,6 +3,7 @@
 use lamplight_protocol::NodeId;
 use lamplight_scene::Lang;
 use lamplight_scene::model::{Cell, Row, Table, Tone};
+use lamplight_scene::names::Names;
 use lamplight_scene::{say, word};
 use lamplight_sim::Address;
 
@@ -23,7 +24,7 @@ pub(super) fn table(nodes: &[Option<MultiPaxos>], lang: Lang) -> Table {
         is_current: false,
         cells: (first..=last)
             .map(|slot| {
-                node.as_ref().filter(|node| slot <= node.slots().last()).map(|node| cell(node, slot, lang))
+                node.as_ref().filter(|node| slot <= node.slots().last()).map(|node| cell(node, slot, &lang))
             })
             .collect(),
     });
@@ -42,7 +43,8 @@ pub(super) fn table(nodes: &[Option<MultiPaxos>], lang: Lang) -> Table {
 }
 
 /// What a node knows of a slot that is not beyond its last one.
-pub(super) fn cell(node: &MultiPaxos, slot: Slot, lang: Lang) -> Cell {
+pub(super) fn cell(node: &MultiPaxos, slot: Slot, names: &dyn Names) -> Cell {
+    let lang = names.lang();
     let Some(state) = node.slots().get(slot) else {
         return Cell {
             text: "S".to_owned(),
@@ -57,7 +59,7 @@ pub(super) fn cell(node: &MultiPaxos, slot: Slot, lang: Lang) -> Cell {
     let no_op = |value: &Value| if *value == Value::NoOp { " ∅" } else { "" };
     let (text, tone, hint) = match (&state.chosen, &state.accepted) {
         (Some(chosen), _) => {
-            let (mark, value) = (no_op(chosen), value_text(chosen, lang));
+            let (mark, value) = (no_op(chosen), value_text(chosen, names));
             // The node's own ballot says nothing about the chosen value if it accepted another one.
             let ballot = ballot.filter(|_| state.accepted.as_ref().is_some_and(|own| own.value == *chosen));
             let tone = if ballot.is_some() { tone } else { Tone::Good };
@@ -70,7 +72,7 @@ pub(super) fn cell(node: &MultiPaxos, slot: Slot, lang: Lang) -> Cell {
         }
         (None, Some(accepted)) => {
             let (ballot, mark, value) =
-                (ballot_text(ballot), no_op(&accepted.value), value_text(&accepted.value, lang));
+                (ballot_text(ballot), no_op(&accepted.value), value_text(&accepted.value, names));
             let hint = say!(
                 lang,
                 "slot {slot}: {value}, accepted in ballot {ballot}, not known to be chosen",

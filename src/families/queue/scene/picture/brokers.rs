@@ -26,7 +26,7 @@ pub(super) fn cards(main: &Shown<'_>, drawn: &[&Shown<'_>], width: Width) -> Vec
     };
     let name_width = if width == Width::Wide { 72 } else { 26 };
     if main.options.brokers > CARDS_MAX {
-        let row = |node| Lane { name: (NodeId::index(node) + 1).to_string().into(), ..lane(main, node) };
+        let row = |node| Lane { name: main.broker_number(node), ..lane(main, node) };
         let logs = Lanes { name_width, tile_width: 24, ..with_offsets(ids.clone().map(row).collect()) };
         return vec![
             Card::new(ids.map(Address::Node), word!(main.lang, "brokers", "broker")).with(logs).block(),

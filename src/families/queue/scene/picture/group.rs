@@ -10,7 +10,6 @@ use super::partition::Shown;
 use super::{record_tone, slots};
 use crate::protocol::consumer::Consumer;
 use crate::protocol::{Delivery, Entry, OffsetReset, Queue, Role};
-use crate::scene::roles;
 
 const FETCHED_SHOWN: usize = 3;
 /// In a larger group, a card has no room for records.
@@ -33,8 +32,7 @@ pub(super) fn is_zombie(shown: &Shown<'_>, consumer: &Consumer) -> bool {
 pub(super) fn consumers(shown: &Shown<'_>) -> Vec<Block> {
     let card = |(node, consumer): (NodeId, Option<&Consumer>)| {
         let (status, tone) = consumer.map_or((Label::default(), Tone::Plain), |it| status(shown, it));
-        let title = roles::name(node, shown.options, shown.lang);
-        let mut card = Card::new([Address::Node(node)], title).status(status, tone);
+        let mut card = Card::new([Address::Node(node)], shown.moment.name(node)).status(status, tone);
         if shown.options.consumers <= DETAILED_MEMBERS_MAX {
             card = card.with(holdings(shown, consumer));
         }

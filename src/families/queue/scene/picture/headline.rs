@@ -1,24 +1,25 @@
 //! The most important fact about the queue: harm first, then what holds records up, and then their progress.
 
 use lamplight_scene::model::Tone;
+use lamplight_scene::names::{Names, sentence};
 use lamplight_scene::{Lang, say, word};
 
 use super::group;
 use super::partition::{Misplacement, Shown};
 use crate::protocol::{Acks, Item};
-use crate::scene::roles;
 
 pub(super) fn of(shown: &Shown<'_>) -> (String, Tone) {
-    let (mut text, tone) = match harm(shown) {
-        Some(harm) => (harm, Tone::Bad),
-        None => {
-            (outage(shown).or_else(|| stalled_member(shown)).unwrap_or_else(|| progress(shown)), Tone::Plain)
+    let harm = harm(shown);
+    let text = sentence(shown.moment.names(), &|names| {
+        let fact = harm.clone().or_else(|| outage(shown, names)).or_else(|| stalled_member(shown, names));
+        let mut text = fact.unwrap_or_else(|| progress(shown));
+        // A name starts with a delimiter, so its case is left to `sentence`.
+        if let Some(initial) = text.get_mut(..1).filter(|_| shown.lang == Lang::En) {
+            initial.make_ascii_uppercase();
         }
-    };
-    if let Some(initial) = text.get_mut(..1).filter(|_| shown.lang == Lang::En) {
-        initial.make_ascii_uppercase();
-    }
-    (say!(shown.lang, "{text}.", "{text}。"), tone)
+        say!(shown.lang, "{text}.", "{text}。")
+    });
+    (text, if harm.is_some() { Tone::Bad } else { Tone::Plain })
 }
 
 /// The subject and verb for this many records. It has their names if they are few and all known.
@@ -87,7 +88,7 @@ fn promise(shown: &Shown<'_>) -> &'static str {
     }
 }
 
-fn outage(shown: &Shown<'_>) -> Option<String> {
+fn outage(shown: &Shown<'_>, names: &dyn Names) -> Option<String> {
     let lang = shown.lang;
     let partition = match shown.options.partitions {
         1 => say!(lang, "the partition", "分区"),
@@ -96,7 +97,7 @@ fn outage(shown: &Shown<'_>) -> Option<String> {
     let Some(node) = shown.state.leader else {
         return Some(say!(lang, "{partition} has no leader", "{partition}没有领导者"));
     };
-    let leader = roles::broker(node);
+    let leader = names.of(node);
     // A broker that has not booted yet is not down.
     if shown.cluster.node(node).is_none() && shown.cluster.now_us() > 0 {
         return Some(say!(lang, "{leader}, the leader, is down", "领导者 {leader} 已宕机"));
@@ -125,21 +126,20 @@ fn outage(shown: &Shown<'_>) -> Option<String> {
     Some(say!(lang, "{records} committed, but {shortage}", "{records}已提交，但{shortage}"))
 }
 
-fn stalled_member(shown: &Shown<'_>) -> Option<String> {
+fn stalled_member(shown: &Shown<'_>, names: &dyn Names) -> Option<String> {
     let lang = shown.lang;
     group::members(shown).find_map(|(node, consumer)| {
-        let name = roles::name(node, shown.options, lang);
-        let space = if shown.options.consumers > 1 { " " } else { "" };
+        let name = names.of(node);
         if group::is_zombie(shown, consumer?) {
             return Some(say!(
                 lang,
                 "{name} does not know that it was replaced",
-                "{name}{space}不知道自己已被取代"
+                "{name} 不知道自己已被取代"
             ));
         }
-        consumer?.is_stopped().then(|| {
-            say!(lang, "{name} waits for an operator's seek", "{name}{space}在等待运维人员执行 seek")
-        })
+        consumer?
+            .is_stopped()
+            .then(|| say!(lang, "{name} waits for an operator's seek", "{name} 在等待运维人员执行 seek"))
     })
 }
 

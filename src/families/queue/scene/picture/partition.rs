@@ -6,6 +6,7 @@ use lamplight_protocol::NodeId;
 use lamplight_protocol::chunked::Chunked;
 use lamplight_scene::Lang;
 use lamplight_scene::moment::Moment;
+use lamplight_scene::picture::Label;
 use lamplight_sim::{Cluster, Intervention};
 
 use crate::protocol::broker::Replica;
@@ -74,6 +75,11 @@ impl<'a> Shown<'a> {
     /// A label that names the partition if there are several.
     pub(super) fn qualified(&self, label: &str) -> String {
         if self.options.partitions > 1 { format!("p{} {label}", self.number) } else { label.to_owned() }
+    }
+
+    /// A broker's number, unless the script names it.
+    pub(super) fn broker_number(&self, node: NodeId) -> Label {
+        self.moment.name_or(node, (node.index() + 1).to_string())
     }
 
     /// The column that all logs keep in view where not all fit.

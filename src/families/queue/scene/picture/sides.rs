@@ -11,7 +11,6 @@ use lamplight_sim::Address;
 use super::partition::Shown;
 use super::{Width, group, slots};
 use crate::protocol::{Acks, Item, Queue, Role};
-use crate::scene::roles;
 
 /// One card for all machines of a role.
 fn card(shown: &Shown<'_>, nodes: Range<u16>) -> Card {
@@ -109,7 +108,7 @@ pub(super) fn controller(shown: &Shown<'_>) -> Block {
 fn in_sync(shown: &Shown<'_>) -> Slots {
     let tile = |node: NodeId| {
         let tone = if shown.state.leader == Some(node) { Tone::Leader } else { Tone::Good };
-        Some(Tile::new((node.index() + 1).to_string(), Fill::Filled, tone).hint(roles::broker(node)))
+        Some(Tile::new(shown.broker_number(node), Fill::Filled, tone).hint(shown.moment.names().of(node)))
     };
     let needed = shown.options.min_insync_replicas;
     let label = Label::or(say!(shown.lang, "min {needed}", "至少 {needed}"), format!("≥{needed}"));

@@ -107,26 +107,26 @@ fn lines(now: &Situation<'_>, window: &Window) -> Vec<Pointer> {
     // Not the leader's commitIndex: a new leader may know of fewer commits, and the line would retreat.
     let commit = now.moment.cluster.monitor().committed_index();
     let mut lines = Vec::new();
-    let mut draw = |index: Index, tone: Tone, text: String, short: String| {
+    let mut draw = |index: Index, tone: Tone, label: Label| {
         if window.shows(index) || (index == 0 && window.shows(1)) {
-            lines.push(Pointer::new(
-                window.columns_through(index),
-                PointerShape::Line,
-                tone,
-                Label::or(text, short),
-            ));
+            lines.push(Pointer::new(window.columns_through(index), PointerShape::Line, tone, label));
         }
     };
     if subject.is_leader() {
         let text = say!(lang, "committed up to here", "已提交到此处");
-        draw(commit, Tone::Good, text, say!(lang, "commit line", "提交线"));
+        draw(commit, Tone::Good, Label::or(text, say!(lang, "commit line", "提交线")));
     } else {
-        let text = say!(lang, "{id}'s log ends here", "{id} 的日志到此为止");
-        draw(log.last_index(), Tone::Contender, text, say!(lang, "{id} ends", "{id} 的末尾"));
+        let label = now.moment.label(|names| {
+            let id = names.of(id);
+            let text = say!(lang, "{id}'s log ends here", "{id} 的日志到此为止");
+            Label::or(text, say!(lang, "{id} ends", "{id} 的末尾"))
+        });
+        draw(log.last_index(), Tone::Contender, label);
     }
     let base = log.base_index();
     if base > 0 && base != commit {
-        draw(base, Tone::Plain, say!(lang, "S: compacted", "S：已压缩"), say!(lang, "S ends", "压缩"));
+        let label = Label::or(say!(lang, "S: compacted", "S：已压缩"), say!(lang, "S ends", "压缩"));
+        draw(base, Tone::Plain, label);
     }
     lines
 }
@@ -149,7 +149,7 @@ fn durable_index(now: &Situation<'_>, node: &Server) -> Index {
 }
 
 fn lane(now: &Situation<'_>, id: NodeId, window: &Window) -> Lane {
-    let lane = Lane::new(Some(Address::Node(id)), id.to_string(), Vec::new());
+    let lane = Lane::new(Some(Address::Node(id)), now.moment.name(id), Vec::new());
     let Some(node) = now.moment.state(id) else { return lane };
     let is_down = now.is_down(id);
     let durable = if is_down { node.log().last_index() } else { durable_index(now, node) };
@@ -183,6 +183,6 @@ fn tile(now: &Situation<'_>, node: &Server, index: Index, is_down: bool) -> Opti
     } else {
         (term.into(), Tone::Era(entry.term))
     };
-    let hint = entry_hint(index, entry.term, &entry.payload, is_committed, now.lang);
+    let hint = entry_hint(index, entry.term, &entry.payload, is_committed, now.moment.names());
     Some(Tile::new(text, fill, tone).hint(hint))
 }

@@ -93,7 +93,7 @@ fn facing(now: &Situation<'_>) -> Block {
     let parts = |id: NodeId| {
         let peer = peers::peer(now, id);
         let remark = Text::new(peer.tag.clone()).tone(peer.tag_tone).block();
-        let below = tally::optional(now, Block::row(tally::of_node(now, id, "")).gaps(12, 0));
+        let below = tally::optional(now, Block::row(tally::of_node(now, id, false)).gaps(12, 0));
         let log = now.moment.part("log", logs::slots(now, id, &window).block());
         let state = Block::column(vec![remark, log, space(), below]).gaps(0, 3);
         (Block::from(Part::Peers(vec![Peer { tag: Label::default(), ..peer }])).width(DISC_WIDTH), state)

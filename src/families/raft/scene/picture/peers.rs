@@ -30,7 +30,7 @@ pub(super) fn peer(now: &Situation<'_>, id: NodeId) -> Peer {
         role,
         detail: Label::or(detail.unwrap_or_default(), ""),
         tone,
-        tag: Label::or(tag.unwrap_or_default(), ""),
+        tag: tag.unwrap_or_default().or_else(""),
         tag_tone: tag_tone.unwrap_or(Tone::Plain),
     }
 }
@@ -60,27 +60,28 @@ fn role(now: &Situation<'_>, node: &Server) -> (Label, Tone) {
 }
 
 /// The most important thing to say about a running node.
-fn tag(now: &Situation<'_>, node: &Server) -> Option<(String, Tone)> {
+fn tag(now: &Situation<'_>, node: &Server) -> Option<(Label, Tone)> {
     let (lang, id) = (now.lang, node.id());
     if node.is_out() {
-        return Some((say!(lang, "lost disk: cannot vote", "磁盘丢失：不能投票"), Tone::Bad));
+        return Some((say!(lang, "lost disk: cannot vote", "磁盘丢失：不能投票").into(), Tone::Bad));
     }
     if let Some(left_us) = lease_left_us(now, node) {
         let tone = if now.is_deposed(node) { Tone::Bad } else { Tone::Leader };
         return Some(match left_us {
-            0 => (say!(lang, "lease expired", "租约已到期"), Tone::Plain),
-            _ => (say!(lang, "lease: {} left", "租约剩余 {}", time(left_us, lang)), tone),
+            0 => (say!(lang, "lease expired", "租约已到期").into(), Tone::Plain),
+            _ => (say!(lang, "lease: {} left", "租约剩余 {}", time(left_us, lang)).into(), tone),
         });
     }
     if now.is_deposed(node) {
-        return Some((say!(lang, "replaced, but unaware", "已被取代，尚不知情"), now.outdated_tone()));
+        return Some((say!(lang, "replaced, but unaware", "已被取代，尚不知情").into(), now.outdated_tone()));
     }
     if let Some(to) = node.transferring_to() {
-        return Some((say!(lang, "handing over to {to}", "正移交给 {to}"), Tone::Leader));
+        let text = now.moment.label(|names| say!(lang, "handing over to {}", "正移交给 {}", names.of(to)));
+        return Some((text, Tone::Leader));
     }
     if let Some((_, received, total)) = node.incoming_snapshot() {
         return Some((
-            say!(lang, "snapshot: {received} of {total} bytes", "快照：{received}/{total} 字节"),
+            say!(lang, "snapshot: {received} of {total} bytes", "快照：{received}/{total} 字节").into(),
             Tone::Member,
         ));
     }
@@ -91,14 +92,15 @@ fn tag(now: &Situation<'_>, node: &Server) -> Option<(String, Tone)> {
         && candidate.role() == Role::Candidate
         && node.term() == candidate.term();
     if has_refused && !is_rival {
-        return Some((say!(lang, "refused {}", "拒绝了 {}", candidate.id()), Tone::Plain));
+        let text = now.moment.label(|names| say!(lang, "refused {}", "拒绝了 {}", names.of(candidate.id())));
+        return Some((text, Tone::Plain));
     }
     let is_in_election = candidate.role() == Role::Candidate && node.term() == candidate.term();
     let choice = node.voted_for().filter(|_| is_in_election)?;
     let text = if choice == id {
-        say!(lang, "voted for itself", "投给了自己")
+        say!(lang, "voted for itself", "投给了自己").into()
     } else {
-        say!(lang, "voted for {choice}", "投给了 {choice}")
+        now.moment.label(|names| say!(lang, "voted for {}", "投给了 {}", names.of(choice)))
     };
     Some((text, Tone::Contender))
 }

@@ -36,6 +36,11 @@ impl<'a> Situation<'a> {
         self.subject.filter(|node| node.is_leader())
     }
 
+    /// A node's whole name, for the headline or a tooltip.
+    pub(super) fn name(&self, node: NodeId) -> String {
+        self.moment.names().of(node)
+    }
+
     /// Whether an optional part is shown, now or later in the lesson.
     pub(super) fn has_room_for(&self, part: &str) -> bool {
         self.moment.shows(part) || self.moment.is_chosen(part)

@@ -41,18 +41,14 @@ pub(super) fn of_cluster(now: &Situation<'_>) -> Block {
         return of_contenders(now);
     }
     // In reverse, each tally of three is below its own node on a phone.
-    let tallies = now.moment.node_ids().rev().map(|id| Block::row(of_node(now, id, &prefix(now, id))));
+    let tallies = now.moment.node_ids().rev().map(|id| Block::row(of_node(now, id, true)));
     Block::wrap(TALLY_WIDTH, tallies.collect())
 }
 
-fn prefix(now: &Situation<'_>, id: NodeId) -> String {
-    say!(now.lang, "{id}: ", "{id}：")
-}
-
 /// A follower counts nothing, but keeps the room for it.
-pub(super) fn of_node(now: &Situation<'_>, id: NodeId, prefix: &str) -> Vec<Block> {
+pub(super) fn of_node(now: &Situation<'_>, id: NodeId, is_named: bool) -> Vec<Block> {
     match now.moment.cluster.node(id).filter(|node| node.role() != Role::Follower) {
-        Some(node) => tallies(now, node, prefix),
+        Some(node) => tallies(now, node, is_named),
         None => vec![blank()],
     }
 }
@@ -63,7 +59,7 @@ fn of_contenders(now: &Situation<'_>) -> Block {
     let joint = askers.iter().copied().find(|node| node.configuration().is_joint());
     // They keep their sides when the rival wins.
     askers.sort_by_key(|node| node.id());
-    let named = |node: &Server| tallies(now, node, &prefix(now, node.id()));
+    let named = |node: &Server| tallies(now, node, true);
     Block::row(match joint {
         Some(node) => named(node),
         None if now.subject.is_none() => vec![blank()],
@@ -75,15 +71,21 @@ fn blank() -> Block {
     Slots::default().titled("").block()
 }
 
-fn tallies(now: &Situation<'_>, node: &Server, prefix: &str) -> Vec<Block> {
+fn tallies(now: &Situation<'_>, node: &Server, is_named: bool) -> Vec<Block> {
     let configuration = node.configuration();
     let count = count(now, node);
     if !now.moment.shows(count.part) && count.lost.is_empty() {
         return vec![blank()];
     }
-    let tally = |title: &str, voters| {
-        slots(now, &count, voters).titled(Label::or(format!("{prefix}{title}"), title)).block()
+    let heading = |title: &str| {
+        if !is_named {
+            return Label::from(title);
+        }
+        let named =
+            now.moment.label(|names| say!(now.lang, "{}: {title}", "{}：{title}", names.of(node.id())));
+        named.or_else(title)
     };
+    let tally = |title: &str, voters| slots(now, &count, voters).titled(heading(title)).block();
     if !configuration.is_joint() && has_just_won_pre_vote(now, node) {
         let title = word!(now.lang, "pre-votes", "预选票");
         let mut won = slots(now, &count, configuration.voters);
@@ -91,7 +93,7 @@ fn tallies(now: &Situation<'_>, node: &Server, prefix: &str) -> Vec<Block> {
         for slot in won.slots.iter_mut().take(majority(configuration.voters.len())) {
             slot.content = Content::Tile(Tile::new(Label::or("✓", ""), Fill::Solid, Tone::Contender));
         }
-        return vec![won.titled(Label::or(format!("{prefix}{title}"), title)).block()];
+        return vec![won.titled(heading(title)).block()];
     }
     if !configuration.is_joint() {
         return vec![tally(&count.title, configuration.voters)];
@@ -181,21 +183,19 @@ fn slots(now: &Situation<'_>, count: &Count, voters: NodeSet) -> Slots {
     let lang = now.lang;
     let granted =
         voters.iter().filter(|id| count.yes.contains(*id)).map(|id| match count.lost.contains(id) {
-            true => Some(Tile::new(id.to_string(), Fill::Solid, Tone::Bad).hint(word!(
+            true => Some(Tile::new(now.moment.name(id), Fill::Solid, Tone::Bad).hint(word!(
                 lang,
                 "acknowledged, but since lost",
                 "确认后已丢失"
             ))),
-            false => Some(Tile::new(Label::or(id.to_string(), ""), Fill::Solid, count.tone)),
+            false => Some(Tile::new(now.moment.name(id).or_else(""), Fill::Solid, count.tone)),
         });
     let silent = voters.without(count.yes.union(count.no)).iter().map(|_| None);
     let refused = voters.without(count.yes).iter().filter(|id| count.no.contains(*id));
     let refused = refused.map(|id| {
-        Some(Tile::new(Label::or(format!("{id}×"), "×"), Fill::Outlined, Tone::Bad).hint(say!(
-            lang,
-            "{id} refused",
-            "{id} 拒绝"
-        )))
+        let text = now.moment.label(|names| format!("{}×", names.of(id))).or_else("×");
+        let hint = say!(lang, "{} refused", "{} 拒绝", now.name(id));
+        Some(Tile::new(text, Fill::Outlined, Tone::Bad).hint(hint))
     });
     let tiles = granted.chain(silent).chain(refused).map(|tile| Content::from(tile).into());
     Slots {

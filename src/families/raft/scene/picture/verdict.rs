@@ -13,7 +13,7 @@ use crate::Server;
 use crate::group::quorum::majority;
 use crate::group::server::Answer;
 use crate::group::{Index, LogPayload, PayloadRef, Role};
-use crate::scene::membership::names;
+use crate::scene::membership::listed;
 
 type Verdict = (String, Tone);
 
@@ -67,7 +67,8 @@ fn blocked_change(now: &Situation<'_>, leader: &Server) -> Option<(Label, Tone)>
     } else {
         (word!(lang, "new", "新"), joint.voters)
     };
-    let (id, old, reached, needed) = (leader.id(), old.id(), count(voters), majority(voters.len()));
+    let (id, old) = (now.name(leader.id()), now.name(old.id()));
+    let (reached, needed) = (count(voters), majority(voters.len()));
     let (voters, own) = (few(now, voters), few(now, leader.configuration().voters));
     let text = say!(
         lang,
@@ -84,7 +85,7 @@ fn blocked_change(now: &Situation<'_>, leader: &Server) -> Option<(Label, Tone)>
 
 fn election(now: &Situation<'_>) -> Verdict {
     let lang = now.lang;
-    if let Some(node) = now.subject.filter(|node| was_removed(now, node)).map(Server::id) {
+    if let Some(node) = now.subject.filter(|node| was_removed(now, node)).map(|node| now.name(node.id())) {
         let text = say!(
             lang,
             "No leader. {node} campaigns, unaware that it was removed.",
@@ -93,6 +94,7 @@ fn election(now: &Situation<'_>) -> Verdict {
         return (text, Tone::Bad);
     }
     if let Some((node, term)) = now.subject.and_then(|node| Some((node.id(), hopeless_term(now, node)?))) {
+        let node = now.name(node);
         let text = say!(
             lang,
             "No leader. {node} has started term {term}, but its log is too old to win a majority.",
@@ -102,7 +104,7 @@ fn election(now: &Situation<'_>) -> Verdict {
     }
     let text = match (now.subject, now.rival) {
         (Some(one), Some(other)) if one.term() == other.term() && other.role() == Role::Candidate => {
-            let (one, other, term) = (one.id(), other.id(), one.term());
+            let (one, other, term) = (now.name(one.id()), now.name(other.id()), one.term());
             let nodes = now.moment.cluster.nodes().iter().flatten();
             let who = match nodes.filter(|node| node.role() == Role::Candidate && node.term() == term).count()
             {
@@ -137,7 +139,7 @@ fn hopeless_term(now: &Situation<'_>, candidate: &Server) -> Option<u64> {
 }
 
 fn lost_entry(now: &Situation<'_>, leader: &Server) -> Option<Verdict> {
-    let ((index, term), leader) = (now.lost_entry()?, leader.id());
+    let ((index, term), leader) = (now.lost_entry()?, now.name(leader.id()));
     let text = say!(
         now.lang,
         "Entry {index} of term {term} was committed, but the leader {leader} does not have it.",
@@ -171,7 +173,8 @@ fn stale_read(now: &Situation<'_>, leader: &Server) -> Option<Verdict> {
             value.map_or_else(|| "–".to_owned(), |value| format!("“{}”", shorten(value, 5)))
         };
         let (key, value, current) = (shorten(key, 4), show(value.as_deref()), show(current.as_deref()));
-        let (old, leader, client) = (old.id(), leader.id(), client.id);
+        let (old, leader) = (now.name(old.id()), now.name(leader.id()));
+        let client = now.moment.names().party(envelope.to);
         let text = say!(
             now.lang,
             "Stale read: {old} sends {key} = {value} to {client}, but {leader} committed {current}{written}.",
@@ -203,14 +206,15 @@ fn no_quorum(now: &Situation<'_>, leader: &Server) -> Option<Verdict> {
     if reaches_quorum(now, leader) {
         return None;
     }
-    let text =
-        say!(now.lang, "{} leads, but cannot reach a majority.", "领导者 {} 联系不上多数派。", leader.id());
+    let id = now.name(leader.id());
+    let text = say!(now.lang, "{id} leads, but cannot reach a majority.", "领导者 {id} 联系不上多数派。");
     Some((text, Tone::Bad))
 }
 
 fn rival(now: &Situation<'_>, leader: &Server) -> Option<Verdict> {
     let (lang, rival) = (now.lang, now.rival?);
-    let (id, other, term, their_term) = (leader.id(), rival.id(), leader.term(), rival.term());
+    let (id, other) = (now.name(leader.id()), now.name(rival.id()));
+    let (term, their_term) = (leader.term(), rival.term());
     Some(if rival.is_leader() && term == their_term {
         (
             say!(
@@ -227,7 +231,7 @@ fn rival(now: &Situation<'_>, leader: &Server) -> Option<Verdict> {
             "{id} 是任期 {term} 的领导者，但 {other} 仍自认为是领导者。"
         );
         (text, Tone::Contender)
-    } else if !leader.configuration().is_voter(other) {
+    } else if !leader.configuration().is_voter(rival.id()) {
         let text = say!(
             lang,
             "{other} campaigns, but is not a voter in {id}'s configuration.",
@@ -267,7 +271,10 @@ fn earlier_term(now: &Situation<'_>, leader: &Server) -> Option<Verdict> {
 
 /// The names, or their number if they would not fit.
 fn few(now: &Situation<'_>, nodes: NodeSet) -> String {
-    if nodes.len() > 5 { say!(now.lang, "{} nodes", "{} 个节点", nodes.len()) } else { names(nodes) }
+    match nodes.len() {
+        count @ 6.. => say!(now.lang, "{count} nodes", "{count} 个节点"),
+        _ => listed(nodes, now.moment.names()),
+    }
 }
 
 fn membership(now: &Situation<'_>, leader: &Server) -> Option<Verdict> {
@@ -313,7 +320,7 @@ fn lagging(now: &Situation<'_>, leader: &Server) -> Option<Verdict> {
             && leader.configuration().members().contains(node.id())
     };
     let node = running.find(|node| node.is_out() || needs_snapshot(leader, node) || is_far_behind(node))?;
-    let (id, last, base) = (node.id(), node.log().last_index(), leader.log().base_index());
+    let (id, last, base) = (now.name(node.id()), node.log().last_index(), leader.log().base_index());
     let behind = leader.log().last_index().saturating_sub(last);
     let text = if node.is_out() {
         say!(
@@ -352,6 +359,7 @@ fn retry(now: &Situation<'_>, leader: &Server) -> Option<Verdict> {
     let request @ (client, _) = origin(leader, last)?;
     let first = (last.saturating_sub(ENTRIES_SEARCHED)..last)
         .find(|index| origin(leader, *index) == Some(request))?;
+    let client = now.moment.names().party(Address::Client(client));
     Some(if now.moment.options().break_rules.ignore_sessions {
         let text = say!(
             lang,
@@ -370,5 +378,6 @@ fn retry(now: &Situation<'_>, leader: &Server) -> Option<Verdict> {
 }
 
 fn replication(now: &Situation<'_>, leader: &Server) -> Verdict {
-    (say!(now.lang, "{} leads term {}.", "{} 是任期 {} 的领导者。", leader.id(), leader.term()), Tone::Plain)
+    let (id, term) = (now.name(leader.id()), leader.term());
+    (say!(now.lang, "{id} leads term {term}.", "{id} 是任期 {term} 的领导者。"), Tone::Plain)
 }

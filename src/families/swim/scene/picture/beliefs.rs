@@ -10,6 +10,9 @@ use super::{Group, Subject, Truth};
 use crate::protocol::State;
 use crate::scene::{matrix, words};
 
+/// About this many characters fit above a column.
+const HEADER_CHARS_MAX: usize = 6;
+
 pub(super) fn matrix(group: &Group, rows_max: u16) -> Lanes {
     let lang = group.lang;
     let nodes = group.cluster.setup().nodes;
@@ -27,8 +30,9 @@ pub(super) fn matrix(group: &Group, rows_max: u16) -> Lanes {
     };
     let truths = group.subjects.iter().map(truth).collect();
     rows.push(Lane { rule_above: true, ..Lane::new(None, word!(lang, "truth", "实际"), truths) });
+    let header = |it: &Subject| group.moment.brief_name(it.id, HEADER_CHARS_MAX, it.id.to_string());
     Lanes {
-        columns: group.subjects.iter().map(|subject| subject.id.to_string()).collect(),
+        columns: group.subjects.iter().map(header).collect(),
         focus: Some(group.focus().map_or(0, |subject| subject.id.0)),
         rows,
         name_width: if nodes <= 5 { 62 } else { 70 },
@@ -38,7 +42,10 @@ pub(super) fn matrix(group: &Group, rows_max: u16) -> Lanes {
 }
 
 fn row(group: &Group, id: NodeId) -> Lane {
-    let name = Label::or(say!(group.lang, "{id} sees", "{id} 认为"), id.to_string());
+    let name = group.moment.label(|names| {
+        let name = names.of(id);
+        Label::or(say!(group.lang, "{name} sees", "{name} 认为"), name)
+    });
     Lane::new(Some(Address::Node(id)), name, group.subjects.iter().map(|of| tile(group, id, of)).collect())
 }
 
@@ -68,7 +75,7 @@ fn tile(group: &Group, id: NodeId, subject: &Subject) -> Option<Tile> {
         }
     });
     let (fill, tone) = style(belief.state, subject.truth);
-    let hint = matrix::hint(id, of, belief, group.options, group.lang);
+    let hint = matrix::hint(id, of, belief, group.options, group.moment.names());
     Some(Tile::new(Label::or(text, matrix::mark(belief.state)), fill, tone).hint(hint))
 }
 

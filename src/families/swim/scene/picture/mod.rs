@@ -65,6 +65,7 @@ struct Subject {
 
 /// The facts that several parts of the picture need.
 struct Group<'a> {
+    moment: &'a Moment<'a, Swim>,
     cluster: &'a Cluster<Swim>,
     options: &'a Options,
     lang: Lang,
@@ -98,6 +99,7 @@ impl<'a> Group<'a> {
             }
         }
         Group {
+            moment,
             cluster,
             options: moment.options(),
             lang: moment.lang,
@@ -107,6 +109,10 @@ impl<'a> Group<'a> {
             shows_incarnations: moment.shows("incarnations"),
             shows_periods: moment.shows("periods"),
         }
+    }
+
+    fn name(&self, id: NodeId) -> String {
+        self.moment.names().of(id)
     }
 
     /// The node about which there is most to say, if there is any.
@@ -154,8 +160,8 @@ fn setting(options: &Options, lang: Lang) -> String {
 }
 
 /// The two measures that every detector trades against each other.
-fn scores(group: &Group, moment: &Moment<'_, Swim>) -> Block {
-    let lang = group.lang;
+fn scores(group: &Group) -> Block {
+    let (moment, lang) = (group.moment, group.lang);
     let quality = &group.cluster.monitor().quality;
     let count = quality.false_positives;
     let unit = if count == 1 {
@@ -179,9 +185,8 @@ pub(super) fn picture(moment: &Moment<'_, Swim>) -> Picture {
     let lang = moment.lang;
     let peers = Block::from(Part::Peers(peers::all(group)));
     let setting = Text::new(setting(group.options, lang)).block().wide_only();
-    let beliefs = |rows| {
-        Block::column(vec![setting.clone(), beliefs::matrix(group, rows).block(), scores(group, moment)])
-    };
+    let beliefs =
+        |rows| Block::column(vec![setting.clone(), beliefs::matrix(group, rows).block(), scores(group)]);
     let wide = Block::row(vec![peers.clone().weight(3), beliefs(WIDE_ROWS).weight(2)]).gaps(24, 0);
     let narrow = Block::wrap(320, vec![peers, beliefs(NARROW_ROWS).gaps(0, 2)]).gaps(12, 2);
     let (headline, tone) = verdict::of(group);

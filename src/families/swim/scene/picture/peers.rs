@@ -39,19 +39,20 @@ fn peer(group: &Group, &Subject { id, truth, .. }: &Subject) -> Peer {
         }
         _ => (Label::default(), Tone::Plain),
     };
-    let probe = target.map(|it| format!("→ {it}")).unwrap_or_default();
+    let probe =
+        target.map(|it| group.moment.label(|names| format!("→ {}", names.of(it)))).unwrap_or_default();
     let (role, detail) = match truth {
         Truth::Up if target.is_some() && !awaits_direct_ack => {
-            (probe.as_str(), word!(lang, "no Ack", "无 Ack"))
+            (probe, Label::from(word!(lang, "no Ack", "无 Ack")))
         }
-        Truth::Up => (probe.as_str(), ""),
-        _ => (truth.text(lang), probe.as_str()),
+        Truth::Up => (probe, Label::default()),
+        _ => (Label::from(truth.text(lang)), probe),
     };
     Peer {
         address: Address::Node(id),
         name: id.to_string(),
-        role: role.into(),
-        detail: detail.into(),
+        role,
+        detail,
         tone: if truth == Truth::Up { Tone::Member } else { truth.tone() },
         tag,
         tag_tone,

@@ -24,7 +24,7 @@ pub(super) fn of(group: &Group) -> (String, Tone) {
 fn false_alarm(group: &Group) -> Option<String> {
     let lang = group.lang;
     let nodes = group.cluster.monitor().wrongly_dead();
-    Some(match (nodes.first()?, nodes.len()) {
+    Some(match (group.name(nodes.first()?), nodes.len()) {
         (id, 1) => say!(lang, "{id} is healthy, but wrongly marked dead.", "健康的 {id} 被误判为死亡。"),
         (_, count) => {
             say!(lang, "{count} healthy nodes are wrongly marked dead.", "{count} 个健康节点被误判为死亡。")
@@ -35,8 +35,8 @@ fn false_alarm(group: &Group) -> Option<String> {
 fn departure(group: &Group, subject: &Subject) -> (String, Tone) {
     let lang = group.lang;
     let fact = match subject.truth {
-        Truth::Left => say!(lang, "{} has left", "{} 已退出", subject.id),
-        _ => say!(lang, "{} has crashed", "{} 已崩溃", subject.id),
+        Truth::Left => say!(lang, "{} has left", "{} 已退出", group.name(subject.id)),
+        _ => say!(lang, "{} has crashed", "{} 已崩溃", group.name(subject.id)),
     };
     let unaware = subject.alive_for.union(subject.suspected_by);
     let text = if unaware.is_empty() {
@@ -55,6 +55,7 @@ fn slow_node(group: &Group) -> Option<String> {
     let lang = group.lang;
     let id = group.subjects.iter().find(|subject| subject.truth == Truth::Slow)?.id;
     let node = group.cluster.node(id)?;
+    let id = group.name(id);
     let stall = duration(u64::from(node.slow_ms()) * 1_000);
     Some(match node.health() + 1 {
         1 => say!(
@@ -73,7 +74,7 @@ fn slow_node(group: &Group) -> Option<String> {
 fn accusation(group: &Group) -> Option<String> {
     let lang = group.lang;
     let Subject { id, truth, dead_for, .. } = *group.focus()?;
-    let state = truth.text(lang);
+    let (id, state) = (group.name(id), truth.text(lang));
     let count =
         group.subjects.iter().filter(|it| it.truth == Truth::Up && !it.suspected_by.is_empty()).count();
     Some(if !dead_for.is_empty() {
@@ -97,17 +98,28 @@ fn cut(group: &Group) -> Option<String> {
     let (from, to) = ids().find_map(|from| Some((from, ids().find(|to| !is_open(from, *to))?)))?;
     let is_isolated =
         |id: &NodeId| ids().all(|other| other == *id || !(is_open(*id, other) || is_open(other, *id)));
-    Some(if let Some(id) = [from, to].into_iter().find(is_isolated) {
+    let isolated = [from, to].into_iter().find(is_isolated).map(|id| group.name(id));
+    let (is_one_way, has_detour) =
+        (is_open(to, from), ids().any(|via| is_open(from, via) && is_open(via, to)));
+    let is_named = group.moment.names().role(from).is_some();
+    let (from, to) = (group.name(from), group.name(to));
+    Some(if let Some(id) = isolated {
         say!(lang, "A partition isolates {id} from all its peers.", "网络分区把 {id} 与其他所有节点隔开。")
-    } else if is_open(to, from) && !group.shows_suspicion {
+    } else if is_one_way && !group.shows_suspicion {
         say!(lang, "{from} cannot reach {to} directly.", "{from} 无法直达 {to}。")
-    } else if is_open(to, from) {
+    } else if is_one_way {
         say!(
             lang,
             "{from} cannot reach {to} directly, but neither is suspected.",
             "{from} 无法直达 {to}，但两者都未被怀疑。"
         )
-    } else if ids().any(|via| is_open(from, via) && is_open(via, to)) {
+    } else if has_detour && is_named {
+        say!(
+            lang,
+            "The link between {from} and {to} is cut both ways.",
+            "{from} 与 {to} 之间的链路双向断开。"
+        )
+    } else if has_detour {
         say!(lang, "The {from} – {to} link is cut both ways.", "{from} 与 {to} 之间的链路双向断开。")
     } else {
         say!(

@@ -4,6 +4,7 @@ use lamplight_protocol::NodeId;
 use lamplight_raft::group::{Group, Role};
 use lamplight_scene::lang::plural;
 use lamplight_scene::model::Tone;
+use lamplight_scene::names::Names;
 use lamplight_scene::picture::{Block, Card, Label, Part, Text};
 use lamplight_scene::{say, word};
 use lamplight_sim::Address;
@@ -49,9 +50,9 @@ impl<'a> Replicas<'a> {
         }
         let faults: Vec<(NodeId, &str)> =
             self.members.iter().filter_map(|id| Some((*id, self.fault(*id)?))).collect();
-        let list = self
-            .store
-            .list(faults.iter().map(|(id, fault)| format!("{} {fault}", self.store.node_name(*id))));
+        let list = |names: &dyn Names| {
+            self.store.list(faults.iter().map(|(id, fault)| format!("{} {fault}", names.of(*id))))
+        };
         let count = faults.len();
         let size = self.members.len();
         let fault = match faults.first() {
@@ -62,16 +63,19 @@ impl<'a> Replicas<'a> {
         let (state, tone) = match self.leader() {
             Some(_) if faults.is_empty() => return None,
             Some(leader) => {
-                let text =
-                    say!(lang, "{list} · leader: {}", "{list} · 领导者：{}", self.store.node_name(leader));
-                return Some((Label::or(text, brief), Tone::Contender));
+                let label = self.store.moment.label(|names| {
+                    let text =
+                        say!(lang, "{} · leader: {}", "{} · 领导者：{}", list(names), names.of(leader));
+                    Label::or(text, &brief)
+                });
+                return Some((label, Tone::Contender));
             }
             None if self.has_majority() => (word!(lang, "no leader", "尚无领导者"), Tone::Contender),
             None => (word!(lang, "no majority", "不足多数"), Tone::Bad),
         };
         let label = match faults.is_empty() {
             true => state.into(),
-            false => Label::or(format!("{state} · {list}"), state),
+            false => self.store.moment.label(|names| Label::or(format!("{state} · {}", list(names)), state)),
         };
         Some((label, tone))
     }

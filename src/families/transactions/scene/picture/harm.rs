@@ -1,15 +1,30 @@
 //! What is wrong: a violated invariant, or write skew.
 
-use lamplight_scene::{Portray, say};
+use lamplight_protocol::NodeId;
+use lamplight_scene::names::Names;
+use lamplight_scene::{Lang, Portray, say};
 
 use super::store::{Store, latest_version};
 use crate::protocol::{Key, Mutation, Slot, Timestamp, Transactions, Violation, Write, WriteSkew};
 use crate::scene::names;
 
+/// A script's names, and otherwise addresses.
+struct Given<'a>(&'a dyn Names);
+
+impl Names for Given<'_> {
+    fn lang(&self) -> Lang {
+        self.0.lang()
+    }
+
+    fn role(&self, node: NodeId) -> Option<String> {
+        self.0.of_run()?.given(node.into()).map(str::to_owned)
+    }
+}
+
 pub(super) fn sentence(store: &Store<'_>) -> Option<String> {
     let lang = store.lang;
     if let Some(violation) = &store.history.first_violation {
-        return Some(Transactions::violation_text(violation, lang).1);
+        return Some(Transactions::named_violation(violation, &Given(store.moment.names())).1);
     }
     let skew @ WriteSkew { first, first_wrote: a, second, second_wrote: b, others } = store.write_skew()?;
     let value = |key| match store.row(key).and_then(latest_version)? {

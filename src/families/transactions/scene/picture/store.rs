@@ -119,7 +119,7 @@ impl<'a> Store<'a> {
     }
 
     pub(super) fn node_name(&self, node: NodeId) -> String {
-        names::node(node, self.moment.cluster.setup().nodes, self.options(), self.lang)
+        self.moment.names().of(node)
     }
 
     /// The name of the box that a node is in.

@@ -3,7 +3,7 @@
 use lamplight_protocol::NodeId;
 use lamplight_protocol::sorted::SortedSet;
 use lamplight_scene::moment::Moment;
-use lamplight_scene::names::{Names, Roles};
+use lamplight_scene::names::Names;
 use lamplight_scene::{Lang, say};
 
 use crate::protocol::{Application, Phase, Server, State, Zab, Zxid};
@@ -26,7 +26,8 @@ pub(super) enum Flaw {
 }
 
 impl Flaw {
-    pub(super) fn text(self, id: NodeId, zxid: Zxid, lang: Lang) -> String {
+    pub(super) fn text(self, id: NodeId, zxid: Zxid, names: &dyn Names) -> String {
+        let (lang, id) = (names.lang(), names.of(id));
         match self {
             Flaw::Missing => say!(lang, "{id} lacks committed {zxid}.", "{id} 缺少已提交的 {zxid}。"),
             Flaw::Kept => say!(
@@ -80,7 +81,7 @@ impl<'a> Ensemble<'a> {
     }
 
     pub(super) fn name(&self, id: NodeId) -> String {
-        Roles::<Zab>::new(self.moment.options(), self.lang).of(id)
+        self.moment.names().of(id)
     }
 
     /// A server, or what is on its disk while it is down.

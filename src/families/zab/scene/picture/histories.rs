@@ -31,7 +31,7 @@ pub(super) fn slots(ensemble: &Ensemble<'_>, id: NodeId, is_wide: bool) -> Slots
 pub(super) fn table(ensemble: &Ensemble<'_>) -> Lanes {
     let lane = |id: &NodeId| {
         let tiles = row(ensemble, *id).iter().map(|zxid| tile(ensemble, *id, *zxid)).collect();
-        Lane::new(Some(Address::Node(*id)), id.to_string(), tiles)
+        Lane::new(Some(Address::Node(*id)), ensemble.moment.name(*id), tiles)
     };
     let mut rows: Vec<Lane> = ensemble.shown.iter().map(lane).collect();
     if let more @ 1.. = usize::from(ensemble.size()) - rows.len() {
@@ -74,13 +74,13 @@ fn flawed_column(ensemble: &Ensemble<'_>) -> Option<usize> {
 }
 
 fn tile(ensemble: &Ensemble<'_>, id: NodeId, zxid: Zxid) -> Option<Tile> {
-    let lang = ensemble.lang;
+    let (lang, names) = (ensemble.lang, ensemble.moment.names());
     let server = ensemble.server(id)?;
     let log = server.log()?;
     let flaw = ensemble.flaw(server, zxid);
     if let Some(flaw @ Flaw::Missing) = flaw {
         let text = Label::or(word!(lang, "missing", "缺失"), "!");
-        return Some(Tile::new(text, Fill::Solid, Tone::Bad).hint(flaw.text(id, zxid, lang)));
+        return Some(Tile::new(text, Fill::Solid, Tone::Bad).hint(flaw.text(id, zxid, names)));
     }
     let era = Tone::Era(zxid.epoch.into());
     if zxid <= log.base() {
@@ -99,7 +99,7 @@ fn tile(ensemble: &Ensemble<'_>, id: NodeId, zxid: Zxid) -> Option<Tile> {
     };
     if let Some(flaw) = flaw.filter(|flaw| *flaw == Flaw::Kept || ensemble.is_up(id)) {
         let tone = if flaw == Flaw::Kept { Tone::Bad } else { Tone::Contender };
-        return Some(Tile::new(text, Fill::Solid, tone).hint(flaw.text(id, zxid, lang)));
+        return Some(Tile::new(text, Fill::Solid, tone).hint(flaw.text(id, zxid, names)));
     }
     // A disk does not record commits, so a crashed server's log shows what the ensemble has committed.
     let is_committed = cell.settled || (!ensemble.is_up(id) && ensemble.is_committed(zxid));

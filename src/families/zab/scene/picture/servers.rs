@@ -124,14 +124,16 @@ fn quorum(ensemble: &Ensemble<'_>, id: NodeId) -> Option<Slots> {
     let lang = ensemble.lang;
     let (question, supporters) = ensemble.running(id)?.tally(id)?;
     let (title, tone) = match question {
-        Question::Leader(leader) => (say!(lang, "for {leader}", "投给 {leader}"), Tone::Contender),
-        Question::Epoch => (say!(lang, "promises", "承诺"), Tone::Contender),
-        Question::History => (say!(lang, "synced", "已同步"), Tone::Good),
-        Question::Proposal(zxid) => (format!("ACK {zxid}"), Tone::Good),
+        Question::Leader(leader) => (
+            ensemble.moment.label(|names| say!(lang, "for {}", "投给 {}", names.of(leader))),
+            Tone::Contender,
+        ),
+        Question::Epoch => (word!(lang, "promises", "承诺").into(), Tone::Contender),
+        Question::History => (word!(lang, "synced", "已同步").into(), Tone::Good),
+        Question::Proposal(zxid) => (format!("ACK {zxid}").into(), Tone::Good),
     };
-    let tiles = supporters
-        .iter()
-        .map(|id| Content::Tile(Tile::new(Label::or(id.to_string(), ""), Fill::Solid, tone)));
+    let name = |id: NodeId| ensemble.moment.name_or(id, Label::or(id.to_string(), ""));
+    let tiles = supporters.iter().map(|id| Content::Tile(Tile::new(name(id), Fill::Solid, tone)));
     let slots = tiles.chain(std::iter::repeat(Content::Empty)).take(ensemble.size().into());
     let threshold = (ensemble.moment.options().quorum() as u16, word!(lang, "quorum", "过半").into());
     Some(Slots { threshold: Some(threshold), ..Slots::new(28, slots.map(Into::into)).titled(title) })

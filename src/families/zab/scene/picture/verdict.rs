@@ -18,6 +18,7 @@ fn reused_epoch(ensemble: &Ensemble<'_>) -> Option<Verdict> {
     let (id, leader) = ensemble.authority()?;
     let epoch = leader.current_epoch();
     let first = ensemble.moment.cluster.monitor().first_leader(epoch).filter(|first| *first != id)?;
+    let (id, first) = (ensemble.name(id), ensemble.name(first));
     let text = say!(
         ensemble.lang,
         "{id} reuses {first}'s epoch {epoch}.",
@@ -28,11 +29,11 @@ fn reused_epoch(ensemble: &Ensemble<'_>) -> Option<Verdict> {
 
 fn flaw(ensemble: &Ensemble<'_>) -> Option<Verdict> {
     let (flaw, zxid, id) = ensemble.worst_flaw().filter(|(flaw, ..)| *flaw != Flaw::Surplus)?;
-    Some((flaw.text(id, zxid, ensemble.lang), Tone::Bad))
+    Some((flaw.text(id, zxid, ensemble.moment.names()), Tone::Bad))
 }
 
 fn progress(ensemble: &Ensemble<'_>) -> Verdict {
-    let lang = ensemble.lang;
+    let (lang, names) = (ensemble.lang, ensemble.moment.names());
     let headline = headline::of(ensemble.moment.cluster);
     let text = match headline {
         Headline::NoQuorum { .. } => {
@@ -47,6 +48,7 @@ fn progress(ensemble: &Ensemble<'_>) -> Verdict {
             "没有运行中的领导者，写入无法提交。"
         ),
         Headline::Recovering { leader, phase: Phase::Discovery } => {
+            let leader = names.of(leader);
             say!(
                 lang,
                 "In discovery, {leader} collects promises for a new epoch.",
@@ -54,6 +56,7 @@ fn progress(ensemble: &Ensemble<'_>) -> Verdict {
             )
         }
         Headline::Recovering { leader, .. } => {
+            let leader = names.of(leader);
             say!(
                 lang,
                 "{leader} must synchronize a quorum before it serves.",
@@ -61,6 +64,7 @@ fn progress(ensemble: &Ensemble<'_>) -> Verdict {
             )
         }
         Headline::Leading { leader, deposed: Some(old), .. } => {
+            let (leader, old) = (names.of(leader), names.of(old));
             say!(
                 lang,
                 "{old} still acts as leader, but {leader} has replaced it.",
@@ -68,11 +72,11 @@ fn progress(ensemble: &Ensemble<'_>) -> Verdict {
             )
         }
         Headline::Leading { leader, .. } => {
-            let surplus = ensemble.worst_flaw().map(|(flaw, zxid, id)| flaw.text(id, zxid, lang));
+            let surplus = ensemble.worst_flaw().map(|(flaw, zxid, id)| flaw.text(id, zxid, names));
             let news = surplus.or_else(|| closed_session(ensemble)).or_else(|| spent_watch(ensemble));
             let calm = || match ensemble.moment.shows("epochs") {
-                true => headline::text(&headline, lang),
-                false => say!(lang, "{leader} is the leader.", "{leader} 是领导者。"),
+                true => headline::text(&headline, names),
+                false => say!(lang, "{} is the leader.", "{} 是领导者。", names.of(leader)),
             };
             return (news.unwrap_or_else(calm), Tone::Plain);
         }

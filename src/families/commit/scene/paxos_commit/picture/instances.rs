@@ -3,15 +3,16 @@
 use lamplight_protocol::NodeId;
 use lamplight_scene::model::Tone;
 use lamplight_scene::moment::Moment;
+use lamplight_scene::names::phrase;
 use lamplight_scene::picture::{Block, Card, CardStyle, Content, Fill, Label, Slots, Tile};
 use lamplight_scene::{say, word};
 use lamplight_sim::Address;
 
-use super::{bank_status, is_split, name};
+use super::{bank_status, is_split};
 use crate::protocol::Duty;
 use crate::protocol::paxos_commit::PaxosCommit;
 use crate::protocol::paxos_commit::leader::Phase;
-use crate::scene::paxos_commit::roles::ByRole;
+use crate::scene::beats::transaction_name;
 use crate::scene::paxos_commit::votes::accepted_cell;
 use crate::scene::picture::parts;
 
@@ -19,17 +20,18 @@ use crate::scene::picture::parts;
 pub(super) const SHOWN: usize = 3;
 /// The width of a tally before its threshold.
 const MAJORITY_WIDTH: u16 = 44;
+/// About this much of a bank's name fits in the title of a tally.
+const VOTER_CHARS_MAX: usize = 8;
 
 /// A card for each of the first `most` acceptors, and one for all others.
 pub(super) fn acceptors(moment: &Moment<'_, PaxosCommit>, voters: &[NodeId], most: usize) -> Vec<Block> {
     let acceptors = moment.options().acceptors(moment.cluster.setup().nodes);
     let card = |id| {
-        let slot =
-            |site: &NodeId| Content::from(vote(moment, id, *site)).under(parts::voter(&name(moment, *site)));
+        let slot = |site: &NodeId| Content::from(vote(moment, id, *site)).under(parts::voter(moment, *site));
         let mut slots = Slots { is_tall: true, ..Slots::new(72, voters.iter().map(slot)) };
         slots.slots.resize(SHOWN, Content::Nothing.under(""));
         let (status, tone) = status(moment, id).unwrap_or((Label::default(), Tone::Plain));
-        Card::new([Address::Node(id)], name(moment, id))
+        Card::new([Address::Node(id)], moment.name(id))
             .status(status, tone)
             .with(moment.part("votes", slots.block()))
             .block()
@@ -56,7 +58,8 @@ pub(super) fn tallies(moment: &Moment<'_, PaxosCommit>, voters: &[NodeId]) -> Ve
         let slots = (0..quorum).map(|at| Content::from((at < support).then(|| tile.clone())).into());
         let label = if voters.last() == Some(site) { word!(lang, "majority", "多数派") } else { "" };
         let threshold = Some((quorum, label.into()));
-        let title = say!(lang, "vote {}", "{} 的票", parts::initial(&name(moment, *site)));
+        let voter = moment.brief_name(*site, VOTER_CHARS_MAX, parts::initial(&moment.names().of(*site)));
+        let title = say!(lang, "vote {voter}", "{voter} 的票");
         Slots { threshold, ..Slots::new(MAJORITY_WIDTH / quorum.max(1), slots) }.titled(title).block()
     };
     let mut tallies: Vec<Block> = voters.iter().map(tally).collect();
@@ -78,15 +81,18 @@ fn vote(moment: &Moment<'_, PaxosCommit>, id: NodeId, site: NodeId) -> Option<Ti
     let is_chosen =
         watch.chosen(site, moment.options().quorum()).any(|chosen| chosen == (accepted.ballot, is_prepared));
     let text = if is_prepared { "✓" } else { word!(lang, "no", "否") };
-    let cell = accepted_cell(id, instances, site, &ByRole::new(moment.cluster, lang))?;
-    let tile = match cell.settled {
+    let t = transaction_name(watch.txn.id, lang);
+    let hint = phrase(moment.names(), &|names| {
+        accepted_cell(id, instances, site, &t, names).map(|cell| cell.hint).unwrap_or_default()
+    });
+    let tile = match instances.settled.contains(site) {
         // A tick would suggest that the vote already counts.
         false => Tile::new(if is_prepared { "…" } else { text }, Fill::Outlined, Tone::Member),
         true if is_chosen => Tile::new(text, Fill::Solid, tone(is_prepared)),
         true => Tile::new(text, Fill::Filled, Tone::Member),
     };
     let tile = if moment.shows("ballots") { tile.corner(accepted.ballot.round) } else { tile };
-    Some(tile.hint(cell.hint))
+    Some(tile.hint(hint))
 }
 
 fn status(moment: &Moment<'_, PaxosCommit>, id: NodeId) -> Option<(Label, Tone)> {

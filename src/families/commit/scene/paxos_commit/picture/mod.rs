@@ -10,7 +10,6 @@ use lamplight_scene::picture::{Block, Card, Content, Fill, Label, Part, Picture,
 use lamplight_scene::word;
 use lamplight_sim::Address;
 
-use super::roles;
 use crate::protocol::paxos_commit::manager::{Manager, State};
 use crate::protocol::paxos_commit::{PaxosCommit, Vote};
 use crate::protocol::{Duty, TransactionId};
@@ -32,7 +31,9 @@ pub(super) fn picture(moment: &Moment<'_, PaxosCommit>) -> Picture {
     let is_in_doubt =
         |site| moment.cluster.node(site).is_some_and(|node| node.manager.in_doubt().next().is_some());
     let watch = moment.cluster.monitor().focus();
-    let verdict = watch.map_or_else(|| Verdict::idle(lang), |watch| verdict::of(moment, watch));
+    let verdict = Verdict::written(moment.names(), &|names| {
+        watch.map_or_else(|| Verdict::idle(lang), |watch| verdict::of(moment, watch, names))
+    });
     let mut voters = watch.map_or_else(|| sites.clone(), |watch| watch.txn.participants.iter().collect());
     voters.truncate(instances::SHOWN);
     let banks = |is_wide| {
@@ -80,10 +81,6 @@ fn is_split(moment: &Moment<'_, PaxosCommit>, t: TransactionId) -> bool {
     })
 }
 
-fn name(moment: &Moment<'_, PaxosCommit>, node: NodeId) -> String {
-    roles::name(node, moment.cluster.setup().nodes, moment.options(), moment.lang)
-}
-
 fn bank(moment: &Moment<'_, PaxosCommit>, site: NodeId, is_wide: bool, verdict: Tone) -> Card {
     let (status, tone) =
         moment.cluster.node(site).map_or((Label::default(), Tone::Plain), |node| bank_status(moment, node));
@@ -102,7 +99,7 @@ fn bank(moment: &Moment<'_, PaxosCommit>, site: NodeId, is_wide: bool, verdict: 
             .map(|(slot, part)| if moment.shows(part) { slot } else { Content::Nothing.under("") });
         Slots::new(64, shown).block()
     };
-    Card::new([Address::Node(site)], name(moment, site)).status(status, tone).with(body)
+    Card::new([Address::Node(site)], moment.name(site)).status(status, tone).with(body)
 }
 
 fn focus(moment: &Moment<'_, PaxosCommit>) -> Option<TransactionId> {

@@ -2,31 +2,33 @@
 
 use lamplight_scene::model::Tone;
 use lamplight_scene::moment::Moment;
+use lamplight_scene::names::Names;
 use lamplight_scene::say;
 
-use super::{is_split, name};
+use super::is_split;
 use crate::protocol::paxos_commit::monitor::Watch;
 use crate::protocol::paxos_commit::{PaxosCommit, Vote};
 use crate::protocol::{AbortCause, Outcome};
+use crate::scene::beats::transaction_name;
 use crate::scene::paxos_commit::headline::{self, PaxosCommitHeadline as State};
 use crate::scene::picture::verdict::Verdict;
 
-pub(super) fn of(moment: &Moment<'_, PaxosCommit>, watch: &Watch) -> Verdict {
+pub(super) fn of(moment: &Moment<'_, PaxosCommit>, watch: &Watch, names: &dyn Names) -> Verdict {
     let lang = moment.lang;
-    let t = watch.txn.id;
+    let (id, t) = (watch.txn.id, transaction_name(watch.txn.id, lang));
     let state = headline::of(moment.cluster);
     let plain = |text| Verdict::new(text, Tone::Plain);
     let verdict = match (watch.decision, &state) {
-        _ if is_split(moment, t) => Verdict::split(t, lang),
-        (Some((_, Outcome::Abort)), _) => aborted(moment, watch),
+        _ if is_split(moment, id) => Verdict::split(id, lang),
+        (Some((_, Outcome::Abort)), _) => aborted(moment, watch, names),
         (Some((by, _)), _) if by != watch.leader && !watch.txn.participants.contains(by) => {
-            let by = name(moment, by);
+            let by = names.of(by);
             Verdict::new(
                 say!(lang, "{t} commits because {by} took over.", "{by} 接管后，{t} 得以提交。"),
                 Tone::Good,
             )
         }
-        (Some(_), _) => Verdict::committed(t, matches!(state, State::Announcing { .. }), lang),
+        (Some(_), _) => Verdict::committed(id, matches!(state, State::Announcing { .. }), lang),
         (_, State::Blocked { .. }) => Verdict::new(
             say!(lang, "{t} is blocked without a majority of acceptors.", "可用的接受者不过半，{t} 被阻塞。"),
             Tone::Bad,
@@ -47,20 +49,20 @@ pub(super) fn of(moment: &Moment<'_, PaxosCommit>, watch: &Watch) -> Verdict {
             "{t} 的 {instances} 张票只选定了 {chosen} 张。"
         )),
         _ if watch.prepared.is_empty() => {
-            plain(say!(lang, "Transaction {t} needs a yes from every bank.", "事务 {t} 需要所有银行赞成。"))
+            plain(say!(lang, "{t} needs a yes from every bank.", "{t} 需要所有银行赞成。"))
         }
         _ => plain(say!(lang, "No vote on {t} is chosen yet.", "{t} 还没有票被选定。")),
     };
-    Verdict { detail: headline::text(&state, lang), ..verdict }
+    Verdict { detail: headline::text(&state, &|t| transaction_name(t, lang), lang), ..verdict }
 }
 
-fn aborted(moment: &Moment<'_, PaxosCommit>, watch: &Watch) -> Verdict {
+fn aborted(moment: &Moment<'_, PaxosCommit>, watch: &Watch, names: &dyn Names) -> Verdict {
     let lang = moment.lang;
-    let t = watch.txn.id;
+    let (id, t) = (watch.txn.id, transaction_name(watch.txn.id, lang));
     let is_refused =
         |site: &_| watch.chosen(*site, moment.options().quorum()).any(|(_, is_prepared)| !is_prepared);
     let Some(site) = watch.txn.participants.iter().find(is_refused) else {
-        let by = name(moment, watch.decision.map_or(watch.leader, |(by, _)| by));
+        let by = names.of(watch.decision.map_or(watch.leader, |(by, _)| by));
         return Verdict::new(
             say!(
                 lang,
@@ -70,9 +72,9 @@ fn aborted(moment: &Moment<'_, PaxosCommit>, watch: &Watch) -> Verdict {
             Tone::Plain,
         );
     };
-    let bank = name(moment, site);
+    let bank = names.of(site);
     let running = moment.cluster.nodes().iter().flatten();
-    let votes = running.filter_map(|node| node.acceptor.transactions.get(&t)?.vote_of(site));
+    let votes = running.filter_map(|node| node.acceptor.transactions.get(&id)?.vote_of(site));
     match votes.max_by_key(|accepted| accepted.ballot).map(|accepted| &accepted.vote) {
         Some(Vote::Aborted(AbortCause::VoteTimeout { .. })) => Verdict::new(
             say!(
@@ -82,7 +84,7 @@ fn aborted(moment: &Moment<'_, PaxosCommit>, watch: &Watch) -> Verdict {
             ),
             Tone::Plain,
         ),
-        Some(Vote::Aborted(_)) => Verdict::aborted(t, Some(bank), lang),
-        _ => Verdict::aborted(t, None, lang),
+        Some(Vote::Aborted(_)) => Verdict::aborted(id, Some(bank), lang),
+        _ => Verdict::aborted(id, None, lang),
     }
 }

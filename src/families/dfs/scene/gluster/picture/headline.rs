@@ -2,13 +2,16 @@
 
 use lamplight_protocol::{NodeId, NodeSet};
 use lamplight_scene::model::Tone;
+use lamplight_scene::names::{Names, sentence};
 use lamplight_scene::say;
 
 use super::file::{File, Health, Set};
 use super::mounts::reaches;
-use super::{Moment, bricks, transaction};
+use super::{Moment, brick_number, transaction};
 use crate::protocol::gluster::transaction::Goal;
 use crate::protocol::gluster::{Answer, Error, Fop};
+use crate::scene::list;
+use crate::scene::parts::{about, comma};
 
 pub(super) fn headline(moment: &Moment, sets: &[Set]) -> (String, Tone) {
     let lang = moment.lang;
@@ -38,39 +41,31 @@ pub(super) fn headline(moment: &Moment, sets: &[Set]) -> (String, Tone) {
 
 fn obstacle(moment: &Moment, mount: NodeId) -> Option<(String, Tone)> {
     let lang = moment.lang;
-    let number = mount.0 + 1;
     if let Some(active) = transaction(moment, mount).filter(|active| active.fop == Fop::BlockingLock) {
-        let text = say!(
-            lang,
-            "Mount {number} waits for the lock on {}.",
-            "挂载点 {number} 在等待 {} 的锁。",
-            active.file
-        );
+        let text = about(moment.names(), mount, |mount| {
+            say!(lang, "{mount} waits for the lock on {}.", "{mount} 在等待 {} 的锁。", active.file)
+        });
         return Some((text, Tone::Plain));
     }
     let last = moment.cluster.monitor().finished.get(&mount)?;
     if last.is_stale {
-        return Some((
-            say!(
-                lang,
-                "Mount {number}'s last read returned stale data.",
-                "挂载点 {number} 上次读到了过时的数据。"
-            ),
-            Tone::Bad,
-        ));
+        let text = about(moment.names(), mount, |mount| {
+            say!(lang, "{mount}'s last read returned stale data.", "{mount} 上次读到了过时的数据。")
+        });
+        return Some((text, Tone::Bad));
     }
     let set = moment.options().set_of(last.file, moment.cluster.setup().nodes);
     let reached: NodeSet = set.iter().filter(|brick| reaches(moment, mount, *brick)).collect();
     (last.answer == Answer::Failed(Error::NoQuorum) && !moment.options().is_quorum(reached)).then(|| {
-        (
+        let text = about(moment.names(), mount, |mount| {
             say!(
                 lang,
-                "Without a quorum, mount {number} cannot use {}.",
-                "挂载点 {number} 达不到法定人数，无法访问 {}。",
+                "Without a quorum, {mount} cannot use {}.",
+                "{mount} 达不到法定人数，无法访问 {}。",
                 last.file
-            ),
-            Tone::Plain,
-        )
+            )
+        });
+        (text, Tone::Plain)
     })
 }
 
@@ -79,7 +74,6 @@ fn blame(moment: &Moment, file: &File) -> Option<(String, Tone)> {
     let options = moment.options();
     let name = file.name;
     let blamed = Some(file.blamed(moment)).filter(|blamed| !blamed.is_empty())?;
-    let numbers = bricks(moment, blamed);
     let is_up = |brick| moment.cluster.node(brick).is_some();
     let is_guarded = options.quorum
         && options.break_rules == Default::default()
@@ -88,16 +82,13 @@ fn blame(moment: &Moment, file: &File) -> Option<(String, Tone)> {
                 && blamed.iter().any(|brick| is_up(brick) && copy.blames(brick, options))
         });
     let text = match file.sources.iter().any(is_up) {
-        true if blamed.len() == 1 => say!(
-            lang,
-            "Brick {numbers} is blamed for missing a write.",
-            "brick {numbers} 因错过写入被标记为待修复。"
-        ),
-        true => say!(
-            lang,
-            "Bricks {numbers} are blamed for missing writes.",
-            "brick {numbers} 因错过写入被标记为待修复。"
-        ),
+        true => sentence(moment.names(), &|names| {
+            let who = subject(moment, blamed, names);
+            match blamed.len() {
+                1 => say!(lang, "{who} is blamed for missing a write.", "{who} 因错过写入被标记为待修复。"),
+                _ => say!(lang, "{who} are blamed for missing writes.", "{who} 因错过写入被标记为待修复。"),
+            }
+        }),
         false if is_guarded => say!(
             lang,
             "With the source down, refusing writes prevents a split brain.",
@@ -113,16 +104,27 @@ fn blame(moment: &Moment, file: &File) -> Option<(String, Tone)> {
     Some((text, Tone::Plain))
 }
 
+/// The subject of a sentence. Several bricks go by their numbers, unless the script names any of them.
+fn subject(moment: &Moment, bricks: NodeSet, names: &dyn Names) -> String {
+    let is_named = |brick: NodeId| names.of_run().is_some_and(|run| run.given(brick.into()).is_some());
+    if bricks.len() == 1 || bricks.iter().any(is_named) {
+        return list(bricks.iter(), names);
+    }
+    let numbers = Vec::from_iter(bricks.iter().map(|brick| brick_number(moment, brick)));
+    say!(moment.lang, "Bricks {}", "brick {}", numbers.join(comma(moment.lang)))
+}
+
 fn write(moment: &Moment, mount: NodeId) -> Option<(String, Tone)> {
     let active = transaction(moment, mount)?;
     let Goal::Write(text) = active.goal else { return None };
-    let text = say!(
-        moment.lang,
-        "Mount {} is writing “{text}” to {}.",
-        "挂载点 {} 正在把“{text}”写入 {}。",
-        mount.0 + 1,
-        active.file
-    );
+    let text = about(moment.names(), mount, |mount| {
+        say!(
+            moment.lang,
+            "{mount} is writing “{text}” to {}.",
+            "{mount} 正在把“{text}”写入 {}。",
+            active.file
+        )
+    });
     Some((text, Tone::Plain))
 }
 

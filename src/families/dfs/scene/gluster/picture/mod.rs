@@ -6,14 +6,14 @@ mod mounts;
 mod sets;
 
 use file::Set;
-use lamplight_protocol::{NodeId, NodeSet};
+use lamplight_protocol::NodeId;
 use lamplight_scene::model::Tone;
 use lamplight_scene::picture::{Block, Fill, Picture, Symbol, Text};
 use lamplight_scene::{Portray, word};
 
 use crate::protocol::gluster::transaction::Transaction;
 use crate::protocol::gluster::{Gluster, Role};
-use crate::scene::parts::{comma, numbers, spaced};
+use crate::scene::parts::spaced;
 
 type Moment<'a> = lamplight_scene::moment::Moment<'a, Gluster>;
 
@@ -43,9 +43,9 @@ fn centered(cards: Vec<Block>) -> Block {
     Block::either(Block::row(cards.clone()).gaps(150, 0), spaced(cards))
 }
 
-/// Bricks by their numbers, from 1.
-fn bricks(moment: &Moment, bricks: NodeSet) -> String {
-    numbers(bricks.iter(), moment.options().mounts + 1, comma(moment.lang))
+/// A brick's number, from 1.
+fn brick_number(moment: &Moment, brick: NodeId) -> String {
+    brick.0.saturating_sub(moment.options().healer().0).to_string()
 }
 
 /// What a running mount or self-heal daemon is doing.

@@ -7,19 +7,18 @@ use lamplight_scene::{Lang, Portray, word};
 use lamplight_sim::Address;
 
 use super::file::Set;
-use super::{Moment, bricks, centered, transaction};
+use super::{Moment, brick_number, centered, transaction};
 use crate::protocol::Word;
 use crate::protocol::gluster::monitor::Finished;
 use crate::protocol::gluster::transaction::Goal;
 use crate::protocol::gluster::{Answer, Error, Gluster};
 use crate::scene::gluster::facts::phase;
-use crate::scene::gluster::roles;
 use crate::scene::parts::{padded, slot};
 
 pub(super) fn row(moment: &Moment, sets: &[Set]) -> Block {
     let options = moment.options();
-    let mount = |node| {
-        let card = Card::new([Address::Node(node)], roles::name(node, options, moment.lang));
+    let mount = |node: NodeId| {
+        let card = Card::new([Address::Node(node)], moment.name(node));
         let card = card.with(command(moment, node));
         match sets {
             [set] => card.with(moment.part("reach", quorum(moment, node, set).block().aside())).block(),
@@ -96,14 +95,11 @@ fn quorum(moment: &Moment, node: NodeId, set: &Set) -> Slots {
     let options = moment.options();
     let active = transaction(moment, node);
     let reached: NodeSet = set.bricks.iter().filter(|brick| reaches(moment, node, *brick)).collect();
-    let tile = |brick| {
+    let tile = |brick: NodeId| {
         let is_awaited = active.is_some_and(|active| active.awaited.contains(brick));
         let fill = if is_awaited { Fill::Outlined } else { Fill::Filled };
-        Tile::new(bricks(moment, NodeSet::of(brick)), fill, Tone::Member).hint(roles::name(
-            brick,
-            options,
-            moment.lang,
-        ))
+        let name = moment.name_or(brick, brick_number(moment, brick));
+        Tile::new(name, fill, Tone::Member).hint(moment.names().of(brick))
     };
     let mut slots = padded(options.replica.into(), reached.iter().map(tile));
     // Of two bricks, only the first counts toward the quorum.

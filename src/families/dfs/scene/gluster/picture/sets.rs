@@ -7,10 +7,9 @@ use lamplight_scene::{say, word};
 use lamplight_sim::Address;
 
 use super::file::{File, Set};
-use super::{Moment, bricks, centered, transaction};
+use super::{Moment, brick_number, centered, transaction};
 use crate::protocol::gluster::{Gluster, Role, placement_hash};
 use crate::scene::gluster::grid::{blamed, copy_text};
-use crate::scene::gluster::roles;
 use crate::scene::parts::{padded, slot};
 
 pub(super) fn row(moment: &Moment, sets: &[Set]) -> Block {
@@ -63,12 +62,12 @@ fn brick(moment: &Moment, set: &Set, node: NodeId) -> Block {
     let lock = file.and_then(|file| lock(moment, file, node)).unwrap_or_else(|| slot("", Content::Nothing));
     let targets =
         file.and_then(|file| file.copy(node)).map_or(NodeSet::EMPTY, |copy| blamed(node, copy, options));
-    let blame = |other| {
-        let name = Label::or(roles::name(other, options, lang), bricks(moment, NodeSet::of(other)));
-        Tile::new(name, Fill::Filled, Tone::Contender)
+    let blame = |other: NodeId| {
+        let usual = Label::or(moment.names().of(other), brick_number(moment, other));
+        Tile::new(moment.name_or(other, usual), Fill::Filled, Tone::Contender)
     };
     let blames = Slots { width: 76, ..padded(usize::from(options.replica) - 1, targets.iter().map(blame)) };
-    Card::new([Address::Node(node)], roles::name(node, options, lang))
+    Card::new([Address::Node(node)], moment.name(node))
         .with(Block::row(vec![copy.block().weight(2), moment.part("locks", lock.block())]).gaps(4, 0))
         .with(moment.part("blame", blames.titled(word!(lang, "blames", "标记待修复")).block()))
         .block()
@@ -104,11 +103,11 @@ fn lock(moment: &Moment, file: &File, node: NodeId) -> Option<Slots> {
     let (id, waiters) = brick.lock(file.name)?;
     let holder =
         moment.node_ids().find(|node| transaction(moment, *node).is_some_and(|active| active.id == id));
-    let holder = holder
-        .map_or_else(|| say!(lang, "locked", "已加锁"), |node| roles::name(node, moment.options(), lang));
+    let holder =
+        holder.map_or_else(|| Label::from(word!(lang, "locked", "已加锁")), |node| moment.name(node));
     let header = match waiters.len() {
-        0 => holder.as_str().into(),
+        0 => holder.clone(),
         count => label!(lang, "{count} waiting", "{count} 个等锁", "+{count}", "+{count}"),
     };
-    Some(slot(header, Content::Lock(Tone::Member, holder)))
+    Some(slot(header, Content::Lock(Tone::Member, holder.text)))
 }

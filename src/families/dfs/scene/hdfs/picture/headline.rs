@@ -5,9 +5,10 @@ use lamplight_scene::model::Tone;
 use lamplight_scene::{say, word};
 
 use super::blocks::{Blocks, Shown, replica};
-use super::{Moment, data_nodes, writers};
+use super::{Moment, writers};
 use crate::protocol::hdfs::block::Lease;
 use crate::protocol::hdfs::{Chunk, Hdfs, NAME_NODE, ReplicaState};
+use crate::scene::parts::about;
 
 pub(super) fn headline(moment: &Moment, blocks: &Blocks) -> (String, Tone) {
     let harm = loss(moment)
@@ -57,12 +58,9 @@ fn wrong_read(moment: &Moment) -> Option<String> {
     let monitor = moment.cluster.monitor();
     let reader = writers::ids(moment).find(|node| writers::is_wrong_read(moment, *node))?;
     Some(match monitor.short_source.filter(|_| monitor.short_readers.contains(reader)) {
-        Some(source) => say!(
-            moment.lang,
-            "DataNode {} returned too few bytes.",
-            "从 DataNode {} 读到的字节不全。",
-            data_nodes(moment, [source], "")
-        ),
+        Some(source) => about(moment.names(), source, |source| {
+            say!(moment.lang, "{source} returned too few bytes.", "从 {source} 读到的字节不全。")
+        }),
         None => say!(moment.lang, "A read returned corrupt data.", "读取返回了损坏的数据。"),
     })
 }
@@ -88,30 +86,23 @@ fn damage(moment: &Moment, blocks: &Blocks, block: &Shown) -> Option<String> {
         } else {
             word!(lang, "is corrupt", "已损坏")
         };
-        Some(say!(
-            lang,
-            "DataNode {}'s replica of {id} {problem}.",
-            "DataNode {} 上 {id} 的副本{problem}。",
-            data_nodes(moment, [node], "")
-        ))
+        Some(about(moment.names(), node, |node| {
+            say!(lang, "{node}'s replica of {id} {problem}.", "{node} 上 {id} 的副本{problem}。")
+        }))
     })
 }
 
 fn obstacle(moment: &Moment, blocks: &Blocks) -> Option<String> {
     let lang = moment.lang;
     let Some(name_node) = moment.cluster.node(NAME_NODE).and_then(Hdfs::name_node) else {
-        return Some(say!(
-            lang,
-            "Without the NameNode, no file can be opened.",
-            "NameNode 不可用，无法打开文件。"
-        ));
+        return Some(about(moment.names(), NAME_NODE, |node| {
+            say!(lang, "Without {node}, no file can be opened.", "{node} 不可用，无法打开文件。")
+        }));
     };
     if blocks.is_in_safe_mode {
-        return Some(say!(
-            lang,
-            "In safe mode, the NameNode allows no changes.",
-            "NameNode 处于安全模式，不允许修改。"
-        ));
+        return Some(about(moment.names(), NAME_NODE, |node| {
+            say!(lang, "In safe mode, {node} allows no changes.", "{node} 处于安全模式，不允许修改。")
+        }));
     }
     name_node.files.iter().find_map(|(file, inode)| match inode.lease {
         Lease::Recovering(_) => {
@@ -139,24 +130,22 @@ fn progress(moment: &Moment, blocks: &Blocks, block: &Shown) -> String {
     let running = moment.node_ids().filter(|node| moment.cluster.node(*node).is_some());
     let mut held = running.filter_map(|node| Some((node, replica(moment, node, id)?)));
     if let Some((node, _)) = held.find(|(_, replica)| block.is_stale(replica)) {
-        return say!(
-            lang,
-            "Its old stamp marks DataNode {}'s replica as stale.",
-            "DataNode {} 的副本世代戳较旧，已经过时。",
-            data_nodes(moment, [node], "")
-        );
+        return about(moment.names(), node, |node| {
+            say!(
+                lang,
+                "Its old stamp marks {node}'s replica as stale.",
+                "{node} 的副本世代戳较旧，已经过时。"
+            )
+        });
     }
     let files =
         moment.state(NAME_NODE).and_then(Hdfs::name_node).into_iter().flat_map(|node| node.files.values());
     if let Some(node) =
         files.flat_map(|inode| &inode.pipeline).find(|node| moment.cluster.node(**node).is_none())
     {
-        return say!(
-            lang,
-            "DataNode {} is down, which breaks the pipeline.",
-            "DataNode {} 宕机，流水线中断。",
-            data_nodes(moment, [*node], "")
-        );
+        return about(moment.names(), *node, |node| {
+            say!(lang, "{node} is down, which breaks the pipeline.", "{node} 宕机，流水线中断。")
+        });
     }
     let bytes = block.acknowledged;
     let s = plural(bytes);
@@ -172,11 +161,13 @@ fn progress(moment: &Moment, blocks: &Blocks, block: &Shown) -> String {
             "Block {id} is open, with {bytes} byte{s} acknowledged.",
             "块 {id} 尚未写完，已确认 {bytes} 个字节。"
         ),
-        Some(known) if known > live => say!(
-            lang,
-            "The NameNode still counts unavailable replicas of {ids}.",
-            "NameNode 尚未发现 {ids} 有副本不可用。"
-        ),
+        Some(known) if known > live => about(moment.names(), NAME_NODE, |node| {
+            say!(
+                lang,
+                "{node} still counts unavailable replicas of {ids}.",
+                "{node} 尚未发现 {ids} 有副本不可用。"
+            )
+        }),
         Some(_) if live < wanted && are_several => say!(
             lang,
             "Blocks {ids} each have only {live} of {wanted} replicas.",
@@ -187,9 +178,9 @@ fn progress(moment: &Moment, blocks: &Blocks, block: &Shown) -> String {
             "Block {id} has only {live} of {wanted} replicas.",
             "块 {id} 应有 {wanted} 个副本，现在只有 {live} 个。"
         ),
-        Some(known) if known < wanted => {
-            say!(lang, "Not all replicas of {ids} are reported yet.", "{ids} 还有副本未报告给 NameNode。")
-        }
+        Some(known) if known < wanted => about(moment.names(), NAME_NODE, |node| {
+            say!(lang, "Not all replicas of {ids} are reported yet.", "{ids} 还有副本未报告给 {node}。")
+        }),
         Some(_) if are_several => say!(lang, "Blocks {ids} are fully replicated.", "块 {ids} 的副本齐全。"),
         Some(_) => say!(lang, "Block {id} is complete and fully replicated.", "块 {id} 已写完，副本齐全。"),
     }

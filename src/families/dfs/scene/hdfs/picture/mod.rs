@@ -14,7 +14,7 @@ use lamplight_scene::{Portray, word};
 use racks::Racks;
 
 use crate::protocol::hdfs::{BlockId, Hdfs};
-use crate::scene::parts::{numbers, spaced};
+use crate::scene::parts::spaced;
 
 type Moment<'a> = lamplight_scene::moment::Moment<'a, Hdfs>;
 
@@ -58,7 +58,7 @@ fn stamped(moment: &Moment, id: BlockId, stamp: u32) -> Label {
     label!(moment.lang, "{id} stamp {stamp}", "{id} 世代戳 {stamp}", "{id}", "{id}")
 }
 
-/// DataNodes by their numbers, from 1.
-fn data_nodes(moment: &Moment, nodes: impl IntoIterator<Item = NodeId>, separator: &str) -> String {
-    numbers(nodes, moment.options().writers + 1, separator)
+/// A DataNode's number, from 1.
+fn data_node_number(moment: &Moment, node: NodeId) -> String {
+    node.0.saturating_sub(moment.options().writers).to_string()
 }

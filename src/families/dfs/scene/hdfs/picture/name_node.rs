@@ -6,9 +6,8 @@ use lamplight_scene::say;
 use lamplight_sim::Address;
 
 use super::blocks::{Blocks, Shown};
-use super::{Moment, data_nodes, stamped};
+use super::{Moment, data_node_number, stamped};
 use crate::protocol::hdfs::{Hdfs, NAME_NODE, Role};
-use crate::scene::hdfs::roles;
 use crate::scene::parts::padded;
 
 pub(super) fn card(moment: &Moment, blocks: &Blocks) -> Block {
@@ -35,11 +34,8 @@ fn locations(moment: &Moment, block: &Shown) -> Option<Slots> {
         None => (block.holders.as_deref().unwrap_or_default(), Fill::Filled, Tone::Member),
     };
     let tiles = nodes.iter().map(|&node| {
-        Tile::new(data_nodes(moment, [node], ""), fill, tone).hint(roles::name(
-            node,
-            moment.options(),
-            moment.lang,
-        ))
+        let name = moment.name_or(node, data_node_number(moment, node));
+        Tile::new(name, fill, tone).hint(moment.names().of(node))
     });
     Some(padded(moment.options().replication.into(), tiles).titled(stamped(moment, block.id, block.stamp?)))
 }

@@ -7,7 +7,7 @@ use lamplight_scene::say;
 use lamplight_sim::Address;
 
 use super::blocks::{Blocks, SHOWN_MAX, Shown, replica};
-use super::{Moment, data_nodes, stamped};
+use super::{Moment, data_node_number, stamped};
 use crate::describe::hdfs::replica_text;
 use crate::protocol::hdfs::{Chunk, Record, Replica, ReplicaState};
 use crate::scene::parts::{padded, slot, spaced};
@@ -105,7 +105,7 @@ impl<'a> Racks<'a> {
                 }
             }
         });
-        let number = data_nodes(moment, [node], "");
+        let number = data_node_number(moment, node);
         let title =
             label!(moment.lang, "DataNode {number}", "DataNode {number}", "node {number}", "节点 {number}");
         Card::new([Address::Node(node)], title).with(row).block()
@@ -116,13 +116,11 @@ impl<'a> Racks<'a> {
         let shown = &self.blocks.shown;
         let lane = |&node: &NodeId| {
             let tile = |block| Some(whole_tile(moment, block, replica(moment, node, block.id)?));
-            let number = data_nodes(moment, [node], "");
+            let name = moment.name_or(node, data_node_number(moment, node));
             let cross = if moment.cluster.node(node).is_none() { " ×" } else { "" };
-            Lane::new(
-                Some(Address::Node(node)),
-                Label::or(format!("{number}{cross}"), number),
-                shown.iter().map(tile).collect(),
-            )
+            let shorter = name.forms().skip(1).map(str::to_owned).collect();
+            let name = Label { shorter, ..Label::or(format!("{}{cross}", name.text), &name.text) };
+            Lane::new(Some(Address::Node(node)), name, shown.iter().map(tile).collect())
         };
         let header = |at: usize| shown.get(at).map_or_else(|| "–".to_owned(), |block| block.id.to_string());
         let table = |nodes: &[NodeId]| Lanes {

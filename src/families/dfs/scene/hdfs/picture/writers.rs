@@ -6,13 +6,15 @@ use lamplight_scene::picture::{Block, Card, Content, Fill, Label, Slots, Tile};
 use lamplight_scene::{Portray, say, word};
 use lamplight_sim::Address;
 
-use super::{Moment, data_nodes};
+use super::{Moment, data_node_number};
 use crate::protocol::Word;
 use crate::protocol::hdfs::block::Lease;
 use crate::protocol::hdfs::writer::{Task, Writer};
 use crate::protocol::hdfs::{Answer, Hdfs, NAME_NODE, Role};
-use crate::scene::hdfs::roles;
 use crate::scene::parts::slot;
+
+/// For each DataNode of a pipeline.
+const NAME_CHARS_MAX: usize = 5;
 
 pub(super) fn ids(moment: &Moment) -> impl Iterator<Item = NodeId> + use<> {
     (1..=moment.options().writers).map(NodeId)
@@ -43,11 +45,10 @@ fn leased(moment: &Moment, node: NodeId) -> Option<Word> {
 }
 
 pub(super) fn cards(moment: &Moment) -> Vec<Block> {
-    let name = |node| roles::name(node, moment.options(), moment.lang);
     let count = moment.options().writers;
     if count <= 2 {
         return ids(moment)
-            .map(|node| filled(moment, node, Card::new([Address::Node(node)], name(node))))
+            .map(|node| filled(moment, node, Card::new([Address::Node(node)], moment.name(node))))
             .collect();
     }
     // More writers share the card of the one that matters most.
@@ -59,18 +60,16 @@ pub(super) fn cards(moment: &Moment) -> Vec<Block> {
         )
     };
     let chosen = ids(moment).max_by_key(weight).unwrap_or(NodeId(1));
-    vec![filled(
-        moment,
-        chosen,
-        Card::new(ids(moment).map(Address::Node), format!("{}/{count}", name(chosen))),
-    )]
+    let title = moment.name_or(chosen, format!("{}/{count}", moment.names().of(chosen)));
+    vec![filled(moment, chosen, Card::new(ids(moment).map(Address::Node), title))]
 }
 
 fn filled(moment: &Moment, node: NodeId, card: Card) -> Block {
     let lang = moment.lang;
     let writer = writer(moment, node);
     let stream = writer.and_then(|writer| writer.stream.as_ref());
-    let route = data_nodes(moment, stream.iter().flat_map(|stream| stream.pipeline.iter().copied()), "→");
+    let name = |&node: &NodeId| moment.brief_name(node, NAME_CHARS_MAX, data_node_number(moment, node));
+    let route = Vec::from_iter(stream.iter().flat_map(|stream| stream.pipeline.iter()).map(name)).join("→");
     let status = match stream.map_or(0, |stream| stream.pipeline.len()) {
         _ if writer.is_none() => word!(lang, "crashed", "已崩溃").into(),
         _ if !moment.shows("pipeline") => Label::default(),

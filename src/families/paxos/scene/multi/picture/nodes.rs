@@ -50,7 +50,7 @@ pub(super) fn table(log: &Log) -> Lanes {
     let row = |id: NodeId| {
         let gap = || Tile::new("–", Fill::Bare, Tone::Absent);
         let tiles = log.window().map(|slot| tile(log, id, slot, shown).or_else(|| Some(gap())));
-        Lane::new(Some(Address::Node(id)), id.to_string(), tiles.collect())
+        Lane::new(Some(Address::Node(id)), log.moment.name(id), tiles.collect())
     };
     let mut rows: Vec<Lane> = shown.iter().map(row).collect();
     let rest = NodeSet::all(nodes).without(shown);
@@ -85,7 +85,7 @@ fn with_rows(nodes: u16, in_charge: Option<NodeId>) -> NodeSet {
 fn tile(log: &Log, id: NodeId, slot: Slot, shown: NodeSet) -> Option<Tile> {
     let lang = log.lang;
     let node = log.moment.state(id)?;
-    let hint = slots::cell(node, slot, lang).hint;
+    let hint = slots::cell(node, slot, log.moment.names()).hint;
     if slot <= node.slots().trimmed() {
         return Some(Tile::new(word!(lang, "snapshot", "快照"), Fill::Filled, Tone::Plain).hint(hint));
     }

@@ -27,9 +27,11 @@ fn phase_1(log: &Log) -> Slots {
     let needed = log.quorums.phase_1;
     let canvass = log.up().filter_map(|(_, node)| node.canvass()).max_by_key(|canvass| canvass.ballot);
     if let Some(canvass) = canvass.filter(|canvass| Some(canvass.ballot) > log.ballot) {
+        let id = canvass.ballot.node;
+        let title = log.moment.label(|names| say!(lang, "{}: pre-election", "{}：预选", names.of(id)));
         // A pre-election needs the larger of the two quorums.
         return tally(log, canvass.would_promise.len(), needed.max(log.quorums.phase_2), Tone::Contender)
-            .titled(say!(lang, "{}: pre-election", "{}：预选", canvass.ballot.node));
+            .titled(title);
     }
     let Some(ballot) = log.ballot else {
         return tally(log, 0, needed, Tone::Contender).titled(word!(lang, "promises", "承诺"));
@@ -40,12 +42,8 @@ fn phase_1(log: &Log) -> Slots {
         Some(Role::Leading(_)) => needed,
         _ => 0,
     };
-    tally(log, count, needed, Tone::Contender).titled(say!(
-        lang,
-        "{}: promises",
-        "{} 收到的承诺",
-        ballot.node
-    ))
+    let title = log.moment.label(|names| say!(lang, "{}: promises", "{} 收到的承诺", names.of(ballot.node)));
+    tally(log, count, needed, Tone::Contender).titled(title)
 }
 
 /// The leader's oldest open slot, or else its last one.

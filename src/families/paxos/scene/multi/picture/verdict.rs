@@ -7,7 +7,7 @@ use lamplight_sim::Address;
 
 use super::{Log, leading, short_text};
 use crate::protocol::multi::{Leading, Slot, Value};
-use crate::scene::picture::{duel_note, names, quorum_note};
+use crate::scene::picture::{duel_note, few, quorum_note};
 
 pub(super) fn headline(log: &Log) -> (String, Tone) {
     if let Some(harm) = log.window().find_map(|slot| conflict(log, slot)).or_else(|| missed(log)) {
@@ -20,8 +20,8 @@ pub(super) fn headline(log: &Log) -> (String, Tone) {
 }
 
 pub(super) fn detail(log: &Log) -> String {
-    let lang = log.lang;
-    let duel = (rivals(log).len() > 1).then(|| duel_note(rivals(log), log.moment.options().back_off, lang));
+    let (lang, names) = (log.lang, log.moment.names());
+    let duel = (rivals(log).len() > 1).then(|| duel_note(rivals(log), log.moment.options().back_off, names));
     let inherited = log.window().filter_map(|slot| inheritance(log, slot));
     let quorums = quorum_note(log.quorums, log.acceptors.len(), lang);
     duel.into_iter().chain(inherited).chain([quorums]).collect::<Vec<_>>().join(word!(lang, " ", ""))
@@ -40,12 +40,12 @@ fn conflict(log: &Log, slot: Slot) -> Option<String> {
         lang,
         "{} proposed replacing slot {slot}'s chosen value.",
         "{} 提议覆盖槽位 {slot} 已选定的值。",
-        other.ballot.node
+        log.moment.names().of(other.ballot.node)
     ))
 }
 
 fn missed(log: &Log) -> Option<String> {
-    let id = log.leader?.ballot.node;
+    let id = log.moment.names().of(log.leader?.ballot.node);
     let slot = log.missed()?;
     Some(say!(
         log.lang,
@@ -59,10 +59,11 @@ fn rivals(log: &Log) -> NodeSet {
 }
 
 fn rivalry(log: &Log) -> Option<String> {
-    let lang = log.lang;
+    let (lang, names) = (log.lang, log.moment.names());
     if let Some(new) = log.leader.map(|leader| leader.ballot.node)
         && let Some((old, _)) = log.up().find(|(id, node)| *id != new && leading(node).is_some())
     {
+        let (new, old) = (names.of(new), names.of(old));
         return Some(say!(
             lang,
             "{new} took over, but {old} still acts as leader.",
@@ -70,7 +71,7 @@ fn rivalry(log: &Log) -> Option<String> {
         ));
     }
     (rivals(log).len() > 1)
-        .then(|| say!(lang, "{} compete to lead.", "正在竞选领导者：{}。", names(rivals(log), lang)))
+        .then(|| say!(lang, "{} compete to lead.", "正在竞选领导者：{}。", few(rivals(log), names)))
 }
 
 fn is_open(log: &Log, from: NodeId, to: NodeId) -> bool {
@@ -110,7 +111,8 @@ fn without_leader(log: &Log) -> (String, Tone) {
             "槽位 {slot} 已选定，但运行中的节点都不知道。"
         )
     } else if let Some(ballot) = log.ballot {
-        say!(lang, "{} needs a quorum of promises to lead.", "{} 要有足够的承诺才能当选。", ballot.node)
+        let id = log.moment.names().of(ballot.node);
+        say!(lang, "{id} needs a quorum of promises to lead.", "{id} 要有足够的承诺才能当选。")
     } else {
         say!(lang, "Without a leader, commands must wait.", "没有领导者，命令只能等待。")
     };
@@ -118,21 +120,26 @@ fn without_leader(log: &Log) -> (String, Tone) {
 }
 
 fn with_leader(log: &Log, leader: &Leading) -> (String, Tone) {
-    let lang = log.lang;
+    let (lang, names) = (log.lang, log.moment.names());
     let id = leader.ballot.node;
+    let name = names.of(id);
     if is_paused(log, id) {
-        return (say!(lang, "The leader {id} is paused.", "领导者 {id} 已暂停。"), Tone::Bad);
+        return (say!(lang, "The leader {name} is paused.", "领导者 {name} 已暂停。"), Tone::Bad);
     }
     let reached = reached(log, id);
     if reached < log.quorums.phase_2.into() {
         let text = match log.up().all(|(other, _)| is_open(log, id, other)) {
             true => say!(
                 lang,
-                "{id} leads, but cannot hear from a quorum.",
-                "{id} 是领导者，但收不到足够的响应。"
+                "{name} leads, but cannot hear from a quorum.",
+                "{name} 是领导者，但收不到足够的响应。"
             ),
             false => {
-                say!(lang, "{id} leads, but cannot reach a quorum.", "{id} 是领导者，但连不上足够的接受者。")
+                say!(
+                    lang,
+                    "{name} leads, but cannot reach a quorum.",
+                    "{name} 是领导者，但连不上足够的接受者。"
+                )
             }
         };
         return (text, Tone::Bad);
@@ -147,15 +154,20 @@ fn with_leader(log: &Log, leader: &Leading) -> (String, Tone) {
     {
         say!(
             lang,
-            "{id} takes over and fills slot {slot} with a no-op.",
-            "{id} 接任，用空操作填补槽位 {slot}。"
+            "{name} takes over and fills slot {slot} with a no-op.",
+            "{name} 接任，用空操作填补槽位 {slot}。"
         )
     } else if is_recovering {
-        say!(lang, "{id} takes over and finishes the open slots.", "{id} 接任，正在补全未完成的槽位。")
+        say!(lang, "{name} takes over and finishes the open slots.", "{name} 接任，正在补全未完成的槽位。")
     } else if !deaf.is_empty() {
-        let other = names(deaf, lang);
-        say!(lang, "{id} leads, although {other} cannot hear it.", "{id} 是领导者，但消息到不了 {other}。")
+        let other = few(deaf, names);
+        say!(
+            lang,
+            "{name} leads, although {other} cannot hear it.",
+            "{name} 是领导者，但消息到不了 {other}。"
+        )
     } else if let Some((other, _)) = log.up().find(|(_, node)| node.applied() < trimmed) {
+        let other = names.of(other);
         say!(
             lang,
             "{other} lacks compacted slots, so it needs a snapshot.",
@@ -164,12 +176,12 @@ fn with_leader(log: &Log, leader: &Leading) -> (String, Tone) {
     } else if reached < log.acceptors.len().into() {
         say!(
             lang,
-            "{id} leads, with {reached} of {} acceptors available.",
-            "{id} 是领导者，{} 个接受者中 {reached} 个可用。",
+            "{name} leads, with {reached} of {} acceptors available.",
+            "{name} 是领导者，{} 个接受者中 {reached} 个可用。",
             log.acceptors.len()
         )
     } else {
-        say!(lang, "{id} leads with ballot {}.", "{id} 是领导者，编号为 {}。", leader.ballot)
+        say!(lang, "{name} leads with ballot {}.", "{name} 是领导者，编号为 {}。", leader.ballot)
     };
     (text, Tone::Plain)
 }
@@ -186,7 +198,7 @@ fn inheritance(log: &Log, slot: Slot) -> Option<String> {
     let lang = log.lang;
     let value = inherited(log, slot)?;
     let ballot = log.leader?.ballot;
-    let node = ballot.node;
+    let node = log.moment.names().of(ballot.node);
     if *value != Value::NoOp {
         return Some(say!(
             lang,

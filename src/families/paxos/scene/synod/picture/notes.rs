@@ -52,6 +52,7 @@ fn rivals(decree: &Decree) -> NodeSet {
 pub(super) fn cause(decree: &Decree) -> String {
     let (moment, lang) = (decree.moment, decree.lang);
     if let Some((id, ballot)) = decree.acceptors.iter().find_map(|id| Some((id, decree.forgotten(id)?))) {
+        let id = moment.names().of(id);
         return say!(
             lang,
             "{id} no longer refuses ballots below {ballot}, which endangers agreement.",
@@ -60,7 +61,7 @@ pub(super) fn cause(decree: &Decree) -> String {
     }
     let rivals = rivals(decree);
     if decree.chosen.is_none() && rivals.len() > 1 {
-        return duel_note(rivals, moment.options().back_off, lang);
+        return duel_note(rivals, moment.options().back_off, moment.names());
     }
     quorum_note(decree.quorums, decree.acceptors.len(), lang)
 }
@@ -72,8 +73,8 @@ pub(super) fn adoption(decree: &Decree) -> String {
     if let Some(proposal) = decree.proposal(ballot) {
         return proposed(decree, proposal);
     }
-    let proposer = ballot.node;
-    match decree.moment.cluster.node(proposer).map(|node| &node.proposer().phase) {
+    let proposer = decree.moment.names().of(ballot.node);
+    match decree.moment.cluster.node(ballot.node).map(|node| &node.proposer().phase) {
         Some(Phase::Preparing { highest: Some(reported), .. }) => {
             let (value, from) = (quoted(&reported.value), reported.ballot);
             say!(
@@ -93,7 +94,7 @@ pub(super) fn adoption(decree: &Decree) -> String {
 
 fn proposed(decree: &Decree, proposal: &Proposal) -> String {
     let lang = decree.lang;
-    let (proposer, value) = (proposal.ballot.node, quoted(&proposal.value));
+    let (proposer, value) = (decree.moment.names().of(proposal.ballot.node), quoted(&proposal.value));
     let is_lower = |other: &Proposal| other.ballot < proposal.ballot;
     if let Some(chosen) = decree.chosen.filter(|chosen| is_lower(chosen) && chosen.value != proposal.value) {
         let (other, ballot) = (quoted(&chosen.value), chosen.ballot);

@@ -1,0 +1,143 @@
+//! Puts names into text whose author knows only addresses: a protocol's narration, and a checker's evidence.
+//!
+//! This is the only place that searches finished text for machines. Other text is written with [`Names`].
+
+use lamplight_check::replay::{Checker, Findings};
+use lamplight_scenario::names::ends_in_name;
+
+use crate::detail::Detail;
+use crate::names::{Names, phrase};
+use crate::portray::{Portray, ViolationOf};
+use crate::protocol::{ClientId, NodeId};
+use crate::sim::Address;
+
+/// An address in a text.
+#[derive(Clone, Copy)]
+struct Mention {
+    address: Address,
+    /// Whether it is the place of something, as in `alice@n2`.
+    is_place: bool,
+}
+
+/// Replaces the mentions that have a name. Quoted text may be a user's, so it stays, and so does a name.
+fn replaced(text: &str, name: &dyn Fn(Mention) -> Option<String>) -> String {
+    let ends_word = |letter: char| !letter.is_ascii_alphanumeric() && !"_-/@=.".contains(letter);
+    let mut named = String::new();
+    let mut open_quotes = Vec::new();
+    let mut is_in_name = false;
+    for piece in text.split_inclusive(ends_word) {
+        // A dot ends a sentence, or else joins the parts of a ballot or a value: `1.n1`, `c1.7`.
+        let (word, end) = piece.split_at(piece.trim_end_matches(ends_word).trim_end_matches('.').len());
+        let (thing, word) = word.split_at(word.rfind('@').map_or(0, |at| at + 1));
+        let mention = address(word).map(|address| Mention { address, is_place: !thing.is_empty() });
+        match mention.filter(|_| open_quotes.is_empty() && !is_in_name).and_then(name) {
+            Some(name) => named.extend([thing, &name, end]),
+            None => named.push_str(piece),
+        }
+        is_in_name = ends_in_name(piece, is_in_name);
+        match (open_quotes.last(), piece.chars().next_back()) {
+            (Some('“'), Some('”')) | (Some('"'), Some('"')) => drop(open_quotes.pop()),
+            (_, Some(quote @ ('“' | '"'))) => open_quotes.push(quote),
+            _ => {}
+        }
+    }
+    named
+}
+
+fn address(word: &str) -> Option<Address> {
+    let index = word.get(1..)?.parse::<u16>().ok()?.checked_sub(1)?;
+    let addresses = [Address::Node(NodeId(index)), Address::Client(ClientId(index))];
+    addresses.into_iter().find(|address| address.to_string() == word)
+}
+
+/// Replaces only the names that a script gives, so a run without any is narrated as its protocol words it.
+fn with_given(text: String, names: &dyn Names, is_meant: fn(Mention) -> bool) -> String {
+    let Some(run) = names.of_run().filter(|run| run.naming().given().next().is_some()) else { return text };
+    let is_named = |mention: Mention| is_meant(mention) && run.given(mention.address).is_some();
+    replaced(&text, &|mention| is_named(mention).then(|| names.party(mention.address)))
+}
+
+pub(crate) fn named(text: String, names: &dyn Names) -> String {
+    with_given(text, names, |_| true)
+}
+
+/// Keys and values stay text, so a node counts only after `@`, as it does when a command is read.
+pub(crate) fn command<P: Portray>(command: &P::Command, names: &dyn Names) -> String {
+    with_given(P::command_text(command), names, |mention| mention.is_place)
+}
+
+pub(crate) fn operation<P: Portray>(operation: &P::Operation, names: &dyn Names) -> String {
+    named(P::operation_text(operation), names)
+}
+
+pub(crate) fn reason<P: Portray>(why: &P::Reason, node: NodeId, names: &dyn Names) -> String {
+    named(P::named_reason(why, node, names), names)
+}
+
+pub(crate) fn step<P: Portray>(detail: &Detail<P>, names: &dyn Names) -> Option<String> {
+    Some(named(P::step_text(detail, names)?, names))
+}
+
+pub(crate) fn message<P: Portray>(message: &P::Message, names: &dyn Names) -> String {
+    named(P::named_message(message, names), names)
+}
+
+/// A final response may be a user's value.
+pub(crate) fn answer<P: Portray>(answer: &P::Answer, names: &dyn Names) -> String {
+    let text = P::named_answer(answer, names);
+    if P::disposition(answer) == crate::protocol::Disposition::Done { text } else { named(text, names) }
+}
+
+pub(crate) fn headline<P: Portray>(headline: &P::Headline, names: &dyn Names) -> String {
+    named(P::named_headline(headline, names), names)
+}
+
+pub(crate) fn violation<P: Portray>(violation: &ViolationOf<P>, names: &dyn Names) -> (String, String) {
+    let (invariant, facts) = P::named_violation(violation, names);
+    (invariant, named(facts, names))
+}
+
+/// A history is left alone, because it consists of the clients' own keys and values.
+pub fn named_findings(mut findings: Findings, nodes: u16, names: &dyn Names) -> Findings {
+    for finding in findings.found.iter_mut().filter(|it| it.checker != Checker::History) {
+        finding.evidence = named_evidence(&finding.evidence, nodes, names);
+    }
+    findings
+}
+
+/// Checkers know no role names either.
+pub fn named_evidence(evidence: &str, nodes: u16, names: &dyn Names) -> String {
+    let is_meant = |it: Mention| !it.is_place && it.address.node().is_none_or(|node| node.0 < nodes);
+    phrase(names, &|names| replaced(evidence, &|it| is_meant(it).then(|| names.party(it.address))))
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::names::{MachineName, Naming, Role, sentence};
+    use crate::{Lang, say};
+
+    #[test]
+    fn only_an_unquoted_address_becomes_a_role() {
+        let database = |lang: Lang| Role::proper(say!(lang, "database", "数据库"));
+        let roles = Naming::new(2, &|node, lang| (node.0 == 0).then(|| database(lang)));
+        let named = |text, lang| named_evidence(text, 2, &roles.names(lang));
+        assert_eq!(
+            named("n1 sends “n1” and \"n1\" to [n2, n1]", Lang::En),
+            "database sends “n1” and \"n1\" to [n2, database]"
+        );
+        assert_eq!(named("n12 has /n1 and k1@n1", Lang::En), "n12 has /n1 and k1@n1");
+        assert_eq!(named("n2 没有向 n1 发送", Lang::Zh), "n2 没有向数据库发送");
+    }
+
+    #[test]
+    fn a_ballot_a_value_and_a_name_are_not_mentions() {
+        let name = |address, name: &str| MachineName { address, name: name.to_owned(), short: None };
+        let (n1, n2) = (Address::Node(NodeId(0)), Address::Node(NodeId(1)));
+        let given = [name(n1, "10.0.0.1"), name(n2, "old n1"), name(Address::Client(ClientId(0)), "app")];
+        let told = sentence(&Naming::default().with_given(&given).names(Lang::En), &|names| {
+            named(format!("c1 writes c1.7. {} promises 1.n1 to n1.", names.party(n2)), names)
+        });
+        assert_eq!(told, "app writes c1.7. old n1 promises 1.n1 to 10.0.0.1.");
+    }
+}
