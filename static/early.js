@@ -12,7 +12,7 @@ try {
 // nothing can be remembered nobody is asked each time anew.
 const { welcome, engines, home } = document.currentScript.dataset;
 if (home && location.hash.length < 2) history.replaceState(null, "", `#${home}`);
-if (welcome && location.hash.length < 2 && window.top === window) {
+if (welcome && location.hash.length < 2 && !new URLSearchParams(location.search).has("tour") && window.top === window) {
   try {
     if (!["visited", "protocol"].some((name) => localStorage.getItem(`lamplight.${name}`))) {
       const isChinese = /^zh/i.test(localStorage.getItem("lamplight.lang") ?? navigator.language);
@@ -36,6 +36,8 @@ function remembered(name) {
 /** The link to the first run's engine, and that run's scenario, as far as the address or the last visit tells. */
 function firstRun() {
   const engineOf = (protocol) => document.getElementById(`engine-${protocol}`);
+  const tour = new URLSearchParams(location.search).get("tour");
+  if (tour) return { place: engineOf(tour) };
   if (location.hash.length > 1) {
     const [, scenario, protocol] = /^#(([a-z0-9-]+)\/[a-z0-9-]*)/.exec(location.hash) ?? [];
     return { place: engineOf(protocol), scenario };

@@ -66,6 +66,9 @@ pub struct Annotations {
     pub picture: Option<Arc<Picture>>,
     #[doc(hidden)]
     pub traffic: Arc<Traffic>,
+    /// The reader's place, if the run is a script with stops.
+    #[doc(hidden)]
+    pub tour: Option<super::kit::tour::TourView>,
     /// The names that a script gives to machines.
     #[doc(hidden)]
     pub names: Vec<(Address, Label)>,

@@ -34,6 +34,9 @@ mod stage;
 pub mod story;
 pub mod svg;
 mod text;
+#[doc(hidden)]
+#[allow(missing_docs, reason = "only for Lamplight's other crates")]
+pub mod track;
 pub mod turn;
 mod view;
 pub mod viewport;

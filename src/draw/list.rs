@@ -29,6 +29,10 @@ pub struct DisplayList {
     #[doc(hidden)]
     #[serde(skip_serializing_if = "Vec::is_empty")]
     pub scales: Vec<crate::Scale>,
+    /// The inputs that a host lays over it.
+    #[doc(hidden)]
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    pub controls: Vec<crate::kit::control::Control>,
 }
 
 impl DisplayList {

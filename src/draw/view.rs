@@ -37,6 +37,12 @@ pub struct View {
     /// Whether that picture draws its headline, because nothing around it does.
     #[doc(hidden)]
     pub draws_headline: bool,
+    /// Whether the host lays native inputs over the list's controls. Otherwise a picture has none.
+    #[doc(hidden)]
+    pub has_controls: bool,
+    /// Whether a still message does without its label rather than touch a machine with it.
+    #[doc(hidden)]
+    pub keeps_machines_clear: bool,
     /// The scales of a stage that this one is compared with. Each chart's axis also covers its counterpart.
     #[doc(hidden)]
     pub scales: Vec<crate::Scale>,

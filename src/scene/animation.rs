@@ -3,12 +3,13 @@
 use std::ops::{Range, RangeInclusive};
 
 use lamplight_draw::animation::{Animator, Caption, Image};
-use lamplight_scenario::script::{Guide, Stop};
+use lamplight_scenario::script::Guide;
 use serde::Serialize;
 
 use crate::draw::{DisplayList, StageLayout, View};
 use crate::parts::Parts;
-use crate::playback::{Advance, Goal, Manner, Playback, reading_us};
+use crate::playback::tour::STOP_US;
+use crate::playback::{Advance, Goal, Manner, Playback, Tour};
 use crate::{Lang, Workbench, say};
 
 /// The width unless the author chooses one, in pixels. It fits the text column of a README.
@@ -17,8 +18,6 @@ const WIDTHS: RangeInclusive<u16> = 320..=1_600;
 const BYTES_MAX: usize = 300_000;
 /// Bounds the time that one attempt takes.
 const FRAMES_MAX: usize = 1_500;
-/// How long a stop stays at least, and how much longer the last one does.
-const STOP_US: u64 = 2_000_000;
 
 /// How long a frame lasts at least.
 #[derive(Clone, Copy)]
@@ -78,7 +77,7 @@ pub fn animate(bench: &mut dyn Workbench, guide: &Guide, request: &Request) -> R
     let mut view = View::new(width.into(), height.into(), lang);
     view.composed = true;
     view.draws_headline = true;
-    let cursor = bench.cursor();
+    let (cursor, guide) = (bench.cursor(), &guide.in_language(lang));
     let animation = PACES.into_iter().find_map(|pace| {
         let recorder = Recorder {
             bench: &mut *bench,
@@ -89,7 +88,10 @@ pub fn animate(bench: &mut dyn Workbench, guide: &Guide, request: &Request) -> R
             frames: 0,
             stills_ms: Vec::new(),
         };
-        if guide.stops.is_empty() { recorder.narrated(&request.steps) } else { recorder.guided(&guide.stops) }
+        match Tour::new(guide) {
+            Some(tour) => recorder.guided(tour, guide),
+            None => recorder.narrated(&request.steps),
+        }
     });
     bench.seek(cursor);
     animation.ok_or_else(|| {
@@ -115,21 +117,19 @@ struct Recorder<'a> {
 
 impl Recorder<'_> {
     /// Like the live figure, it opens at the first stop.
-    fn guided(mut self, stops: &[Stop]) -> Option<Animation> {
+    fn guided(mut self, mut tour: Tour, Guide { stops, .. }: &Guide) -> Option<Animation> {
         self.bench.seek(stops.first()?.step);
         for (index, stop) in stops.iter().enumerate() {
             let caption =
                 Caption { text: stop.text.clone(), is_ahead: true, stop: index, stops: stops.len() };
             let parts = Parts::of_stop(stop);
             self.view.highlighted.clone_from(&stop.highlighted);
-            let played_us = self.play(
-                Goal::Stop { from: self.bench.cursor(), to: stop.step },
-                parts.as_ref(),
-                Some(&caption),
-            )?;
+            tour.select(index, true);
+            let played_us = self.play(tour.goal(), parts.as_ref(), Some(&caption))?;
+            tour.pass(played_us);
+            tour.arrive();
             self.bench.seek(stop.step);
-            // A reader who watches the messages has read only a part of the caption.
-            let unread_us = reading_us(&stop.text).saturating_sub(played_us / 2).max(STOP_US);
+            let unread_us = tour.unread_us(self.view.lang);
             let pause_us = if index + 1 == stops.len() { STOP_US } else { 0 };
             self.hold(parts.as_ref(), unread_us + pause_us, Caption { is_ahead: false, ..caption });
         }

@@ -57,6 +57,7 @@ pub mod portray;
 #[doc(hidden)]
 pub mod program;
 pub mod property;
+mod reader;
 mod recovered;
 mod refusal;
 pub mod registry;
@@ -88,6 +89,8 @@ pub mod workbench;
 
 pub use lamplight_draw::kit::picture;
 pub use lamplight_draw::kit::{chart, grid, slider, tiers, timeline, tree, zone};
+#[doc(hidden)]
+pub use lamplight_draw::kit::{control, tour};
 pub use lamplight_draw::{as_json, circle, circle_svg, ink, model, turn, viewport};
 pub use lamplight_lang::{self as lang, say, word};
 pub use lamplight_scenario::{facts, problems};
@@ -98,12 +101,12 @@ pub use lamplight_ui_support::{highlight, pacing, sparkline};
 pub mod draw {
     #[allow(deprecated, reason = "a released path")]
     pub use lamplight_draw::Painters;
-    #[doc(hidden)]
-    pub use lamplight_draw::Scale;
     pub use lamplight_draw::{
         Anchor, Annotations, DisplayList, Effect, Font, Frame, Item, Layer, Motion, Paint, Path, Point,
         Segment, Shape, StageLayout, Style, Target, View, diagram, palette, stage, svg,
     };
+    #[doc(hidden)]
+    pub use lamplight_draw::{Scale, track};
 }
 
 /// What to run, as data: built-in scenarios, scenario files and links.

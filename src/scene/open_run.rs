@@ -670,6 +670,20 @@ impl<P: Portray> Workbench for OpenRun<P> {
         self.naming.clone()
     }
 
+    fn next_command(&self) -> Option<(u32, String)> {
+        let (step, command) = super::reader::next_command(self.history.recording()?, self.cursor())?;
+        Some((step, P::command_text(command)))
+    }
+
+    fn is_reader_waiting(&self) -> bool {
+        super::reader::is_waiting(self.at_cursor().cluster)
+    }
+
+    fn fork_marks(&self, from: u32, lang: Lang) -> Vec<super::tour::ForkMark> {
+        let marks = |recording| super::reader::marks(recording, from..self.cursor(), &self.names(lang));
+        self.history.recording().map(marks).unwrap_or_default()
+    }
+
     fn set_names(&mut self, names: &[MachineName]) {
         self.naming = self.naming.with_given(names);
         self.told = Told::default();

@@ -5,7 +5,7 @@
 
 use super::facts::FactValue;
 use super::open_run::SEARCHED_AT_ONCE;
-use super::playback::Playback;
+use super::playback::{Playback, Tour};
 use super::workbench::{Action, Ahead, Refusal, Selection, Workbench};
 use super::{Lang, model::MarkKind};
 use crate::sim::{Address, Intervention, Problem};
@@ -16,6 +16,7 @@ pub use command::{Change, Command, Notice};
 mod beats;
 mod command;
 mod reading;
+mod touring;
 
 /// How many times slower than virtual time the run can be shown, slowest first.
 pub const SLOWDOWNS: [u32; 10] = [1000, 500, 200, 100, 50, 20, 10, 5, 2, 1];
@@ -127,6 +128,7 @@ pub struct Player {
     playback: Playback,
     /// What was shown before each of the latest presses of Next, so that Back returns exactly there.
     trail: Vec<beats::Place>,
+    tour: Option<Tour>,
 }
 
 /// What is shown between two steps that are worth stopping at.
@@ -209,6 +211,7 @@ impl Player {
             beats: None,
             playback: Playback::default(),
             trail: Vec::new(),
+            tour: None,
         }
     }
 
@@ -283,7 +286,12 @@ impl Player {
         let mut change = self.settle();
         self.search = None;
         self.lingers_us = 0;
-        if !command.keeps_beat() {
+        if let Some(more) = self.apply_to_tour(&command) {
+            change.merge(more);
+            return Ok(change);
+        }
+        let keeps_beat = command.keeps_beat();
+        if !keeps_beat {
             change.merge(self.leave_beat());
         }
         let more = match command {
@@ -346,12 +354,24 @@ impl Player {
                 Change::default()
             }
         };
+        if !keeps_beat {
+            self.find_stop();
+        }
         change.merge(more);
         Ok(change)
     }
 
     /// Lets real time go by.
     pub fn tick(&mut self, elapsed_us: u64) -> Change {
+        let is_on_leg = self.touring().is_some() && matches!(self.motion, Motion::Playing | Motion::OneBeat);
+        let change = self.move_on(elapsed_us);
+        if change.cursor && !is_on_leg {
+            self.find_stop();
+        }
+        change
+    }
+
+    fn move_on(&mut self, elapsed_us: u64) -> Change {
         let elapsed_us = elapsed_us.min(TICK_US_MAX);
         match self.search.take() {
             Some(Search::Milestone) => return self.milestone(true),
@@ -721,6 +741,7 @@ impl Player {
         self.rest.was_said = changes_load;
         self.reading.tell(self.bench.cursor());
         // What comes now is another run.
+        self.leave_tour(self.bench.cursor().saturating_sub(1));
         self.end = None;
         self.trail.clear();
         self.point = self.point.filter(|point| *point < self.bench.cursor());
@@ -739,7 +760,8 @@ impl Player {
         }
         if current_branch(self.bench.as_ref()) != branch {
             change.branches = true;
-            change.notice = Some(Notice::Branched { left: branch });
+            // A tour shows its fork on the track.
+            change.notice = self.tour.is_none().then_some(Notice::Branched { left: branch });
         }
         Ok(change)
     }
@@ -754,6 +776,7 @@ impl Player {
 
     /// Another branch is shown, and stands still.
     fn settled_elsewhere(&mut self) -> Change {
+        self.leave_tour(self.bench.cursor());
         self.motion = Motion::Still;
         self.time_us = self.bench.now_us();
         self.rest_us = 0;

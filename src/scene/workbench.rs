@@ -339,6 +339,24 @@ pub trait Workbench {
     #[doc(hidden)]
     fn set_names(&mut self, _names: &[super::names::MachineName]) {}
 
+    /// The reader's next command in the recorded run, with the cursor position before it.
+    #[doc(hidden)]
+    fn next_command(&self) -> Option<(u32, String)> {
+        None
+    }
+
+    /// Whether the reader's client has a command without a response at the cursor.
+    #[doc(hidden)]
+    fn is_reader_waiting(&self) -> bool {
+        false
+    }
+
+    /// The latest interventions between a cursor position and the cursor.
+    #[doc(hidden)]
+    fn fork_marks(&self, _from: u32, _lang: Lang) -> Vec<crate::tour::ForkMark> {
+        Vec::new()
+    }
+
     /// The names of its machines.
     #[doc(hidden)]
     fn naming(&self) -> Naming {

@@ -20,6 +20,7 @@ import { writeManual } from "./manual/manual.mjs";
 import { placeModule } from "./modules.mjs";
 import { addOfflineSupport } from "./offline.mjs";
 import { writePosters } from "./posters.mjs";
+import { addTours } from "./tours.mjs";
 
 const { values, positionals: chosen } = parseArgs({
   allowPositionals: true,
@@ -93,7 +94,8 @@ const courses = await buildLessons(staging, { families, cached, isQuick: !isRele
   console.error(error instanceof LessonError ? error.message : error);
   process.exit(1);
 });
-writeFileSync(page, readFileSync(page, "utf8").replace("</head>", () => `${lessonLinks(courses)}</head>`));
+const links = lessonLinks(courses) + (await addTours(staging, families));
+writeFileSync(page, readFileSync(page, "utf8").replace("</head>", () => `${links}</head>`));
 
 // Without a service worker, no browser stores a partial site. The packager recognizes one by this file.
 if (chosen.length || values["reuse-runs"]) writeFileSync(join(staging, "partial.json"), JSON.stringify({ families }));

@@ -20,6 +20,7 @@ const say = speaker({
   ],
   manual: ["Manual", "手册"],
   ask: ["Or explore on your own", "也可以自己探索"],
+  tour: ["Five-minute tour", "五分钟导览"],
   learn: ["Start learning", "开始学习"],
   learnText: ["{0} short lessons, and {1} electives", "{0} 节主线短课，另有 {1} 节选修"],
   find: ["Look something up", "查阅"],
@@ -61,7 +62,7 @@ export function firstPage({ lang, built, core, lessons, terms, runs }) {
 <div class="hero">
 <h1>${t("title")}</h1>
 <p class="lead">${t("lead")}</p>
-<p class="begin"><a id="learn" href="./learn/index${suffix(lang)}">${t("learn")}</a> <span>${t("learnText", core, lessons - core)}</span></p>
+<p class="begin"><a id="learn" href="./learn/index${suffix(lang)}">${t("learn")}</a> <a id="tour" href="./?tour=raft">${t("tour")}</a> <span>${t("learnText", core, lessons - core)}</span></p>
 <lamplight-cluster scenario="${RUN.scenario}" start="${escape(RUN.start)}" end="${escape(RUN.end)}" settings="${escape(JSON.stringify(RUN.settings))}" controls="faults" autoplay loop loading="eager" lang="${tag(lang)}" site="./">${poster(lang)}</lamplight-cluster>
 <nav aria-labelledby="ask">
 <h2 id="ask">${t("ask")}</h2>

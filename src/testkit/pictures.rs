@@ -12,7 +12,7 @@ use lamplight_scene::{Action, Lang, Portray, Selection, Workbench};
 use lamplight_sim::random::Stream;
 use lamplight_sim::{Address, Unsynced};
 
-/// The stage of Watch on a phone, a tablet, a laptop and a projector, and that of the widget at three widths.
+/// The stage of the widget at three widths, and that of Watch on a phone, a laptop, a tablet and a projector.
 const STAGES: [Point; 7] = [
     (340.0, 470.0),
     (704.0, 420.0),
@@ -22,6 +22,7 @@ const STAGES: [Point; 7] = [
     (520.0, 420.0),
     (1_890.0, 860.0),
 ];
+const WIDGET_STAGES: usize = 3;
 /// A scenario's point is checked on all stages. To save time, other moments take turns with this many.
 const STAGES_PER_MOMENT: usize = 5;
 /// Narrower stages may scroll.
@@ -103,6 +104,7 @@ impl Inspection {
             let mut view = View::new(width, height, lang);
             view.composed = true;
             view.draws_headline = width < SCROLL_FREE_WIDTH;
+            view.has_controls = self.next_stage >= WIDGET_STAGES;
             let list = self.layouts[self.next_stage].redraw(&frame, circle.as_deref(), &view);
             all.extend(crate::playback::undrawn(&frame, &list));
             all.extend(stage_defects(&list, &view).into_iter().map(|defect| format!("{width} px: {defect}")));

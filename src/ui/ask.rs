@@ -23,6 +23,12 @@ pub enum Ask {
     /// Opens a link in the current history entry.
     #[doc(hidden)]
     Replace(String),
+    /// Opens the tour of this protocol.
+    #[doc(hidden)]
+    Tour(String),
+    /// Leaves the reader's fork.
+    #[doc(hidden)]
+    BackToTour,
     /// Opens what stands in a file: its beginning, and how many bytes it has.
     OpenFile(Rc<[u8]>, u64),
     /// Checks an imported history, and leaves the run open.

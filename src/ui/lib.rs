@@ -55,6 +55,7 @@ mod story;
 mod tables;
 mod toasts;
 mod top_bar;
+mod tours;
 mod transport;
 mod watch;
 mod words;

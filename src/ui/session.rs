@@ -3,7 +3,7 @@
 use std::rc::Rc;
 
 use super::catalogue::Card;
-use super::{dom, engines, prefs, words};
+use super::{dom, engines, prefs, tours, words};
 use crate::scenario::slips;
 use crate::scene::registry::{protocol_of, text_of_file};
 use crate::scene::{Lang, script};
@@ -172,9 +172,13 @@ pub(crate) fn stopped(again: Wanted, is_given_up: bool, lang: Lang) -> Failure {
     Failure { text: text.to_owned(), salvaged: None, again: Some(again) }
 }
 
-/// The first run of a visit: that of the link, else the last one, else the first of the catalogue.
+/// The first run of a visit: the tour or the link in the URL, else the last one, else the first of the catalogue.
 pub(crate) async fn first(cards: &[Card], lang: Lang) -> First {
-    let fragment = dom::fragment();
+    let tour = match dom::query_parameter(tours::PARAMETER) {
+        Some(protocol) => tours::fetch(&protocol).await,
+        None => None,
+    };
+    let fragment = tour.unwrap_or_else(dom::fragment);
     let mut first = First::default();
     // An engine that stopped on the way is not asked again.
     let mut afresh = false;

@@ -8,9 +8,9 @@ use yew::prelude::*;
 
 use super::ask::{Ask, Dialog, Subject, Ui};
 use super::catalogue::Card;
-use super::dom;
 use super::icons::{Icon, icon, lamp};
 use super::prefs::Mode;
+use super::{dom, tours};
 use crate::lang::Lang;
 use crate::scene::story::StoryRequest;
 use crate::word;
@@ -26,6 +26,8 @@ pub(crate) struct TopBarProps {
     pub protocol: AttrValue,
     /// The scenario that is open.
     pub scenario: AttrValue,
+    /// Whether that is the protocol's tour.
+    pub shows_tour: bool,
     /// Whether the page is shown to a room.
     pub presents: bool,
     /// Watch or Inspect.
@@ -90,7 +92,7 @@ pub(crate) fn TopBar(props: &TopBarProps) -> Html {
                 </select>
             </label>
             <ScenarioPicker ui={ui.clone()} cards={props.cards.clone()} protocol={props.protocol.clone()} scenario={props.scenario.clone()}
-                lists_all={props.has_one_picker} />
+                lists_all={props.has_one_picker} shows_tour={props.shows_tour} />
             <span class="spacer"></span>
             { mode_switch(props) }
             <button type="button" class="boxed break-rule" aria-haspopup="dialog" onclick={ui.on(Ask::Dialog(Dialog::Rules))}>
@@ -171,6 +173,7 @@ struct PickerProps {
     protocol: AttrValue,
     scenario: AttrValue,
     lists_all: bool,
+    shows_tour: bool,
 }
 
 #[component]
@@ -183,14 +186,17 @@ fn ScenarioPicker(props: &PickerProps) -> Html {
             if let Some(select) = select
                 && !select.value().is_empty()
             {
-                ui.ask(Ask::Open(select.value()));
+                // A scenario's ID has a slash, and a tour goes by the name of its protocol.
+                let value = select.value();
+                ui.ask(if tours::exists(&value) { Ask::Tour(value) } else { Ask::Open(value) });
             }
         })
     };
     let cards: Vec<&Card> = props.cards.iter().filter(|card| card.protocol == props.protocol).collect();
-    let known = cards.iter().any(|card| *card.id == *props.scenario);
+    let chosen = if props.shows_tour { &props.protocol } else { &props.scenario };
+    let known = props.shows_tour || cards.iter().any(|card| card.id == *chosen);
     let list = use_node_ref();
-    dom::use_choice(&list, if known { &props.scenario } else { "" });
+    dom::use_choice(&list, if known { chosen } else { "" });
     let unlisted = match props.protocol == super::lab::PROTOCOL {
         true => word!(lang, "Switch lab", "切换实验"),
         false => word!(lang, "Custom run", "自定义运行"),
@@ -201,6 +207,14 @@ fn ScenarioPicker(props: &PickerProps) -> Html {
                 { card.title.clone() }
             </option>
         }
+    };
+    let tour = |card: Option<&Card>| {
+        let protocol = card.map(|card| card.protocol.clone()).filter(|protocol| tours::exists(protocol))?;
+        Some(html! {
+            <option key={protocol.to_string()} selected={protocol == *chosen} value={protocol.clone()}>
+                { word!(lang, "Five-minute tour", "五分钟导览") }
+            </option>
+        })
     };
     html! {
         <label class="scenario">
@@ -214,10 +228,10 @@ fn ScenarioPicker(props: &PickerProps) -> Html {
                 }
                 if props.lists_all {
                     for group in props.cards.chunk_by(|a, b| a.protocol == b.protocol) {
-                        <optgroup label={group.first().map(|card| card.protocol_title.clone())}>{ for group.iter().map(option) }</optgroup>
+                        <optgroup label={group.first().map(|card| card.protocol_title.clone())}>{ for tour(group.first()).into_iter().chain(group.iter().map(option)) }</optgroup>
                     }
                 } else {
-                    { for cards.iter().copied().map(option) }
+                    { for tour(cards.first().copied()).into_iter().chain(cards.iter().copied().map(option)) }
                 }
             </select>
         </label>

@@ -78,6 +78,8 @@ pub(crate) enum Call {
     ShowBeat(Bookmark),
     /// See [`Remote::operations_on`](super::Remote::operations_on).
     OperationsOn(NodeId, Lang),
+    /// See [`Remote::resume_tour`](super::Remote::resume_tour).
+    ResumeTour(super::TourPlace, Lang),
 }
 
 impl Call {

@@ -123,6 +123,10 @@ impl Host {
                 Ok(self.reply(&change))
             }
             Call::OperationsOn(node, lang) => Ok(self.reply(&self.bench()?.operations_on(node, lang))),
+            Call::ResumeTour(place, lang) => {
+                let change = self.resume_tour(place, lang).unwrap_or_default();
+                Ok(self.reply(&change))
+            }
             Call::StopAt(step) => {
                 self.player()?.stop_at(step);
                 Ok(self.reply(&()))
@@ -181,10 +185,15 @@ impl Host {
                 Ok(self.reply(&opened))
             }
             Request::Command { command, glides, hurries, lang } => {
+                let (mut change, is_done) = self.return_for(&command, lang).unwrap_or_default();
                 let player = self.player()?;
                 player.set_glides(glides);
                 player.set_hurries(hurries);
-                let done = apply(player, command, lang);
+                let more = if is_done { Ok(Change::default()) } else { apply(player, command, lang) };
+                let done = more.map(|more| {
+                    change.merge(more);
+                    change
+                });
                 let is_seen = done.as_ref().is_ok_and(|change| change.cursor) && !player.is_playing();
                 let frame = is_seen.then(|| player.frame(layouts, lang));
                 let (stage, annotations) =

@@ -33,6 +33,7 @@ mod request;
 pub mod schema;
 mod setup;
 mod story;
+mod tour;
 
 pub use circle::CircleUpdate;
 pub use compat::{decode, encode};
@@ -43,6 +44,8 @@ pub use reply::{
     Done, Facts, Opened, Opening, Panels, Rebuilt, Refused, Saved, State, Told, Why, Wrong, WrongSetting,
 };
 pub use request::{Export, PanelsWanted, Request, Source};
+#[doc(hidden)]
+pub use tour::TourPlace;
 
 /// The form of requests and replies; it rises with every change of either.
 pub const VERSION: u8 = 13;

@@ -140,7 +140,7 @@ impl Host {
                 let wanted = StoryRequest { step: request.step, shows_all: request.shows_all };
                 super::story::drawn(bench, wanted, request.width.into(), lang)
             }
-            Picture::Guide => json(&self.guide),
+            Picture::Guide => json(&self.guide.in_language(lang)),
             Picture::Animation => {
                 let steps = request.from.unwrap_or(bench.nodes().into())..bench.cursor();
                 let height = Some(request.height).filter(|height| *height > 0);

@@ -93,7 +93,7 @@ impl Host {
             expectations,
             warnings,
             hints: report.hints,
-            stops: report.guide.stops,
+            stops: report.guide.in_language(lang).stops,
             error,
         })
         .unwrap_or_default()

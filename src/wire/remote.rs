@@ -319,6 +319,12 @@ impl Remote {
         self.call(Call::StepBeat { forward, glides }).await.unwrap_or_default()
     }
 
+    /// Goes to a place among the stops of the open script, if it has any.
+    #[doc(hidden)]
+    pub async fn resume_tour(&self, place: super::TourPlace, lang: Lang) -> Change {
+        self.call(Call::ResumeTour(place, lang)).await.unwrap_or_default()
+    }
+
     /// Shows a moment of a beat, if the run has it at its cursor.
     #[doc(hidden)]
     pub async fn show_beat(&self, bookmark: crate::scene::playback::traffic::Bookmark) -> Change {

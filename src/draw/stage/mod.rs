@@ -57,6 +57,7 @@ impl StageLayout {
             now_us: shot.map_or(frame.stage.now_us, |shot| shot.from.screen_us),
             layers,
             scales: self.composed.as_ref().map_or_else(Vec::new, |composed| composed.scales.clone()),
+            controls: self.composed.as_ref().map_or_else(Vec::new, |composed| composed.controls.clone()),
             ..DisplayList::new(self.size.0, self.size.1, label)
         }
     }

@@ -1,4 +1,4 @@
-//! The lines that make a script a guided figure: `say`, `show`, `name` and `figure`. None of them changes the run.
+//! The lines that make a script a guided figure: `say`, `chapter`, `zh`, `show`, `name` and `figure`. None of them changes the run.
 
 use serde::Serialize;
 
@@ -6,7 +6,7 @@ use super::labels::is_reserved;
 use super::report::{Parsed, ScriptError};
 use super::statement::{Parser, index_of};
 use super::words::{Line, Words, echo};
-use crate::lang::Lang;
+use crate::lang::{Lang, Language};
 use crate::naming::{MachineName, NAME_CHARS_MAX, Naming};
 use crate::plan::{Party, Statement};
 use crate::protocol::NodeId;
@@ -16,6 +16,7 @@ use crate::{say, word};
 
 const STOPS_MAX: usize = 40;
 const CAPTION_CHARS_MAX: usize = 280;
+const TITLE_CHARS_MAX: usize = 32;
 const PARTS_MAX: usize = 64;
 
 /// How an author presents a run.
@@ -23,6 +24,9 @@ const PARTS_MAX: usize = 64;
 pub struct Guide {
     pub stops: Vec<Stop>,
     pub names: Vec<MachineName>,
+    /// A script with chapters is a tour.
+    #[serde(skip)]
+    pub chapters: Vec<Chapter>,
     /// `None` if the script has no `show`.
     #[serde(skip)]
     parts: Option<Vec<ShownPart>>,
@@ -34,9 +38,35 @@ pub struct Stop {
     pub line: u32,
     pub step: u32,
     pub text: String,
+    #[serde(skip)]
+    pub chinese: Option<String>,
     pub highlighted: Vec<Address>,
     /// `None` shows the whole picture.
     pub parts: Option<StopParts>,
+}
+
+/// A `chapter` line.
+#[derive(Clone, PartialEq, Eq, Debug)]
+pub struct Chapter {
+    pub first_stop: usize,
+    title: String,
+    chinese: Option<String>,
+}
+
+fn translated<'a>(text: &'a str, chinese: Option<&'a str>, lang: Lang) -> &'a str {
+    chinese.filter(|_| lang.language == Language::Zh).unwrap_or(text)
+}
+
+impl Stop {
+    pub fn text_in(&self, lang: Lang) -> &str {
+        translated(&self.text, self.chinese.as_deref(), lang)
+    }
+}
+
+impl Chapter {
+    pub fn title_in(&self, lang: Lang) -> &str {
+        translated(&self.title, self.chinese.as_deref(), lang)
+    }
 }
 
 /// The optional parts of the picture on the way to a stop, and at it.
@@ -59,6 +89,66 @@ pub(super) fn is_figure_line(mut words: Words<'_>) -> bool {
 }
 
 impl Guide {
+    /// A caption cut at its asterisks, so that every second piece is emphasized. Outside a tour, an asterisk is text.
+    pub fn pieces<'a>(&self, caption: &'a str) -> Vec<&'a str> {
+        let has_pairs = caption.matches('*').count().is_multiple_of(2);
+        if has_pairs && !self.chapters.is_empty() { caption.split('*').collect() } else { vec![caption] }
+    }
+
+    /// The same guide with plain captions in one language.
+    pub fn in_language(&self, lang: Lang) -> Guide {
+        let plain = |stop: &Stop| Stop {
+            text: self.pieces(stop.text_in(lang)).concat(),
+            chinese: None,
+            ..stop.clone()
+        };
+        Guide { stops: self.stops.iter().map(plain).collect(), ..self.clone() }
+    }
+
+    /// Reads a `chapter` or `zh` line, if that comes next. Without a quotation after it, such a word is a machine's name.
+    pub(super) fn read_heading_or_translation(&mut self, words: &mut Words<'_>) -> Parsed<bool> {
+        let (start, mut ahead, lang) = (*words, *words, words.lang);
+        let is_chapter = ahead.takes("chapter");
+        if !(is_chapter || ahead.takes("zh")) || !ahead.rest.starts_with(['"', '“']) {
+            return Ok(false);
+        }
+        *words = ahead.with_example(r#"chapter "Commit""#);
+        let first_stop = self.stops.len();
+        let open_chapter = self.chapters.last_mut().filter(|chapter| chapter.first_stop == first_stop);
+        match (is_chapter, open_chapter, self.stops.last_mut()) {
+            (true, None, _) => {
+                self.chapters.push(Chapter {
+                    first_stop,
+                    title: quoted(words, TITLE_CHARS_MAX)?,
+                    chinese: None,
+                });
+            }
+            (true, Some(_), _) => {
+                let cause = say!(lang, "The previous chapter has no `say`.", "上一章没有 `say`。");
+                return Err(start.error(
+                    cause,
+                    say!(lang, "Add one, or remove that chapter.", "请添加一条，或删除该章。"),
+                ));
+            }
+            (false, Some(Chapter { chinese: chinese @ None, .. }), _) => {
+                *chinese = Some(quoted(words, TITLE_CHARS_MAX)?)
+            }
+            (false, None, Some(Stop { chinese: chinese @ None, .. })) => {
+                *chinese = Some(quoted(words, CAPTION_CHARS_MAX)?);
+            }
+            (false, ..) => {
+                let cause = say!(lang, "This `zh` has nothing to translate.", "这条 `zh` 没有可翻译的内容。");
+                let remedy = say!(
+                    lang,
+                    "Put it below a `say` or a `chapter`.",
+                    "请将它放在 `say` 或 `chapter` 之后。"
+                );
+                return Err(start.error(cause, remedy));
+            }
+        }
+        Ok(true)
+    }
+
     /// Reads what follows `show`.
     pub(super) fn read_parts(&mut self, words: &mut Words<'_>) -> Parsed<()> {
         words.example = "show none";
@@ -83,6 +173,7 @@ impl Guide {
     /// Keeps the stops that the run has reached, and completes them.
     pub(super) fn placed(mut self, reached: Vec<(u32, Vec<Address>)>) -> Guide {
         self.stops.truncate(reached.len());
+        self.chapters.retain(|chapter| chapter.first_stop < reached.len());
         for (stop, (step, highlighted)) in self.stops.iter_mut().zip(reached) {
             stop.step = step;
             stop.highlighted = highlighted;

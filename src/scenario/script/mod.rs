@@ -13,7 +13,7 @@ mod statement;
 mod variation;
 mod words;
 
-pub use guide::{Guide, Stop, StopParts};
+pub use guide::{Chapter, Guide, Stop, StopParts};
 pub use header::{Source, Start, protocol_of};
 pub use print::{lines, print};
 pub use report::{Expectation, ScriptError};

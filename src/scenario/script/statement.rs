@@ -103,7 +103,9 @@ pub(super) fn parse<'t>(
             let start = words;
             // These verbs are not reserved, because an older script may use them as labels.
             let is_label = parser.labeled(words.peek()).is_some();
-            let last = if !is_label && words.takes("show") {
+            let last = if !is_label && body.guide.read_heading_or_translation(&mut words)? {
+                continue;
+            } else if !is_label && words.takes("show") {
                 body.guide.read_parts(&mut words)?;
                 continue;
             } else if !is_label && words.takes("say") {
@@ -163,7 +165,7 @@ impl<'m, 't> Parser<'m, 't> {
                 say!(start.lang, "Move it above the first action.", "请将它移到第一个操作之前。"),
             ));
         }
-        let verbs = [VERBS.map(|(verb, _)| verb).as_slice(), &["say", "show"]].concat();
+        let verbs = [VERBS.map(|(verb, _)| verb).as_slice(), &["say", "show", "chapter"]].concat();
         let index =
             words.choose(&verbs, word!(words.lang, "a statement", "语句")).map_err(|error| {
                 match self

@@ -14,6 +14,7 @@ mod rewind;
 mod schedule;
 mod shot;
 pub(crate) mod still;
+pub(crate) mod tour;
 mod waves;
 mod words;
 
@@ -30,6 +31,7 @@ pub use self::plan::Pace;
 use self::plan::{Plan, Topic};
 use self::repetition::Outlook;
 use self::schedule::{Schedule, Start};
+pub use self::tour::Tour;
 use self::traffic::{Caption, Progress};
 use self::waves::Rank;
 use crate::model::Fate;
@@ -62,18 +64,27 @@ pub enum Goal {
     Paragraph { from: u32, to: u32 },
     /// A guided figure's next stop, or the next paragraph of a lesson without captions. Its beats need no reading time.
     Stop { from: u32, to: u32 },
+    /// The same in a tour, which has so many stops that each must come soon.
+    TourStop { from: u32, to: u32 },
 }
 
 impl Goal {
     /// Whether the reader has studied a still picture of its start, and waits to read on.
     fn is_next_passage(self) -> bool {
-        matches!(self, Goal::Paragraph { .. } | Goal::Stop { .. })
+        matches!(self, Goal::Paragraph { .. }) || self.is_stop()
+    }
+
+    fn is_stop(self) -> bool {
+        matches!(self, Goal::Stop { .. } | Goal::TourStop { .. })
     }
 
     fn steps(self) -> Range<u32> {
         match self {
             Goal::Point(to) => 0..to,
-            Goal::End { from, to } | Goal::Paragraph { from, to } | Goal::Stop { from, to } => from..to,
+            Goal::End { from, to }
+            | Goal::Paragraph { from, to }
+            | Goal::Stop { from, to }
+            | Goal::TourStop { from, to } => from..to,
         }
     }
 }
@@ -233,7 +244,7 @@ impl Playback {
     pub fn next_beat(&mut self, bench: &mut dyn Workbench) -> Advance {
         self.follow(bench);
         let cursor = bench.cursor();
-        if matches!(self.manner.goal, Some(Goal::End { to, .. } | Goal::Paragraph { to, .. } | Goal::Stop { to, .. }) if cursor >= to)
+        if self.manner.goal.is_some_and(|goal| !matches!(goal, Goal::Point(_)) && cursor >= goal.steps().end)
         {
             return Advance::Over;
         }
@@ -330,7 +341,7 @@ impl Playback {
         let mut schedule = Schedule::new(plan, beat, &start);
         if self.manner.is_still {
             schedule.end_us = schedule.settled_us + schedule.reading_us().max(STILL_US);
-        } else if matches!(self.manner.goal, Some(Goal::Stop { .. })) {
+        } else if self.manner.goal.is_some_and(Goal::is_stop) {
             schedule.end_us = schedule.settled_us;
         }
         if beat.rank == Rank::Goal && matches!(self.manner.goal, Some(Goal::Point(_))) {

@@ -14,9 +14,10 @@ use crate::sim::cluster::kind_code;
 const GAP_MAX: usize = 12;
 /// A beat does not wait this much virtual time for the next message of its wave.
 const STRAGGLER_US: u64 = 25_000;
-/// How long the way to a scenario's point or a figure's end may take, and that to a lesson's next paragraph.
+/// How long the way to a scenario's point or a figure's end may take, that to a lesson's next paragraph, and that to a tour's next stop.
 const STORY_US: u64 = 58_000_000;
 const PARAGRAPH_US: u64 = 12_000_000;
+const TOUR_STOP_US: u64 = 5_500_000;
 
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub(super) enum Topic {
@@ -217,7 +218,11 @@ impl Plan {
 
     /// Leaves out repeated reasons, and then the least important beats, until the rest fit into the time.
     fn shorten(&self, beats: &mut Vec<Beat>, goal: Goal) {
-        let budget_us = if goal.is_next_passage() { PARAGRAPH_US } else { STORY_US };
+        let budget_us = match goal {
+            Goal::Point(_) | Goal::End { .. } => STORY_US,
+            Goal::Paragraph { .. } | Goal::Stop { .. } => PARAGRAPH_US,
+            Goal::TourStop { .. } => TOUR_STOP_US,
+        };
         // Wording a beat replays a step, so those that cannot fit are ruled out before that.
         while beats.len() as u64 * schedule::HOP_US > budget_us {
             beats.remove(least_important(beats));
@@ -257,8 +262,7 @@ impl Plan {
     fn cost(&self, beat: Beat, goal: Goal) -> Cost {
         let schedule =
             |beat: Beat| Schedule::new(self, beat, &Start { event: beat.first, ..Start::default() });
-        let duration_us =
-            |it: &Schedule| if matches!(goal, Goal::Stop { .. }) { it.settled_us } else { it.end_us };
+        let duration_us = |it: &Schedule| if goal.is_stop() { it.settled_us } else { it.end_us };
         let full = schedule(beat);
         let full_us = duration_us(&full);
         let reasons: Vec<Because> = full.action.reason.into_iter().chain(full.outcome.reason).collect();

@@ -3,8 +3,9 @@
 use super::{Action, Change, Motion, Notice, Player, initial_slowdown};
 use crate::Lang;
 use crate::draw::Frame;
+use crate::parts::Parts;
 use crate::playback::traffic::Bookmark;
-use crate::playback::{Advance, Goal, Manner, Pace};
+use crate::playback::{Advance, Goal, Manner, Pace, Tour};
 use crate::sim::Problem;
 use crate::workbench::Layouts;
 
@@ -38,7 +39,13 @@ impl Player {
     /// The frame at the cursor, with the current beat's tokens and caption.
     #[doc(hidden)]
     pub fn frame(&self, layouts: Layouts, lang: Lang) -> Frame {
-        let mut frame = self.bench.frame_for(layouts, lang);
+        // A fork keeps the parts of its stop, so that nothing moves.
+        let tour = self.tour.as_ref().filter(|_| self.beats.is_some());
+        let mut frame = match tour.and_then(|tour| Parts::of_stop(tour.stop()?)) {
+            Some(parts) => self.bench.frame_with(&parts, lang),
+            None => self.bench.frame_for(layouts, lang),
+        };
+        frame.annotations.tour = self.tour_view(lang);
         self.playback.animate(&mut frame, self.bench.cursor());
         frame
     }
@@ -53,6 +60,9 @@ impl Player {
     #[doc(hidden)]
     pub fn step_beat(&mut self, forward: bool) -> Change {
         self.search = None;
+        if self.touring().is_some() {
+            return self.step_tour(forward);
+        }
         self.playback.set_manner(self.manner());
         self.playback.set_pace(Pace::Step);
         let was_stepping = self.motion == Motion::OneBeat;
@@ -86,7 +96,7 @@ impl Player {
     /// Shows a moment of a beat, if the run has it at its cursor.
     #[doc(hidden)]
     pub fn show_beat(&mut self, bookmark: Bookmark) -> Change {
-        if self.beats.is_none() {
+        if self.beats.is_none() || self.touring().is_some() {
             return Change::default();
         }
         self.playback.set_manner(self.manner());
@@ -127,7 +137,7 @@ impl Player {
 
     pub(super) fn manner(&self) -> Manner {
         Manner {
-            goal: self.end.or(self.point.map(Goal::Point)),
+            goal: self.touring().map(Tour::goal).or(self.end).or(self.point.map(Goal::Point)),
             is_still: !self.glides,
             shows_every_step: false,
             omits_streams: false,
@@ -154,14 +164,22 @@ impl Player {
         let before = self.bench.cursor();
         let screen_us =
             elapsed_us * u64::from(initial_slowdown(self.bench.shows_load())) / u64::from(self.slowdown());
+        if self.touring().is_some() {
+            return self.tick_tour(screen_us);
+        }
         self.playback.set_manner(self.manner());
         self.playback.set_pace(if self.is_playing() { Pace::Play } else { Pace::Step });
         let had_said_so = self.playback.repeats();
+        let was_waiting = self.tour.is_some() && self.bench.is_reader_waiting();
         let mut change = self.follow_playback(|player| {
             let advance = player.playback.advance(player.bench.as_mut(), screen_us);
             if player.is_playing() { advance } else { player.end_single_beat(advance) }
         });
-        if self.is_playing() && self.playback.repeats() && !had_said_so {
+        if was_waiting && self.is_playing() && !self.bench.is_reader_waiting() {
+            // On their fork of a tour, the reader's response is what they came for.
+            self.motion = Motion::OneBeat;
+            change.mode = true;
+        } else if self.is_playing() && self.playback.repeats() && !had_said_so {
             self.motion = Motion::Still;
             self.rest.was_said = true;
             change.notice = Some(Notice::NothingMore);

@@ -2,7 +2,9 @@
 
 use lamplight_scene::draw::{DisplayList, Item};
 use lamplight_scene::model::Tone;
-use lamplight_scene::picture::{Block, Content, Fill, Glyph, Lane, Part, Picture, Pointer, Symbol, Tile};
+use lamplight_scene::picture::{
+    Block, Content, Fill, Glyph, Lane, Part, Picture, Pointer, Replicas, Symbol, Tile,
+};
 use lamplight_scene::timeline::BarStyle;
 
 /// The family's unexplained tiles, pointers and glyphs.
@@ -60,7 +62,7 @@ impl Key<'_> {
                 blocks.iter().for_each(|block| self.check(block, found));
             }
             Part::Card(card) => card.body.iter().for_each(|block| self.check(block, found)),
-            Part::Lanes(lanes) => {
+            Part::Lanes(lanes) | Part::Replicas(Replicas { logs: lanes, .. }) => {
                 found.extend(lanes.lines.iter().flatten().filter_map(|pointer| self.pointer(pointer)));
                 for lane in &lanes.rows {
                     found.extend(lane.tiles.iter().flatten().filter_map(|tile| self.tile(tile, Some(lane))));

@@ -6,6 +6,7 @@ use web_sys::{DragEvent, Element, KeyboardEvent};
 use yew::html::Scope;
 
 use super::story::requested_story;
+use super::tour::requested_tour;
 use super::{App, Msg};
 use crate::ui::ask::Ask;
 use crate::ui::{analysis, dom, history, keys, story};
@@ -31,7 +32,8 @@ pub(crate) fn install(link: &Scope<App>) -> Vec<EventListener> {
     // Browsers send no `hashchange` between history entries whose queries differ too, as a story's and a run's do.
     let to = link.clone();
     listeners.push(EventListener::new(&window, "popstate", move |_| {
-        if requested_story().is_some() != dom::find(story::SELECTOR).is_some() {
+        let changes_tour = requested_tour().is_some() != dom::find(".tour-bar").is_some();
+        if changes_tour || requested_story().is_some() != dom::find(story::SELECTOR).is_some() {
             to.send_message(Msg::AddressChanged);
         }
     }));

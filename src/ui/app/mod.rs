@@ -30,6 +30,7 @@ mod frames;
 mod listeners;
 mod page;
 mod story;
+mod tour;
 mod view;
 mod watch;
 mod watch_view;
@@ -100,6 +101,7 @@ pub struct Opening {
 enum Sequel {
     Nothing,
     Story(StoryRequest),
+    Tour(tour::TourRequest),
     /// Watch shows this moment of a beat.
     Beat(Bookmark),
     /// It plays in Watch, with this remark.
@@ -285,6 +287,10 @@ impl App {
                 | (
                     Some(Msg::Ask(Ask::Player(Command::SeekTime(_)))),
                     Msg::Ask(Ask::Player(Command::SeekTime(_)))
+                )
+                | (
+                    Some(Msg::Ask(Ask::Player(Command::SeekThousandth(_)))),
+                    Msg::Ask(Ask::Player(Command::SeekThousandth(_)))
                 )
                 | (Some(Msg::Ask(Ask::DiagramMoved)), Msg::Ask(Ask::DiagramMoved))
                 | (Some(Msg::Resized), Msg::Resized)

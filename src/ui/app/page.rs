@@ -12,6 +12,7 @@ use yew::prelude::*;
 use super::activity::Activity;
 use super::bookmark::requested_bookmark;
 use super::story::requested_story;
+use super::tour::requested_tour;
 use super::{App, Entry, Msg, Opening, Post, Sequel};
 use crate::protocol::{ClientId, NodeId};
 use crate::scene::playback::traffic::Bookmark;
@@ -34,7 +35,7 @@ use crate::ui::stage::motion::Motion;
 use crate::ui::story::Telling;
 use crate::ui::toasts::Toast;
 use crate::ui::words;
-use crate::wire::{Facts, Remote, WrongSetting};
+use crate::wire::{Facts, Remote, TourPlace, WrongSetting};
 
 /// How long a remark stays, in ms.
 const TOAST_MS: u32 = 7_000;
@@ -97,6 +98,8 @@ pub struct Page {
     pub(super) shot: Snapshot,
     pub(super) layout: Layout,
     pub(super) mode: Mode,
+    /// The protocol whose tour is open, if the run is one of the site's tours.
+    pub(super) tour: Option<String>,
     /// The story that covers Watch or Inspect.
     pub(super) telling: Option<Telling>,
     /// Whether the run was opened at a failure that only a checker finds.
@@ -177,6 +180,7 @@ impl Page {
             shot: Snapshot::default(),
             layout: Layout::now(),
             mode: Mode::load(),
+            tour: None,
             telling: None,
             opened_at_failure: false,
             is_why_open: false,
@@ -217,7 +221,9 @@ impl Page {
         page.read_colours();
         if let Some(run) = run {
             page.show(run).await;
-            if let Some(request) = requested_story().filter(|_| page.failure.is_none()) {
+            if let Some(request) = requested_tour().filter(|_| page.shot.annotations.tour.is_some()) {
+                page.enter_tour(&request).await;
+            } else if let Some(request) = requested_story().filter(|_| page.failure.is_none()) {
                 page.open_story(request).await;
             } else if let Some(bookmark) = requested_bookmark() {
                 page.show_beat(bookmark).await;
@@ -240,7 +246,11 @@ impl Page {
         if self.prefs.first_visit {
             prefs::remember_visit();
             // At the start of a run this stands in the place of the sentence.
-            if !self.shot.is_fresh() && self.telling.is_none() && !self.opened_at_failure {
+            if !self.shot.is_fresh()
+                && self.shown_tour().is_none()
+                && self.telling.is_none()
+                && !self.opened_at_failure
+            {
                 let hint = if self.mode == Mode::Watch { words::how_to_watch } else { words::how_to_begin };
                 self.toast(hint(self.ui.lang, self.layout == Layout::Narrow).to_owned());
             }
@@ -261,6 +271,14 @@ impl Page {
                     self.refresh_reading().await;
                 }
                 is_changed
+            }
+            // Within an open tour, another fragment is another run.
+            Msg::AddressChanged if self.tour.is_none() && requested_tour().is_some() => {
+                self.address = dom::fragment();
+                match requested_tour() {
+                    Some(request) => self.open_tour(request, Entry::Same).await,
+                    None => false,
+                }
             }
             Msg::AddressChanged => {
                 let fragment = dom::fragment();
@@ -401,6 +419,8 @@ impl Page {
         self.notices = Some(Vec::new());
         // The URL follows when the run is saved, so that the previous history entry keeps its story.
         self.telling = None;
+        self.tour = None;
+        run.resume_tour(TourPlace::Stop(0), self.ui.lang).await;
         self.keep_link(&run).await;
         self.interrupted.clear();
         self.story_steps = STORY_STEPS;
@@ -533,6 +553,7 @@ impl Page {
                 match &opening.sequel {
                     Sequel::Nothing => {}
                     Sequel::Story(request) => self.open_story(*request).await,
+                    Sequel::Tour(request) => self.enter_tour(request).await,
                     Sequel::Beat(bookmark) => self.show_beat(*bookmark).await,
                     Sequel::Play(remark) => {
                         self.watch_run(0, None).await;
@@ -634,6 +655,7 @@ impl Page {
         }
         self.write_story_query();
         self.write_bookmark_query();
+        self.write_tour_query();
         self.address = dom::fragment();
         if let Some(link) = self.fragment() {
             prefs::remember_run(link, &run.facts().protocol);
@@ -663,7 +685,9 @@ impl Page {
     /// Gives screen readers the current sentence, or nothing while a run plays.
     pub(super) fn announce(&mut self) {
         let is_playing = self.run.as_ref().is_some_and(|run| run.is_playing());
+        let stop = self.shown_tour().filter(|tour| tour.fork.is_none());
         let text = match &self.shot.annotations.traffic.shot {
+            _ if stop.is_some() => stop.map(|stop| stop.text()),
             Some(shot) => Some(format!("{} {}", shot.caption.action, shot.caption.outcome)),
             None => self.shot.sentence.as_ref().map(|sentence| sentence.text.clone()),
         };

@@ -45,6 +45,7 @@ use crate::ui::tables::TableView;
 use crate::ui::toasts::Toasts;
 use crate::ui::top_bar::TopBar;
 use crate::ui::transport::Transport;
+use crate::ui::watch::tour_bar::TourBar;
 use crate::word;
 
 impl Page {
@@ -82,7 +83,7 @@ impl Page {
         html! {
             <div {class}>
                 <TopBar ui={ui.clone()} cards={self.cards.clone()} {protocol} scenario={facts.scenario.clone()}
-                    presents={self.presents} mode={self.shown_mode()}
+                    shows_tour={self.tour.is_some()} presents={self.presents} mode={self.shown_mode()}
                     has_failure={self.has_violation()} shows_story={self.telling.is_some()}
                     has_one_picker={self.layout == Layout::Narrow} />
                 { self.failure() }
@@ -111,7 +112,13 @@ impl Page {
                     } }
                     { self.overlay() }
                 </main>
-                if self.telling.is_none() { { transport } }
+                if self.telling.is_none() {
+                    if let Some(tour) = self.shown_tour() {
+                        <TourBar ui={ui.clone()} tour={tour.clone()} is_playing={self.shot.figures.playing} />
+                    } else {
+                        { transport }
+                    }
+                }
             </div>
         }
     }

@@ -43,7 +43,9 @@ impl Page {
             self.set_mode(Mode::Inspect).await;
         }
         match ask {
-            Ask::Next { forward } if self.skips_routine() => self.step_beat(forward).await,
+            Ask::Next { forward } if self.skips_routine() || self.shown_tour().is_some() => {
+                self.step_beat(forward).await
+            }
             Ask::Next { forward } => self.command(Command::Step(if forward { 1 } else { -1 })).await,
             Ask::Details => {
                 self.shows_details = true;
@@ -62,6 +64,8 @@ impl Page {
             }
             Ask::Player(command) => self.command(command).await,
             Ask::Open(source) => self.open(Wanted::text(source), Entry::New).await,
+            Ask::Tour(protocol) => self.start_tour(protocol).await,
+            Ask::BackToTour => self.back_to_tour().await,
             Ask::Replace(link) => self.open(Wanted::text(link), Entry::Same).await,
             Ask::OpenFile(bytes, length) => {
                 let wanted = Wanted::from(Source::File(bytes, length));

@@ -16,11 +16,13 @@ use crate::scene::Selection;
 use crate::scene::circle::Circle;
 use crate::scene::draw::{Frame, View};
 use crate::sim::Address;
+use command_box::CommandBox;
 use input::Input;
 use key_slider::KeySlider;
 use motion::Motion;
 use picture::{Inputs, Picture};
 
+mod command_box;
 mod elements;
 mod follow;
 mod input;
@@ -61,10 +63,21 @@ pub(crate) fn StageView(props: &StageProps) -> Html {
     let pressed = use_mut_ref(|| None);
     let drag = use_state_eq(|| None);
     let hovered_key = use_state_eq(|| None);
+    // The layout places the controls, so they follow it.
+    let controls = use_state_eq(|| (Vec::new(), 1.0));
 
     let mut view = View::new(room.width, room.height, props.ui.lang);
     (view.selection, view.acting) = (props.selection, props.here);
     view.composed = props.composed;
+    view.has_controls = true;
+    if let Some(tour) =
+        props.frame.annotations.tour.as_ref().filter(|tour| tour.fork.is_none() && props.composed)
+    {
+        // The author's choice must be the only mark.
+        view.acting = None;
+        view.keeps_machines_clear = true;
+        view.highlighted.clone_from(&tour.highlighted);
+    }
     (view.partition_line, view.hovered_key) = (*drag, *hovered_key);
     let inputs = Inputs {
         frame: props.frame.clone(),
@@ -76,12 +89,21 @@ pub(crate) fn StageView(props: &StageProps) -> Html {
     use_effect_with((frame.clone(), props.motion.clone()), |(frame, motion)| {
         motion.with(|motion| motion.picture = frame.cast::<Element>().as_ref().and_then(Picture::new));
     });
-    use_effect_with((inputs, props.motion.clone(), frame.clone()), |(inputs, motion, frame)| {
+    let set_controls = controls.setter();
+    use_effect_with((inputs, props.motion.clone(), frame.clone()), move |(inputs, motion, frame)| {
         let mut inputs = inputs.clone();
         if inputs.view.width <= 0.0 {
             (inputs.view.width, inputs.view.height) = first_size(frame);
         }
-        motion.with(|motion| motion.show(inputs));
+        let placed = motion.with(|motion| {
+            motion.show(inputs);
+            motion
+                .picture
+                .as_ref()
+                .map(|picture| picture.surface.list())
+                .map(|it| (it.controls.clone(), it.scale))
+        });
+        placed.flatten().into_iter().for_each(|placed| set_controls.set(placed));
     });
 
     let class = classes!("stage", hovered_key.is_some().then_some("is-over-key"));
@@ -109,6 +131,9 @@ pub(crate) fn StageView(props: &StageProps) -> Html {
                 onpointerdown={on(&input, Input::pointer_down)} onpointermove={on(&input, Input::pointer_move)}
                 onpointerup={on(&input, Input::pointer_up)} onpointerleave={on(&input, Input::pointer_leave)}
                 onclick={on(&input, Input::click)} oncontextmenu={on(&input, Input::context_menu)} />
+            for control in &controls.0 {
+                <CommandBox key={control.client.0} ui={props.ui.clone()} control={control.clone()} scale={controls.1} />
+            }
         </div>
     }
 }

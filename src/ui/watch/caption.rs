@@ -7,6 +7,7 @@ use yew::prelude::*;
 use crate::scene::Command;
 use crate::scene::model::{Deed, Sentence};
 use crate::scene::playback::traffic::Shot;
+use crate::scene::tour::TourView;
 use crate::ui::ask::{Ask, Ui};
 use crate::ui::icons::{Icon, icon};
 use crate::ui::{dom, words};
@@ -24,6 +25,8 @@ pub(crate) struct CaptionProps {
     pub sentence: Option<Rc<Sentence>>,
     /// The current beat, whose caption replaces that sentence.
     pub shot: Option<Shot>,
+    /// The stop of a tour, whose caption replaces both.
+    pub stop: Option<TourView>,
     /// The intervention that *Undo* removes.
     pub last_intervention: Option<Deed>,
     /// Whether the causes are shown.
@@ -50,6 +53,15 @@ pub(crate) fn Caption(props: &CaptionProps) -> Html {
         },
         (None, None) => html! { <p>{ words::how_to_watch(lang, props.is_narrow) }</p> },
     };
+    let text = props.stop.as_ref().map_or(text, |stop| {
+        html! {
+            <p class={classes!("stop", stop.is_ahead.then_some("is-ahead"))}>
+                for span in &stop.caption {
+                    if span.is_strong { <strong>{ span.text.clone() }</strong> } else { { span.text.clone() } }
+                }
+            </p>
+        }
+    });
     html! {
         <section class="narration caption" aria-label={word!(lang, "What happened", "发生了什么")}
             onclick={Callback::from(|event: MouseEvent| dom::let_go(&event))}>

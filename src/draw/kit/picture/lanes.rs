@@ -2,7 +2,7 @@
 
 use serde::{Deserialize, Serialize};
 
-use super::Label;
+use super::{Label, Peer};
 use crate::model::Tone;
 use crate::sim::Address;
 
@@ -60,6 +60,21 @@ pub struct Lane {
     /// Lets a table's row be selected and focused as its machine. Set it only if the machine has no card in the picture.
     #[serde(default)]
     pub is_selectable: bool,
+    /// Gives a table's row room for a disc beside it.
+    pub is_tall: bool,
+}
+
+/// Servers in lanes, each with its log and its applied state.
+#[doc(hidden)]
+#[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
+pub struct Replicas {
+    /// A disc for each row, or none if the machines are elsewhere in the picture.
+    pub peers: Vec<Peer>,
+    pub logs: Lanes,
+    /// The header of the states. If it is empty, they take no room.
+    pub state_title: Label,
+    /// One for each row.
+    pub states: Vec<Tile>,
 }
 
 #[doc(hidden)]
@@ -78,6 +93,7 @@ impl Lane {
             labels_pointers: false,
             rule_above: false,
             is_selectable: false,
+            is_tall: false,
         }
     }
 

@@ -16,8 +16,10 @@ pub mod spacetime;
 
 use serde::{Deserialize, Serialize};
 
-pub use lanes::{Fill, Lane, Lanes, Pointer, PointerShape, Tile};
-pub use parts::{Card, CardStyle, Figure, Glyph, Group, Peer, Queue, Ring, RingArc, RingStop, Text};
+pub use lanes::{Fill, Lane, Lanes, Pointer, PointerShape, Replicas, Tile};
+pub use parts::{
+    Card, CardStyle, CommandBox, Figure, Glyph, Group, Peer, Queue, Ring, RingArc, RingStop, Text,
+};
 pub use plot::{Plot, Threshold};
 pub use slots::{Content, Slot, Slots};
 
@@ -213,6 +215,8 @@ pub enum Part {
     Text(Text),
     Figure(Figure),
     Lanes(Lanes),
+    Replicas(Replicas),
+    CommandBox(CommandBox),
     Slots(Slots),
     /// Equal peers on a ring, with their timers. It drops detail as their number grows.
     Peers(Vec<Peer>),
@@ -235,6 +239,9 @@ pub enum Shown {
     /// From 900 px.
     Wide,
     Narrow,
+    /// Where the host has controls, and where it has none.
+    Interactive,
+    Passive,
     Never,
 }
 
@@ -322,6 +329,13 @@ impl Block {
     /// One arrangement for wide stages and another for narrow ones.
     pub fn either(wide: Block, narrow: Block) -> Block {
         Block::column(vec![wide.wide_only(), narrow.narrow_only()])
+    }
+
+    /// One arrangement for a host with controls, and another for one without.
+    #[doc(hidden)]
+    pub fn with_controls_or(self, passive: Block) -> Block {
+        let only = |block, shown| Block::column(vec![block]).only(shown);
+        Block::column(vec![only(self, Shown::Interactive), only(passive, Shown::Passive)])
     }
 
     #[doc(hidden)]

@@ -96,6 +96,17 @@ impl Card {
     }
 }
 
+/// The reader's command box, with their last command and its response. These three are a user's text.
+#[doc(hidden)]
+#[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
+pub struct CommandBox {
+    pub client: crate::protocol::ClientId,
+    pub suggestion: String,
+    pub command: String,
+    pub response: String,
+    pub tone: Tone,
+}
+
 /// Text that wraps into a fixed number of lines of 16 px.
 #[doc(hidden)]
 #[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]

@@ -2,15 +2,18 @@
 
 use super::rect::{Extent, Rect};
 use super::sheet::{LINE, Sheet};
-use super::{card, lanes, peers, plot, ring, slots, small_parts, spacetime, timeline};
+use super::{card, command_box, lanes, peers, plot, replicas, ring, slots, small_parts, spacetime, timeline};
 use crate::kit::picture::{Block, Part, Shown};
 
 pub(super) fn shown<'a>(sheet: &Sheet<'_>, blocks: &'a [Block]) -> Vec<&'a Block> {
-    let hidden = if sheet.is_wide { Shown::Narrow } else { Shown::Wide };
+    let hidden = [
+        if sheet.is_wide { Shown::Narrow } else { Shown::Wide },
+        if sheet.view.has_controls { Shown::Passive } else { Shown::Interactive },
+    ];
     blocks
         .iter()
         .filter(|block| {
-            block.shown != hidden && block.importance >= sheet.least_importance && !is_omitted(block)
+            !hidden.contains(&block.shown) && block.importance >= sheet.least_importance && !is_omitted(block)
         })
         .collect()
 }
@@ -36,6 +39,8 @@ pub(super) fn extent(sheet: &Sheet<'_>, block: &Block, width: f64) -> Extent {
         Part::Text(text) => Extent::fixed(LINE * f64::from(text.lines)),
         Part::Figure(_) => small_parts::FIGURE,
         Part::Lanes(lanes) => lanes::extent(lanes, width, sheet.is_tight),
+        Part::Replicas(part) => replicas::extent(part, width, sheet.is_tight),
+        Part::CommandBox(_) => command_box::extent(width),
         Part::Slots(slots) => slots::extent(slots),
         Part::Peers(peers) => peers::extent(peers, width, sheet.is_tight),
         Part::Queue(_) => small_parts::QUEUE,
@@ -67,6 +72,8 @@ pub(super) fn draw(sheet: &mut Sheet<'_>, block: &Block, rect: Rect) {
         Part::Text(text) => small_parts::text(sheet, text, rect),
         Part::Figure(figure) => small_parts::figure(sheet, figure, rect),
         Part::Lanes(lanes) => lanes::draw(sheet, lanes, rect),
+        Part::Replicas(part) => replicas::draw(sheet, part, rect),
+        Part::CommandBox(part) => command_box::draw(sheet, part, rect),
         Part::Slots(slots) => slots::draw(sheet, slots, rect),
         Part::Peers(peers) => peers::draw(sheet, peers, rect),
         Part::Queue(queue) => small_parts::queue(sheet, queue, rect),

@@ -23,6 +23,7 @@ const NOTES_MIN: f64 = 420.0;
 const PADDING: f64 = 10.0;
 /// The width of the ellipsis that stands for hidden columns.
 const FOLD: f64 = 14.0;
+const TALL_TILE_HEIGHT: f64 = 36.0;
 const TILE_GAP: f64 = 4.0;
 /// Tiles shrink to this share of their least width if that shows all columns.
 const SQUEEZE: f64 = 0.93;
@@ -67,6 +68,7 @@ fn row_extent(lanes: &Lanes, lane: &Lane, width: f64) -> Extent {
         (true, true) => Extent::new(56.0, 76.0),
         (true, false) => Extent::new(46.0, 76.0),
         (false, true) => Extent::new(42.0, 54.0),
+        (false, false) if lane.is_tall => Extent::new(36.0, 80.0),
         // The least size of a target (WCAG 2.5.8).
         (false, false) if lane.is_selectable => Extent::new(24.0, 42.0),
         (false, false) => Extent::new(22.0, 42.0),
@@ -90,11 +92,23 @@ fn gaps(lanes: &Lanes, is_tight: bool) -> impl Iterator<Item = Extent> {
     std::iter::once(Extent::default()).chain(between)
 }
 
+fn head_height(lanes: &Lanes) -> f64 {
+    title_height(&lanes.title)
+        + LINE * f64::from(u8::from(has_headers(lanes)) + u8::from(lanes.lines.is_some()))
+}
+
 pub(super) fn extent(lanes: &Lanes, width: f64, is_tight: bool) -> Extent {
-    let lines = u8::from(has_headers(lanes)) + u8::from(lanes.lines.is_some());
     let rows =
         lanes.rows.iter().zip(gaps(lanes, is_tight)).map(|(lane, gap)| gap + row_extent(lanes, lane, width));
-    Extent::fixed(title_height(&lanes.title) + f64::from(lines) * LINE) + rows.sum()
+    Extent::fixed(head_height(lanes)) + rows.sum()
+}
+
+/// Where [`draw`] puts the rows of a table.
+pub(super) fn strips(lanes: &Lanes, rect: Rect, is_tight: bool) -> Vec<Rect> {
+    let share = extent(lanes, rect.width, is_tight).share(rect.height);
+    let mut rest = rect;
+    rest.take_top(head_height(lanes));
+    lanes.rows.iter().map(|lane| rest.take_top(row_extent(lanes, lane, rect.width).at(share))).collect()
 }
 
 /// The horizontal layout, which all rows share.
@@ -255,13 +269,20 @@ fn row(sheet: &mut Sheet<'_>, lanes: &Lanes, lane: &Lane, columns: &Columns, str
     if lanes.machines {
         sheet.occupy(strip);
     }
-    if lane.address.is_some() && lane.address == sheet.view.acting {
+    if lane.address.is_some() && lane.address == sheet.view.acting && !lane.is_tall {
         sheet.push(strip.inset(-4.0, 0.0).item(6.0).class("step").fill(Paint::Marker));
     }
     let was_down = sheet.is_down;
     sheet.is_down |= machine::sole_party(sheet, addresses).is_some_and(|party| !party.up);
     let inner = Rect::new(columns.left, strip.y, columns.right - columns.left, strip.height);
     let padding = if lane.on_disk > 0 { (strip.height - 21.0) / 4.0 } else { strip.height / 12.0 };
+    if lane.is_tall {
+        let height = TALL_TILE_HEIGHT.min(strip.height - 8.0) + if lane.on_disk > 0 { 5.0 } else { 0.0 };
+        let top = strip.center().1 - TALL_TILE_HEIGHT.min(strip.height - 8.0) / 2.0;
+        contents(sheet, lane, columns, Rect { y: top, height, ..inner }, Header::Table, stacked);
+        sheet.is_down = was_down;
+        return;
+    }
     machine::row(sheet, lane, strip.inset(-4.0, 0.0).area(6.0), |sheet| {
         contents(sheet, lane, columns, inner.inset(0.0, padding.clamp(0.0, 3.0)), Header::Table, stacked);
     });

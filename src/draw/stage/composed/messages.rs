@@ -291,6 +291,8 @@ impl Composed {
         }
         contents
             .extend(placed.iter().filter_map(|it| Some(Area::circle(midway(&it.route, it.grave()?), 10.0))));
+        let machines = self.routes.obstacles().iter().filter(|_| view.keeps_machines_clear);
+        contents.extend(machines.map(|machine| machine.grown(4.0)));
         let heads = placed.iter().take(SPARSE_MAX).map(Placed::arrowhead);
         let avoided: Vec<Area> = heads.chain(self.routes.obstacles().iter().copied()).collect();
         let mut named = Vec::new();

@@ -8,6 +8,7 @@ mod border;
 mod card;
 mod changes;
 mod channels;
+mod command_box;
 mod containers;
 mod drawn;
 mod footer;
@@ -27,6 +28,7 @@ mod pills;
 mod plot;
 mod polyline;
 mod rect;
+mod replicas;
 mod ring;
 mod routes;
 mod sheet;
@@ -54,6 +56,7 @@ use super::hash_ring::HashRing;
 use crate::area::Area;
 use crate::circle::Circle;
 use crate::frame::Frame;
+use crate::kit::control::Control;
 use crate::kit::picture::{Importance, Label, Picture};
 use crate::list::{Item, Layer};
 use crate::palette::Paint;
@@ -100,6 +103,7 @@ pub(super) struct Composed {
     parts: Vec<Item>,
     key: Vec<Item>,
     pub scales: Vec<Scale>,
+    pub controls: Vec<Control>,
 }
 
 /// The arrangement that shows the most of a picture.
@@ -191,6 +195,7 @@ impl Composed {
             parts: take(&mut sheet.items),
             key: Vec::new(),
             scales: take(&mut sheet.scales),
+            controls: take(&mut sheet.controls),
         };
         super::screen_time::retime(&mut composed.timers, traffic);
         composed.walls = composed.place_walls(&frame.stage, &composed.sides);

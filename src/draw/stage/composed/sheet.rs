@@ -5,6 +5,7 @@ use super::partition::Sides;
 use super::rect::Rect;
 use crate::area::Area;
 use crate::frame::Frame;
+use crate::kit::control::Control;
 use crate::kit::picture::{Importance, Label, Tile};
 use crate::list::{Anchor, Font, Item};
 use crate::model::{Party, Tone};
@@ -65,6 +66,7 @@ pub(super) struct Sheet<'a> {
     /// The box of the last chart and its plot area, so that a timeline below it can share its time axis.
     pub last_plot: Option<(Rect, Rect)>,
     pub scales: Vec<Scale>,
+    pub controls: Vec<Control>,
 }
 
 impl<'a> Sheet<'a> {
@@ -96,6 +98,7 @@ impl<'a> Sheet<'a> {
             keys: None,
             last_plot: None,
             scales: Vec::new(),
+            controls: Vec::new(),
         }
     }
 

@@ -16,9 +16,9 @@ const TEXT_HEIGHT_MIN: f64 = 15.0;
 pub(super) fn calm(tone: Tone) -> Tone {
     let Tone::Era(era) = tone else { return tone };
     Tone::Era(match era % 4 {
-        0 => 0,
-        1 => 2,
-        2 => 5,
+        1 => 0,
+        2 => 2,
+        3 => 5,
         _ => 4,
     })
 }

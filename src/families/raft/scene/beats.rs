@@ -5,6 +5,7 @@ use lamplight_scene::model::Tone;
 use lamplight_scene::playback::{Cue, Parties};
 use lamplight_scene::{Lang, key_value, say, word};
 
+use super::picture::data::assignment;
 use crate::group::message::AppendResult::{Matched, OldTerm, Rejected};
 use crate::group::{BaseReason, ChangeStep, LogPayload, Message, MessageOf, PayloadRef, Reason};
 
@@ -63,9 +64,9 @@ fn unnamed_cue(message: &Message<Store>, from: &Parties, to: &Parties, lang: Lan
         }
         MessageOf::AppendEntries(append) => {
             // Without its content, the entry would seem to be that of the last request that was told.
-            let content = match append.entries.as_slice() {
-                [entry] => content(entry.payload.view(), lang),
-                _ => None,
+            let (content, face) = match append.entries.as_slice() {
+                [entry] => (content(entry.payload.view(), lang), assignment(entry.payload.view())),
+                _ => (None, None),
             };
             let content = content.map(|it| say!(lang, " ({it})", "（{it}）")).unwrap_or_default();
             Cue::new(say!(
@@ -73,6 +74,7 @@ fn unnamed_cue(message: &Message<Store>, from: &Parties, to: &Parties, lang: Lan
                 "{from} send{s} {gist}{content} to {to}.",
                 "{from} 向 {to} 发送{gist}{content}。"
             ))
+            .face(face.unwrap_or(gist))
         }
         MessageOf::AppendEntriesResponse { result: Matched { match_index: index @ 1.. }, .. } => {
             Cue::new(say!(lang, "{from} acknowledge{s} entry {index}.", "{from} 确认已有条目 {index}。"))

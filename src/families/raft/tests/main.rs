@@ -25,3 +25,4 @@ mod raft_story;
 mod scenarios;
 mod sentences;
 mod step_checkers;
+mod tour;

@@ -104,7 +104,7 @@ fn a_quarantined_node_has_nothing_on_disk() {
 #[test]
 fn a_won_pre_vote_stays_until_a_node_votes() {
     let won = picture_when(PROTOCOLS, "scenario raft/calm", "any node.term >= 1");
-    assert!(won.contains("text: \"pre-votes\"") && won.contains('✓'), "{won}");
+    assert!(won.contains(": pre-votes\"") && won.contains('✓'), "{won}");
     let voting = picture_when(PROTOCOLS, "scenario raft/calm", "every node.term >= 1");
     assert!(!voting.contains("pre-votes"), "{voting}");
 }

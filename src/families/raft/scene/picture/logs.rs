@@ -1,25 +1,32 @@
 //! The logs, aligned by index and compared with the leader's or candidate's.
 
 use lamplight_protocol::NodeId;
+use lamplight_scene::draw::Font;
 use lamplight_scene::model::Tone;
-use lamplight_scene::picture::{Content, Fill, Label, Lane, Lanes, Pointer, PointerShape, Slot, Slots, Tile};
+use lamplight_scene::picture::{
+    Block, Fill, Label, Lane, Lanes, Part, Peer, Pointer, PointerShape, Replicas, Tile,
+};
 use lamplight_scene::{say, word};
 use lamplight_sim::Address;
 
 use super::situation::Situation;
 use super::window::Window;
+use super::{data, peers};
 use crate::Server;
-use crate::group::{Index, Term};
+use crate::group::{Index, LogPayload, Term};
 use crate::scene::entry_hint;
 
 const WIDE_ROWS_MAX: usize = 7;
 const NARROW_ROWS_MAX: usize = 5;
+/// On a wide stage, a cell is as wide as the longest command in view, within these bounds.
+const COMMAND_WIDTH_MIN: u16 = 52;
+const COMMAND_WIDTH_MAX: u16 = 100;
 const COLUMNS: u64 = 8;
 /// Larger clusters have room for the logs of the paper's Figure 7.
 const LARGE_CLUSTER_COLUMNS: u64 = 12;
 
 /// The indexes that these nodes' logs show.
-pub(super) fn window(now: &Situation<'_>, shown: &[NodeId]) -> Window {
+fn window(now: &Situation<'_>, shown: &[NodeId]) -> Window {
     let ends = shown.iter().filter_map(|id| now.moment.state(*id)).map(|node| node.log().last_index());
     let longest = ends.clone().max().unwrap_or(0);
     // The subject's last entry stays in view even if another log is much longer.
@@ -30,42 +37,53 @@ pub(super) fn window(now: &Situation<'_>, shown: &[NodeId]) -> Window {
     Window::ending_at(last, columns, ends.filter(|end| *end > 0).min())
 }
 
-/// One node's log. Only its last entry is numbered.
-pub(super) fn slots(now: &Situation<'_>, id: NodeId, window: &Window) -> Slots {
-    let Lane { mut tiles, on_disk, .. } = lane(now, id, window);
-    let headers = window.headers();
-    tiles.resize(headers.len(), None);
-    let last = tiles.iter().rposition(Option::is_some);
-    let slot = |(at, (tile, index)): (usize, (Option<Tile>, String))| {
-        let header = match at {
-            _ if last == Some(at) && !index.is_empty() => {
-                Some(Label::or(say!(now.lang, "entry {index}", "条目 {index}"), index))
-            }
-            0 => Some(Label::default()),
-            _ => None,
-        };
-        Slot { header, content: Content::from(tile) }
-    };
-    Slots { on_disk, is_tall: true, ..Slots::new(42, tiles.into_iter().zip(headers).enumerate().map(slot)) }
+/// The many columns of a large cluster have room only for the terms.
+fn has_data(now: &Situation<'_>) -> bool {
+    now.moment.shows("commands") && now.moment.node_ids().count() <= NARROW_ROWS_MAX
 }
 
-pub(super) fn table(now: &Situation<'_>, is_wide: bool) -> Lanes {
-    let lang = now.lang;
+/// Each node's disc, log and state in a lane.
+pub(super) fn lanes(now: &Situation<'_>, is_wide: bool) -> Block {
+    let nodes: Vec<NodeId> = now.moment.node_ids().collect();
+    let mut logs = Lanes { name_width: 0, ..logs(now, &nodes, is_wide) };
+    logs.rows.iter_mut().for_each(|row| row.is_tall = true);
+    logs.lines = logs.lines.filter(|_| is_wide);
+    // A lesson that is about to reveal the logs keeps their room.
+    if !now.moment.shows("log") {
+        logs.lines.iter_mut().for_each(Vec::clear);
+        logs.rows.iter_mut().for_each(|row| (row.tiles, row.on_disk) = (Vec::new(), 0));
+    }
+    replicas(now, peers::all(now), logs, &nodes, true)
+}
+
+/// The logs alone, for nodes that are on a ring.
+pub(super) fn table(now: &Situation<'_>, is_wide: bool) -> Block {
     let has_room = is_wide || now.moment.is_chosen("log");
     let (shown, others) = select(now, if has_room { WIDE_ROWS_MAX } else { NARROW_ROWS_MAX });
-    let window = window(now, &shown);
-    let longest = shown
-        .iter()
-        .filter_map(|id| now.moment.state(*id))
-        .map(|node| node.log().last_index())
-        .max()
-        .unwrap_or(0);
+    let mut logs = logs(now, &shown, is_wide);
+    logs.rows.extend((!others.is_empty()).then(|| summary(now, &others)));
+    replicas(now, Vec::new(), logs, &shown, has_data(now))
+}
+
+fn replicas(now: &Situation<'_>, peers: Vec<Peer>, logs: Lanes, nodes: &[NodeId], has_room: bool) -> Block {
+    let shows_state = now.moment.shows("state") && has_room;
+    let states = nodes.iter().filter(|_| shows_state).map(|id| data::state(now, *id)).collect();
+    let state_title = if shows_state { word!(now.lang, "state", "状态") } else { "" }.into();
+    Part::Replicas(Replicas { peers, logs, state_title, states }).into()
+}
+
+fn logs(now: &Situation<'_>, shown: &[NodeId], is_wide: bool) -> Lanes {
+    let (lang, has_data) = (now.lang, has_data(now));
+    let window = window(now, shown);
+    let ends = shown.iter().filter_map(|id| now.moment.state(*id)).map(|node| node.log().last_index());
+    let longest = ends.max().unwrap_or(0);
     let focus = now.subject.map_or(longest, |node| node.log().last_index());
     let digits = window.headers().last().map_or(1, String::len) as u16;
-    let mut rows: Vec<Lane> = shown.iter().map(|id| lane(now, *id, &window)).collect();
-    if !others.is_empty() {
-        rows.push(summary(now, &others));
-    }
+    let rows: Vec<Lane> = shown.iter().map(|id| lane(now, *id, &window, has_data)).collect();
+    let cells = rows.iter().flat_map(|row| row.tiles.iter().flatten());
+    let widest = cells.map(|tile| Font::regular(12.0).width(&tile.text.text) as u16).max().unwrap_or(0);
+    let width_max = if is_wide { COMMAND_WIDTH_MAX } else { COMMAND_WIDTH_MIN };
+    let command_width = widest.saturating_add(9).clamp(COMMAND_WIDTH_MIN, width_max);
     Lanes {
         title: Label::default(),
         axis: word!(lang, "entry", "条目").into(),
@@ -73,8 +91,8 @@ pub(super) fn table(now: &Situation<'_>, is_wide: bool) -> Lanes {
         focus: Some(window.columns_through(longest.min(focus + 2)).saturating_sub(1)),
         rows,
         machines: false,
-        name_width: 60,
-        tile_width: (7 * digits + 6).max(24),
+        name_width: if has_data { 30 } else { 60 },
+        tile_width: if has_data { command_width } else { (7 * digits + 6).max(24) },
         note_width: 0,
         lines: now.has_room_for("lines").then(|| lines(now, &window)),
     }
@@ -148,19 +166,19 @@ fn durable_index(now: &Situation<'_>, node: &Server) -> Index {
     }
 }
 
-fn lane(now: &Situation<'_>, id: NodeId, window: &Window) -> Lane {
+fn lane(now: &Situation<'_>, id: NodeId, window: &Window, has_data: bool) -> Lane {
     let lane = Lane::new(Some(Address::Node(id)), now.moment.name(id), Vec::new());
     let Some(node) = now.moment.state(id) else { return lane };
     let is_down = now.is_down(id);
     let durable = if is_down { node.log().last_index() } else { durable_index(now, node) };
     Lane {
-        tiles: window.tiles(|index| tile(now, node, index, is_down)),
+        tiles: window.tiles(|index| tile(now, node, index, is_down, has_data)),
         on_disk: if now.moment.shows("disk") { window.columns_through(durable) } else { 0 },
         ..lane
     }
 }
 
-fn tile(now: &Situation<'_>, node: &Server, index: Index, is_down: bool) -> Option<Tile> {
+fn tile(now: &Situation<'_>, node: &Server, index: Index, is_down: bool, has_data: bool) -> Option<Tile> {
     if index <= node.log().base_index() {
         return Some(Tile::new("S", Fill::Filled, Tone::Plain).hint(word!(
             now.lang,
@@ -178,11 +196,16 @@ fn tile(now: &Situation<'_>, node: &Server, index: Index, is_down: bool) -> Opti
     let fill = if is_committed { Fill::Filled } else { Fill::Outlined };
     let term = entry.term.to_string();
     // The mark tells a conflict from a term of a similar color.
-    let (text, tone) = if conflicts(now, index, entry.term) {
-        (Label::or(format!("{term}!"), term), now.outdated_tone())
+    let is_conflict = conflicts(now, index, entry.term);
+    let (marked, tone) = if is_conflict {
+        (format!("{term}!"), now.outdated_tone())
     } else {
-        (term.into(), Tone::Era(entry.term))
+        (term.clone(), Tone::Era(entry.term))
+    };
+    let tile = match has_data {
+        true => Tile::new(data::entry(entry.payload.view(), now.lang), fill, tone).corner(marked),
+        false => Tile::new(Label::from(marked).or_else(&term), fill, tone),
     };
     let hint = entry_hint(index, entry.term, &entry.payload, is_committed, now.moment.names());
-    Some(Tile::new(text, fill, tone).hint(hint))
+    Some(tile.hint(hint))
 }

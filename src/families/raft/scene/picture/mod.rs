@@ -1,5 +1,6 @@
-//! Raft's picture in Watch: each node with its log, and with the tally that it keeps against the majority.
+//! Raft's picture in Watch: each node with its log and its state, below the tally against the majority.
 
+pub(super) mod data;
 mod gist;
 mod logs;
 mod peers;
@@ -8,11 +9,11 @@ mod tally;
 mod verdict;
 mod window;
 
-use lamplight_protocol::NodeId;
 use lamplight_scene::model::Tone;
 use lamplight_scene::moment::Moment;
-use lamplight_scene::picture::{Block, Fill, Label, Part, Peer, Picture, Symbol, Text};
+use lamplight_scene::picture::{Block, Fill, Part, Picture, Symbol, Text};
 use lamplight_scene::word;
+use lamplight_sim::{Intervention, InterventionOf};
 
 pub(super) use self::gist::gist;
 use self::situation::Situation;
@@ -22,29 +23,51 @@ use crate::Server;
 const FREQUENT_SNAPSHOT_ENTRIES: u32 = 100;
 /// On a widget with room for two such columns, the logs are beside the ring instead of below it.
 const NARROW_COLUMN_WIDTH: u16 = 310;
-/// A larger cluster has its logs in a table.
-const FACING_NODES_MAX: u16 = 5;
-const DISC_WIDTH: u16 = 96;
+/// A larger cluster has its nodes on a ring beside a table of logs.
+const LANES_MAX: u16 = 7;
+/// The same on a narrow stage.
+const NARROW_LANES_MAX: u16 = 5;
 const CLIENT_WIDTH: u16 = 96;
-/// How far the middle one of three nodes is set back, so that the messages of the others pass it.
-const SETBACK: u16 = 140;
+const READER_WIDTH: u16 = 204;
+const TALLIES_WIDTH: u16 = 520;
 
 pub(super) fn of(moment: &Moment<'_, Server>) -> Picture {
     let now = &Situation::of(moment);
-    let ring = |clients_width| {
-        Block::row(vec![clients(now).width(clients_width), Part::Peers(peers::all(now)).into()]).gaps(4, 8)
+    let nodes = moment.cluster.setup().nodes;
+    let tallies = || tally::optional(now, tally::of_cluster(now));
+    let ring = |clients: Block| Block::row(vec![clients, Part::Peers(peers::all(now)).into()]).gaps(4, 8);
+    let table =
+        |is_wide| Block::column(vec![tallies(), moment.part("log", logs::table(now, is_wide))]).gaps(8, 4);
+    let has_lanes = |nodes_max| nodes <= nodes_max && now.has_room_for("log");
+    let wide = |clients: Block| match has_lanes(LANES_MAX) {
+        true => {
+            let top = Block::row(vec![tallies().width(TALLIES_WIDTH), Part::Space.into()]);
+            let servers = Block::column(vec![top, logs::lanes(now, true)]).gaps(0, 2);
+            Block::row(vec![clients, servers]).gaps(48, 8)
+        }
+        false => Block::row(vec![ring(clients), table(true)]).gaps(24, 8),
     };
-    let state = |is_wide| {
-        let logs = moment.part("log", logs::table(now, is_wide).block());
-        Block::column(vec![tally::optional(now, tally::of_cluster(now)), logs]).gaps(8, 4)
-    };
-    let wide = match moment.cluster.setup().nodes {
-        2..=FACING_NODES_MAX => facing(now),
-        _ => Block::row(vec![ring(CLIENT_WIDTH), state(true)]).gaps(24, 8),
-    };
-    let narrow = Block::wrap(NARROW_COLUMN_WIDTH, vec![ring(48), state(false)]).gaps(16, 4);
+    let narrow =
+        || Block::wrap(NARROW_COLUMN_WIDTH, vec![ring(clients(now).width(48)), table(false)]).gaps(16, 4);
+    let mut root = Block::either(wide(clients(now).width(CLIENT_WIDTH)), narrow());
+    if let Some(reader) = reader(now) {
+        let servers = match has_lanes(NARROW_LANES_MAX) {
+            true => vec![logs::lanes(now, false), tallies()],
+            false => vec![Part::Peers(peers::all(now)).into(), table(false)],
+        };
+        let narrow = Block::column([vec![reader.clone()], servers].concat()).gaps(0, 6);
+        root = Block::either(wide(reader.width(READER_WIDTH)), narrow).with_controls_or(root);
+    }
     let (headline, tone) = verdict::of(now);
-    explain(now, Picture::new(Block::either(wide, narrow)).headline(headline, tone, ""))
+    explain(now, Picture::new(root).headline(headline, tone, ""))
+}
+
+/// The reader's card, if no other client has anything to do.
+fn reader(now: &Situation<'_>) -> Option<Block> {
+    let is_other =
+        |act: &InterventionOf<Server>| matches!(act, Intervention::Command { client, .. } if client.0 > 0);
+    let card = now.moment.reader_card(data::suggestion).filter(|_| !now.moment.actions().any(is_other))?;
+    Some(card).filter(|_| now.moment.shows("clients"))
 }
 
 fn explain(now: &Situation<'_>, picture: Picture) -> Picture {
@@ -56,10 +79,10 @@ fn explain(now: &Situation<'_>, picture: Picture) -> Picture {
     // A lesson's key omits absent marks, and must explain the numbers even while nothing is committed.
     let (picture, committed) = match moment.is_chosen("log") {
         true => (
-            picture.explain(Symbol::Sample("1".to_owned()), word!(lang, "term", "任期")),
+            picture.explain(Symbol::Sample("1".to_owned()), word!(lang, "an entry's term", "条目的任期")),
             word!(lang, "committed", "已提交"),
         ),
-        false => (picture, word!(lang, "committed, by term", "已提交（数字为任期）")),
+        false => (picture, word!(lang, "committed, by term", "已提交（按任期）")),
     };
     let mut picture = picture
         .explain(Symbol::Tile(Fill::Filled, Tone::Era(1)), committed)
@@ -83,41 +106,4 @@ fn clients(now: &Situation<'_>) -> Block {
     let mut clients = now.moment.client_cards(2);
     clients.resize(2, Text::new("").lines(3).block());
     now.moment.part("clients", Block::column(clients).gaps(0, 220))
-}
-
-/// Two columns of nodes, counterclockwise from the top left. Their state is outside, and their messages are between them.
-fn facing(now: &Situation<'_>) -> Block {
-    let nodes: Vec<NodeId> = now.moment.node_ids().collect();
-    let window = logs::window(now, &nodes);
-    let space = || Block::from(Part::Space);
-    let parts = |id: NodeId| {
-        let peer = peers::peer(now, id);
-        let remark = Text::new(peer.tag.clone()).tone(peer.tag_tone).block();
-        let below = tally::optional(now, Block::row(tally::of_node(now, id, false)).gaps(12, 0));
-        let log = now.moment.part("log", logs::slots(now, id, &window).block());
-        let state = Block::column(vec![remark, log, space(), below]).gaps(0, 3);
-        (Block::from(Part::Peers(vec![Peer { tag: Label::default(), ..peer }])).width(DISC_WIDTH), state)
-    };
-    let (left, right) = nodes.split_at(nodes.len() / 2);
-    let left_row = |id: &NodeId| {
-        let (disc, state) = parts(*id);
-        Block::row(vec![state, disc]).gaps(8, 0)
-    };
-    let right_row = |(at, id): (usize, &NodeId)| {
-        let (disc, state) = parts(*id);
-        let row = match (right.len(), at) {
-            (3, 1) => vec![space().width(SETBACK), disc, state],
-            (3, _) => vec![disc, state, space().width(SETBACK)],
-            _ => vec![disc, state],
-        };
-        Block::row(row).gaps(8, 0)
-    };
-    Block::row(vec![
-        Block::column(left.iter().map(left_row).collect()).gaps(0, 40).weight(3),
-        clients(now).width(CLIENT_WIDTH),
-        Block::column(right.iter().rev().enumerate().map(right_row).collect())
-            .gaps(0, if right.len() == 3 { 24 } else { 60 })
-            .weight(4),
-    ])
-    .gaps(70, 0)
 }

@@ -5,11 +5,11 @@ use lamplight_scene::model::Tone;
 use lamplight_scene::picture::{Block, Content, Fill, Label, Slots, Tile};
 use lamplight_scene::{say, word};
 
-use super::FACING_NODES_MAX;
+use super::NARROW_LANES_MAX;
 use super::situation::{Situation, holders};
 use crate::Server;
 use crate::group::quorum::majority;
-use crate::group::{LogPayload, MessageOf, PayloadRef, Role};
+use crate::group::{MessageOf, Role};
 
 const VOTE_WIDTH: u16 = 42;
 /// The room for a node's own tally, with its title beside the threshold's.
@@ -37,7 +37,7 @@ pub(super) fn optional(now: &Situation<'_>, block: Block) -> Block {
 
 /// Without the logs, there is room to count the votes of every candidate.
 pub(super) fn of_cluster(now: &Situation<'_>) -> Block {
-    if now.has_room_for("log") || now.moment.cluster.setup().nodes > FACING_NODES_MAX {
+    if now.has_room_for("log") || now.moment.cluster.setup().nodes > NARROW_LANES_MAX {
         return of_contenders(now);
     }
     // In reverse, each tally of three is below its own node on a phone.
@@ -46,7 +46,7 @@ pub(super) fn of_cluster(now: &Situation<'_>) -> Block {
 }
 
 /// A follower counts nothing, but keeps the room for it.
-pub(super) fn of_node(now: &Situation<'_>, id: NodeId, is_named: bool) -> Vec<Block> {
+fn of_node(now: &Situation<'_>, id: NodeId, is_named: bool) -> Vec<Block> {
     match now.moment.cluster.node(id).filter(|node| node.role() != Role::Follower) {
         Some(node) => tallies(now, node, is_named),
         None => vec![blank()],
@@ -171,10 +171,7 @@ fn count(now: &Situation<'_>, node: &Server) -> Count {
     let index = if is_changing { node.configuration_index() } else { last };
     let yes = holders(node, index);
     let lacks = |id: &NodeId| now.moment.state(*id).is_some_and(|it| it.log().last_index() < index);
-    let title = match node.log().get(index).map(|entry| entry.payload.view()) {
-        Some(PayloadRef::NoOp) => say!(lang, "no-op #{index}", "空操作 {index}"),
-        _ => say!(lang, "#{index} stored", "条目 {index} 的副本"),
-    };
+    let title = say!(lang, "acks for entry {index}", "条目 {index} 的确认");
     Count { lost: yes.iter().filter(lacks).collect(), ..of("copies", &title, Tone::Good, yes) }
 }
 

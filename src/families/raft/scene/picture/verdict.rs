@@ -1,7 +1,7 @@
 //! The headline, which says what is going right or wrong. The first rule that applies decides.
 
 use lamplight_protocol::key_value::{Command, Outcome};
-use lamplight_protocol::{ClientId, NodeSet, RequestId};
+use lamplight_protocol::{ClientId, NodeId, NodeSet, RequestId};
 use lamplight_scene::model::Tone;
 use lamplight_scene::picture::Label;
 use lamplight_scene::{say, word};
@@ -50,6 +50,7 @@ fn progress(now: &Situation<'_>, leader: &Server) -> Verdict {
         .or_else(|| membership(now, leader))
         .or_else(|| lagging(now, leader))
         .or_else(|| retry(now, leader))
+        .or_else(|| own_write(now, leader))
         .unwrap_or_else(|| replication(now, leader))
 }
 
@@ -374,6 +375,32 @@ fn retry(now: &Situation<'_>, leader: &Server) -> Option<Verdict> {
             "条目 {last} 是 {client} 对条目 {first} 的重试，会话避免了重复执行。"
         );
         (text, Tone::Good)
+    })
+}
+
+/// How far the reader's latest write has come, while it is the last entry.
+fn own_write(now: &Situation<'_>, leader: &Server) -> Option<Verdict> {
+    let (lang, last) = (now.lang, leader.log().last_index());
+    let entry = leader.log().get(last)?;
+    let command = now.moment.reader_command()?;
+    if !matches!(entry.payload.view(), PayloadRef::Command(_, logged) if logged == command && !command.is_read())
+    {
+        return None;
+    }
+    let has_it =
+        |id: &NodeId| now.moment.state(*id).is_some_and(|node| node.log().term(last) == Some(entry.term));
+    let (copies, nodes) = (now.moment.node_ids().filter(has_it).count(), now.moment.node_ids().count());
+    let id = now.name(leader.id());
+    Some(match leader.commit_index() >= last {
+        true => (say!(lang, "{id} has committed the write.", "{id} 已提交这次写入。"), Tone::Good),
+        false => (
+            say!(
+                lang,
+                "The write is on {copies} of {nodes} servers.",
+                "{nodes} 台服务器中有 {copies} 台存有这次写入。"
+            ),
+            Tone::Plain,
+        ),
     })
 }
 

@@ -1,0 +1,208 @@
+//! A reader's place among a script's stops. See `docs/internals/PLAYBACK.md`.
+
+use std::ops::Range;
+
+use lamplight_draw::kit::tour::{Fork, Span, TRACK_END, TourView, TrackPosition};
+use lamplight_scenario::script::{Guide, Stop};
+
+use super::{Goal, reading_us};
+use crate::Lang;
+
+/// How long a stop stays at least.
+pub(crate) const STOP_US: u64 = 2_000_000;
+
+/// A script's stops, of which there is at least one.
+pub struct Tour {
+    guide: Guide,
+    /// The stop whose caption shows. The cursor cannot tell it, because stops can share a step.
+    index: usize,
+    /// Whether the picture is still on its way to that stop.
+    is_ahead: bool,
+    /// How long the caption has been shown on the way to the stop, and at it.
+    played_us: u64,
+    held_us: u64,
+    /// The cursor position at which the reader has left the script.
+    fork: Option<u32>,
+}
+
+impl Tour {
+    /// At the first stop. `None` if there is none.
+    pub fn new(guide: &Guide) -> Option<Tour> {
+        let tour =
+            || Tour { guide: guide.clone(), index: 0, is_ahead: false, played_us: 0, held_us: 0, fork: None };
+        (!guide.stops.is_empty()).then(tour)
+    }
+
+    pub fn index(&self) -> usize {
+        self.index
+    }
+
+    pub(crate) fn stop(&self) -> Option<&Stop> {
+        self.guide.stops.get(self.index)
+    }
+
+    pub(crate) fn last(&self) -> usize {
+        self.guide.stops.len().saturating_sub(1)
+    }
+
+    pub(crate) fn is_ahead(&self) -> bool {
+        self.is_ahead
+    }
+
+    pub(crate) fn is_at_end(&self) -> bool {
+        !self.is_ahead && self.index == self.last()
+    }
+
+    pub fn fork(&self) -> Option<u32> {
+        self.fork
+    }
+
+    pub(crate) fn leave(&mut self, cursor: u32) {
+        self.fork = Some(self.fork.map_or(cursor, |fork| fork.min(cursor)));
+    }
+
+    fn step_of(&self, index: usize) -> u32 {
+        self.guide.stops.get(index).map_or(0, |stop| stop.step)
+    }
+
+    /// The cursor positions of the previous stop and of this one.
+    pub(crate) fn leg(&self) -> Range<u32> {
+        self.step_of(self.index.saturating_sub(1))..self.step_of(self.index)
+    }
+
+    /// Passes the stops that share this one's picture.
+    pub(crate) fn skip_to_next_leg(&mut self) {
+        while !self.is_ahead && self.index < self.last() && self.step_of(self.index + 1) == self.leg().end {
+            self.select(self.index + 1, false);
+        }
+    }
+
+    /// The cursor position of the next stop that has another picture.
+    pub(crate) fn next_step(&self) -> u32 {
+        let here = self.leg().end;
+        let later = self.guide.stops.iter().map(|stop| stop.step).find(|step| *step > here);
+        later.filter(|_| !self.is_ahead).unwrap_or(here)
+    }
+
+    pub(crate) fn goal(&self) -> Goal {
+        let Range { start: from, end: to } = self.leg();
+        if self.guide.chapters.is_empty() { Goal::Stop { from, to } } else { Goal::TourStop { from, to } }
+    }
+
+    /// Shows the caption of a stop, on the way there or at it.
+    pub(crate) fn select(&mut self, index: usize, is_ahead: bool) {
+        self.index = index.min(self.last());
+        self.is_ahead = is_ahead && self.index > 0;
+        (self.played_us, self.held_us) = (0, 0);
+    }
+
+    pub(crate) fn arrive(&mut self) {
+        self.is_ahead = false;
+    }
+
+    pub(crate) fn pass(&mut self, elapsed_us: u64) {
+        let shown_us = if self.is_ahead { &mut self.played_us } else { &mut self.held_us };
+        *shown_us = shown_us.saturating_add(elapsed_us);
+    }
+
+    /// How much longer the stop must stay. A reader who watches the messages has read only a part of the caption.
+    pub(crate) fn unread_us(&self, lang: Lang) -> u64 {
+        let reading_us = self.stop().map_or(0, |stop| reading_us(stop.text_in(lang)));
+        reading_us.saturating_sub(self.played_us / 2).max(STOP_US).saturating_sub(self.held_us)
+    }
+
+    /// Finds the stop that a cursor position leads to. Beyond the last one, the script says nothing.
+    pub(crate) fn follow(&mut self, cursor: u32) {
+        let leg = self.leg();
+        if self.fork.is_some() || (self.is_ahead && leg.contains(&cursor)) {
+            return;
+        }
+        if cursor != leg.end {
+            let index = self.guide.stops.iter().filter(|stop| stop.step < cursor).count();
+            self.select(index, cursor < self.step_of(index));
+        } else {
+            self.arrive();
+        }
+        if cursor > self.leg().end {
+            self.leave(self.leg().end);
+        }
+    }
+
+    /// The first stop of each chapter.
+    fn chapter_starts(&self) -> Vec<usize> {
+        match self.guide.chapters.as_slice() {
+            [] => (0..=self.last()).collect(),
+            chapters => chapters.iter().map(|chapter| chapter.first_stop).collect(),
+        }
+    }
+
+    /// The first stop of the next chapter, or of the previous one.
+    pub(crate) fn chapter_stop(&self, forward: bool) -> usize {
+        let mut starts = self.chapter_starts().into_iter();
+        match forward {
+            true => starts.find(|start| *start > self.index).unwrap_or(self.last()),
+            false => starts.rfind(|start| *start < self.index).unwrap_or(0),
+        }
+    }
+
+    /// Where each stop is on the track. Chapters are evenly spaced, and so are the stops within one.
+    fn positions(&self) -> Vec<TrackPosition> {
+        let mut bounds = [vec![0], self.chapter_starts(), vec![self.last()]].concat();
+        bounds.dedup();
+        let parts = bounds.len().saturating_sub(1).max(1);
+        let spans = bounds.iter().zip(bounds.iter().skip(1)).enumerate();
+        let positions = spans.flat_map(|(part, (first, end))| {
+            let count = end - first;
+            (0..count).map(move |at| usize::from(TRACK_END) * (part * count + at) / (parts * count))
+        });
+        positions.map(|position| position as TrackPosition).chain([TRACK_END]).collect()
+    }
+
+    /// Selects the stop that a position of the track leads to, and returns its cursor position. A stop attracts what is near.
+    pub(crate) fn seek(&mut self, position: TrackPosition) -> u32 {
+        let positions = self.positions();
+        let index = positions.iter().filter(|at| **at < position).count().min(self.last());
+        let [from, to] =
+            [index.saturating_sub(1), index].map(|at| u32::from(positions.get(at).copied().unwrap_or(0)));
+        let tenths = 10 * u32::from(position).saturating_sub(from) / (to - from).max(1);
+        self.select(if tenths == 0 { index.saturating_sub(1) } else { index }, (1..9).contains(&tenths));
+        let leg = self.leg();
+        if !self.is_ahead || leg.is_empty() {
+            self.arrive();
+            return leg.end;
+        }
+        leg.start + (leg.end - leg.start) * (u32::from(position) - from) / (to - from).max(1)
+    }
+
+    /// `fork` is that of [`Tour::fork`], with its marks.
+    pub(crate) fn view(&self, cursor: u32, fork: Option<Fork>, lang: Lang) -> TourView {
+        let (positions, leg) = (self.positions(), self.leg());
+        let position = |index: usize| positions.get(index).copied().unwrap_or(0);
+        let (from, to) = (position(self.index.saturating_sub(1)), position(self.index));
+        let cursor = self.fork.unwrap_or(cursor).clamp(leg.start, leg.end);
+        let way = u32::from(to - from) * (cursor - leg.start) / (leg.end - leg.start).max(1);
+        let title =
+            |at: usize| self.guide.chapters.get(at).map_or("", |chapter| chapter.title_in(lang)).to_owned();
+        let text = self.stop().map_or("", |stop| stop.text_in(lang));
+        let span = |(at, text): (usize, &str)| Span { text: text.to_owned(), is_strong: at % 2 == 1 };
+        TourView {
+            stop: self.index,
+            stops: self.guide.stops.len(),
+            is_ahead: self.is_ahead,
+            caption: self.guide.pieces(text).into_iter().enumerate().map(span).collect(),
+            highlighted: self
+                .stop()
+                .filter(|_| fork.is_none())
+                .map(|stop| stop.highlighted.clone())
+                .unwrap_or_default(),
+            chapters: self
+                .chapter_starts()
+                .into_iter()
+                .enumerate()
+                .map(|(at, stop)| (title(at), position(stop)))
+                .collect(),
+            position: if self.is_ahead { from + way as TrackPosition } else { to },
+            fork,
+        }
+    }
+}

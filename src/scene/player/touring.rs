@@ -1,0 +1,168 @@
+//! The player in Watch while it follows a script's stops.
+
+use lamplight_draw::kit::tour::{Fork, TRACK_END, TourView};
+
+use super::{Action, Change, Command, Motion, Player};
+use crate::playback::{Advance, Pace, Tour};
+use crate::reader::READER;
+use crate::{Lang, Workbench};
+
+impl Player {
+    /// Follows a tour from one of its stops, or from the fork that left it at a cursor position.
+    #[doc(hidden)]
+    pub fn begin_tour(&mut self, mut tour: Tour, stop: usize, fork: Option<u32>) {
+        tour.select(stop, false);
+        if let Some(step) = fork {
+            tour.follow(step);
+            tour.leave(step);
+        }
+        self.tour = Some(tour);
+        if fork.is_none() {
+            self.jump_to_stop(stop);
+        }
+    }
+
+    /// Shows another run of the same cluster, and keeps the reader's settings.
+    #[doc(hidden)]
+    pub fn replace_run(&mut self, bench: Box<dyn Workbench>) -> Change {
+        self.bench = bench;
+        self.tour = None;
+        self.leave_beat();
+        self.settled_elsewhere()
+    }
+
+    pub(super) fn find_stop(&mut self) {
+        self.tour.iter_mut().for_each(|tour| tour.follow(self.bench.cursor()));
+    }
+
+    pub(super) fn leave_tour(&mut self, cursor: u32) {
+        self.tour.iter_mut().for_each(|tour| tour.leave(cursor));
+    }
+
+    #[doc(hidden)]
+    pub fn tour(&self) -> Option<&Tour> {
+        self.tour.as_ref()
+    }
+
+    /// The tour, unless the reader has left it or inspects single steps.
+    pub(super) fn touring(&self) -> Option<&Tour> {
+        self.tour.as_ref().filter(|tour| tour.fork().is_none() && self.beats.is_some())
+    }
+
+    pub(super) fn tour_view(&self, lang: Lang) -> Option<TourView> {
+        let tour = self.tour.as_ref()?;
+        let fork = tour.fork().map(|step| Fork { step, marks: self.bench.fork_marks(step, lang) });
+        Some(tour.view(self.bench.cursor(), fork, lang))
+    }
+
+    /// Does what a command means on a tour, if that differs from its usual meaning.
+    pub(super) fn apply_to_tour(&mut self, command: &Command) -> Option<Change> {
+        let tour = self.touring()?;
+        let is_still = !self.is_moving() || self.motion == Motion::OneBeat;
+        let stop = match command {
+            Command::First => 0,
+            Command::Last => tour.last(),
+            Command::Milestone { forward } => tour.chapter_stop(*forward),
+            Command::SeekThousandth(position) => {
+                let cursor = self.tour.as_mut()?.seek((*position).min(TRACK_END.into()) as u16);
+                return Some(self.show_still(cursor));
+            }
+            // A reader who presses Play has read the caption, and expects something to move.
+            Command::Play | Command::PlayPause if is_still && !tour.is_ahead() => {
+                let change = if tour.is_at_end() { self.jump_to_stop(0) } else { self.set_out() };
+                self.motion = Motion::Playing;
+                return Some(change);
+            }
+            Command::Act(action) if self.is_next_in_script(action) => {
+                self.tour.as_mut()?.skip_to_next_leg();
+                // The reader's request must not be skipped, as it would be by a second press of Next.
+                if self.is_moving() && self.touring()?.is_ahead() {
+                    return Some(Change::default());
+                }
+                return Some(self.step_tour(true));
+            }
+            _ => return None,
+        };
+        Some(self.jump_to_stop(stop))
+    }
+
+    /// Whether the script gives this command itself, before its next stop.
+    fn is_next_in_script(&self, action: &Action) -> bool {
+        let (Action::Command { client: READER, command }, Some(tour)) = (action, self.touring()) else {
+            return false;
+        };
+        self.bench.next_command().is_some_and(|(step, text)| {
+            text.split_whitespace().eq(command.split_whitespace()) && step < tour.next_step()
+        })
+    }
+
+    /// Plays to the next stop, or goes back to the previous one. A second press skips the rest of the way.
+    pub(super) fn step_tour(&mut self, forward: bool) -> Change {
+        let Some(tour) = self.touring() else { return Change::default() };
+        let (index, is_ahead) = (tour.index(), tour.is_ahead());
+        if !forward {
+            return self.jump_to_stop(index.saturating_sub(1));
+        }
+        if tour.is_at_end() || (is_ahead && (self.is_moving() || !self.glides)) {
+            return self.jump_to_stop(index);
+        }
+        let change = if is_ahead { Change { mode: true, ..Change::default() } } else { self.set_out() };
+        let is_on_its_way = self.touring().is_some_and(Tour::is_ahead);
+        self.motion = if is_on_its_way { Motion::OneBeat } else { Motion::Still };
+        change
+    }
+
+    /// Starts the way to the next stop, or shows that at once if nothing would move.
+    fn set_out(&mut self) -> Change {
+        let Some(tour) = &mut self.tour else { return Change::default() };
+        tour.select(tour.index() + 1, true);
+        if tour.leg().is_empty() || !self.glides {
+            return self.arrive();
+        }
+        let mut change = self.tick_tour(0);
+        change.merge(Change { cursor: true, mode: true, ..Change::default() });
+        change
+    }
+
+    fn arrive(&mut self) -> Change {
+        let Some(tour) = &mut self.tour else { return Change::default() };
+        tour.arrive();
+        let (step, plays_on) = (tour.leg().end, self.motion == Motion::Playing && !tour.is_at_end());
+        let change = self.show_still(step);
+        self.motion = if plays_on { Motion::Playing } else { Motion::Still };
+        change
+    }
+
+    fn jump_to_stop(&mut self, stop: usize) -> Change {
+        self.motion = Motion::Still;
+        self.tour.iter_mut().for_each(|tour| tour.select(stop, false));
+        self.arrive()
+    }
+
+    fn show_still(&mut self, cursor: u32) -> Change {
+        self.motion = Motion::Still;
+        self.leave_beat();
+        Change { cursor: true, mode: true, ..self.go_to(cursor) }
+    }
+
+    /// Lets screen time pass, on the way to a stop or while its caption is read.
+    pub(super) fn tick_tour(&mut self, screen_us: u64) -> Change {
+        let Some(tour) = &mut self.tour else { return Change::default() };
+        tour.pass(screen_us);
+        if !tour.is_ahead() {
+            let is_read = tour.unread_us(self.beats.unwrap_or_default()) == 0;
+            return if is_read { self.set_out() } else { Change::default() };
+        }
+        if !self.glides {
+            return self.arrive();
+        }
+        self.playback.set_manner(self.manner());
+        self.playback.set_pace(Pace::Play);
+        let advance = self.playback.advance(self.bench.as_mut(), screen_us);
+        self.time_us = self.playback.virtual_us().unwrap_or(self.bench.now_us());
+        match advance {
+            Advance::Over => self.arrive(),
+            _ => Change { cursor: advance == Advance::NewShot, ..Change::default() },
+        }
+    }
+}

@@ -1,0 +1,82 @@
+//! Opening a tour and returning to it. The URL's query names the tour and the reader's place, and its fragment has their fork.
+
+use super::page::Page;
+use super::{Entry, Sequel};
+use crate::scene::tour::TourView;
+use crate::ui::prefs::Mode;
+use crate::ui::session::Wanted;
+use crate::ui::{dom, tours};
+use crate::wire::TourPlace;
+use crate::word;
+
+const STOP_PARAMETER: &str = "stop";
+const FORK_PARAMETER: &str = "fork";
+
+/// A tour of the site, and a place in it.
+pub(super) struct TourRequest {
+    protocol: String,
+    place: TourPlace,
+}
+
+/// The tour that the URL asks for.
+pub(super) fn requested_tour() -> Option<TourRequest> {
+    let protocol = dom::query_parameter(tours::PARAMETER).filter(|protocol| tours::exists(protocol))?;
+    let number = |name| dom::query_parameter(name)?.parse::<u32>().ok();
+    let stop = number(STOP_PARAMETER).unwrap_or(1).saturating_sub(1) as usize;
+    let place = match number(FORK_PARAMETER) {
+        Some(step) => TourPlace::Fork { stop, step, link: dom::fragment() },
+        None => TourPlace::Stop(stop),
+    };
+    Some(TourRequest { protocol, place })
+}
+
+impl Page {
+    /// The reader's place, while Watch shows a script with stops.
+    pub(super) fn shown_tour(&self) -> Option<&TourView> {
+        self.shot.annotations.tour.as_ref().filter(|_| self.mode == Mode::Watch)
+    }
+
+    pub(super) async fn start_tour(&mut self, protocol: String) -> bool {
+        self.open_tour(TourRequest { protocol, place: TourPlace::Stop(0) }, Entry::New).await
+    }
+
+    pub(super) async fn open_tour(&mut self, request: TourRequest, entry: Entry) -> bool {
+        let Some(script) = tours::fetch(&request.protocol).await else {
+            let text =
+                word!(self.ui.lang, "The tour could not be loaded. Try again.", "无法加载导览，请重试。");
+            self.toast(text.to_owned());
+            return true;
+        };
+        self.open_with(Wanted::text(script), entry, Sequel::Tour(request)).await
+    }
+
+    /// Goes to a place in the tour whose script has just been opened.
+    pub(super) async fn enter_tour(&mut self, request: &TourRequest) {
+        self.tour = Some(request.protocol.clone());
+        self.set_mode(Mode::Watch).await;
+        self.resume_tour(request.place.clone()).await;
+    }
+
+    pub(super) async fn back_to_tour(&mut self) -> bool {
+        let Some(tour) = &self.shot.annotations.tour else { return false };
+        self.resume_tour(TourPlace::Stop(tour.stop)).await
+    }
+
+    async fn resume_tour(&mut self, place: TourPlace) -> bool {
+        let Some(run) = self.run.clone() else { return false };
+        self.interrupted.clear();
+        self.toasts.clear();
+        self.is_unsaid = true;
+        let change = run.resume_tour(place, self.ui.lang).await;
+        self.follow(change).await
+    }
+
+    pub(super) fn write_tour_query(&self) {
+        let tour = self.shot.annotations.tour.as_ref().filter(|_| self.tour.is_some());
+        let fork = tour.and_then(|tour| tour.fork.as_ref()).map(|fork| fork.step.to_string());
+        let stop = tour.filter(|tour| tour.stop > 0).map(|tour| (tour.stop + 1).to_string());
+        dom::set_query_parameter(tours::PARAMETER, self.tour.as_deref());
+        dom::set_query_parameter(STOP_PARAMETER, stop.as_deref());
+        dom::set_query_parameter(FORK_PARAMETER, fork.as_deref());
+    }
+}

@@ -1,0 +1,101 @@
+// The tour of Raft in Watch: its stops, the command box, forks and links.
+
+import { addressWritten, chooseItem, expect, expectNoAxeViolations, openPage, settled, test } from "../support/lamplight.js";
+
+test.use({ startsInInspect: false, viewport: { width: 1366, height: 650 }, reducedMotion: "reduce" });
+
+const button = (page, name) => page.getByRole("button", { name, exact: true });
+const place = (page) => page.locator(".tour-place");
+const stage = (page) => page.locator(".stage");
+
+async function send(page, command) {
+  const box = page.locator(".command-box input");
+  if (command) await box.fill(command);
+  await box.press("Enter");
+  await settled(page);
+}
+
+/** Presses Next until the picture has this text. */
+async function goUntil(page, text) {
+  await expect(async () => {
+    if (!(await stage(page).textContent()).includes(text)) await page.locator(".tour-next").click();
+    await settled(page);
+    await expect(stage(page)).toContainText(text, { timeout: 100 });
+  }).toPass({ intervals: [0] });
+}
+
+test("the tour opens from the picker, and the keyboard follows it to its end", { tag: "@journey" }, async ({ page }) => {
+  await openPage(page, "./#raft/calm");
+  await page.locator(".scenario select").selectOption({ label: "Five-minute tour" });
+  await expect(place(page)).toHaveText("1 of 25");
+  await expect(page.locator(".caption strong")).toContainText("elect one leader");
+  await expectNoAxeViolations(page);
+
+  const track = page.getByRole("slider", { name: "Position in the tour" });
+  for (let stop = 2; stop <= 5; stop += 1) {
+    await track.press("ArrowRight");
+    await expect(place(page)).toHaveText(`${stop} of 25`);
+  }
+  await expect(page.getByRole("textbox", { name: "Your command" })).toHaveValue("put x hello");
+  await send(page);
+  await expect(track).toHaveAttribute("aria-valuetext", "Write 6 of 25");
+  await track.press("End");
+  await expect(place(page)).toHaveText("25 of 25");
+  await expect(button(page, "Next")).toHaveAttribute("aria-disabled", "true");
+});
+
+test("a reader's own value survives a crash of the leader, and a link keeps that fork", { tag: "@journey" }, async ({ page }) => {
+  await openPage(page, "./?tour=raft&stop=5");
+  await send(page, "pot y");
+  await expect(page.locator(".toast")).toContainText("put a 1");
+  await expect(page.locator(".command-box input")).toHaveValue("pot y");
+  await expect(place(page)).toHaveText("5 of 25");
+
+  await send(page, "put y <b>tea");
+  await goUntil(page, "✓ done");
+  await page.locator(".stage [data-key=n3]").first().click();
+  await chooseItem(page, "Crash");
+  await expect(page.locator(".command-box input")).toHaveValue("get y");
+  await button(page, "Send").click();
+  await goUntil(page, "✓ <b>tea");
+  await expect(page.locator(".tour-track text")).toContainText(["put y <b>tea", "n3 crashes.", "get y"]);
+  await expect(page.locator(".page b", { hasText: "tea" })).toHaveCount(0);
+
+  await addressWritten(page);
+  await page.reload();
+  await expect(stage(page)).toContainText("✓ <b>tea");
+  await button(page, "Back to the tour").click();
+  await expect(place(page)).toHaveText("5 of 25");
+  await expect(stage(page)).not.toContainText("tea");
+});
+
+test("dragging the track moves through the tour, and another scenario ends it", async ({ page }) => {
+  await openPage(page, "./?tour=raft");
+  const { x, y, width, height } = await page.locator(".tour-track").boundingBox();
+  await page.mouse.move(x + 12, y + height / 2);
+  await page.mouse.down();
+  await page.mouse.move(x + width / 2, y + height / 2, { steps: 12 });
+  await page.mouse.up();
+  await expect(page.getByRole("slider")).toHaveAttribute("aria-valuetext", "Read 10 of 25");
+  await expect(page).toHaveURL(/tour=raft&stop=10/);
+
+  await page.locator(".scenario select").selectOption("raft/calm");
+  await expect(page.locator(".tour-bar")).toHaveCount(0);
+  await expect(page).not.toHaveURL(/tour=/);
+  await page.goBack();
+  await expect(place(page)).toHaveText("10 of 25");
+});
+
+test.describe("on a phone", () => {
+  test.use({ viewport: { width: 375, height: 667 }, hasTouch: true, locale: "zh-CN", colorScheme: "dark" });
+
+  test("the tour works by touch, in Chinese", async ({ page }) => {
+    await openPage(page, "./?tour=raft&stop=5");
+    await expect(page.locator(".caption")).toContainText("你是客户端");
+    await button(page, "发送").tap();
+    await expect(place(page)).toHaveText("6 / 25");
+    await expect(stage(page)).toContainText("x=hello");
+    await expect(button(page, "下一步")).toBeInViewport({ ratio: 1 });
+    await expectNoAxeViolations(page);
+  });
+});
