@@ -15,8 +15,14 @@ fn raft(names: &[&str], lines: &str) -> Box<dyn Workbench> {
     passed(&format!("protocol raft\nformat 2\nnodes {}\n{header}{lines}", names.len()))
 }
 
-/// The name on each node of a stage.
-fn drawn_names(run: &dyn Workbench, width: f64, composed: bool) -> Vec<String> {
+/// Every text of a stage, and the names on its nodes.
+fn drawn_texts(run: &dyn Workbench, width: f64, composed: bool) -> (Vec<String>, Vec<String>) {
+    fn texts(item: &Item) -> Vec<String> {
+        match &item.shape {
+            Shape::Text { text, .. } => vec![text.clone()],
+            _ => item.children().iter().flat_map(texts).collect(),
+        }
+    }
     let mut view = View::new(width, 440.0, Lang::En);
     view.composed = composed;
     let list = stage(&run.frame(Lang::En), run.circle().as_deref(), &view);
@@ -24,9 +30,7 @@ fn drawn_names(run: &dyn Workbench, width: f64, composed: bool) -> Vec<String> {
         item.target.as_ref().is_some_and(|it| matches!(it.selection, Selection::Party(Address::Node(_))))
     };
     let names = list.items().filter(is_node).flat_map(Item::children).filter(|item| item.class == "name");
-    names
-        .filter_map(|item| if let Shape::Text { text, .. } = &item.shape { Some(text.clone()) } else { None })
-        .collect()
+    (list.items().flat_map(texts).collect(), names.flat_map(texts).collect())
 }
 
 #[test]
@@ -41,15 +45,23 @@ fn host_names_are_whole_or_unique_at_every_width() {
             let header: String =
                 (1..).zip(names).map(|(node, name)| format!("name n{node} \"{name}\"\n")).collect();
             let run = passed(&format!("protocol {protocol}\nnodes {}\n{header}wait 400ms", names.len()));
+            let unnamed = passed(&format!("protocol {protocol}\nnodes {}\nwait 400ms", names.len()));
+            let annotations = run.frame(Lang::En).annotations;
+            let nodes = || (0..names.len() as u16).map(NodeId);
+            let owners = |text: &str| -> Vec<NodeId> {
+                let named =
+                    annotations.names.iter().filter(|(_, name)| name.forms().any(|form| form == text));
+                named.filter_map(|(address, _)| address.node()).collect()
+            };
             for (width, composed) in [(340.0, true), (688.0, true), (1_340.0, true), (420.0, false)] {
-                let mut drawn = drawn_names(&*run, width, composed);
+                let (texts, on_nodes) = drawn_texts(&*run, width, composed);
+                let place = format!("{protocol} at {width} px: {texts:?}");
+                assert!(on_nodes.iter().all(|name| owners(name).len() == 1), "{place}");
+                // The ring has a name beside a disc that is too small for it.
+                let named = nodes().filter(|node| texts.iter().any(|text| owners(text) == [*node])).count();
                 // A small stage may have one card for several machines.
-                let cards = drawn.len();
-                assert!(cards >= 3, "{protocol} at {width} px: {drawn:?}");
-                drawn.retain(|name| !name.is_empty() && !name.ends_with('…'));
-                drawn.sort();
-                drawn.dedup();
-                assert_eq!(drawn.len(), cards, "{protocol} at {width} px: {drawn:?}");
+                let cards = drawn_texts(&*unnamed, width, composed).1.len();
+                assert!(cards >= 3 && named >= cards, "{place}");
             }
         }
     }
@@ -58,7 +70,7 @@ fn host_names_are_whole_or_unique_at_every_width() {
 #[test]
 fn an_author_chooses_the_short_form() {
     let run = raft(&[r#""a very long name for a server" "alpha""#, "\"b\"", "\"c\""], "wait 1ms");
-    assert!(drawn_names(&*run, 340.0, true).contains(&"alpha".to_owned()));
+    assert!(drawn_texts(&*run, 340.0, true).1.contains(&"alpha".to_owned()));
     assert!(error_text("protocol raft\nname n1 \"east\" \"n2\"").contains("already has a meaning"));
     assert!(error_text(&format!("protocol raft\nname n1 \"{}\"", "x".repeat(65))).contains("65 characters"));
 }
