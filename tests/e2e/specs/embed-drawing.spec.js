@@ -113,7 +113,7 @@ test("a paused node is marked, and a crashed node shows its durable log", async 
   await widget.evaluate((element) => element.intervene({ crash: { node: 2 } }));
   await expect(party(widget, "n3")).toHaveAccessibleName(/^n3, crashed/);
   // Each of the five logs still has its entry, and the bar that says that it is on disk.
-  await expect(widget.locator('.stage [data-key="parties"] .tile')).toHaveCount(5);
+  await expect(widget.locator('.stage [data-key="parties"] .value', { hasText: "no-op" })).toHaveCount(5);
   await expect(widget.locator('.stage [data-key="parties"] .on-disk')).toHaveCount(5);
   await widget.evaluate((element) => element.setAttribute("drawing", "network"));
   await expect(party(widget, "n3").locator(".log-cell").first()).toBeVisible();
