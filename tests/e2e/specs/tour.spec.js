@@ -1,4 +1,4 @@
-// The tour of Raft in Watch: its stops, the command box, forks and links.
+// The tours in Watch: their stops, the command box, forks and links.
 
 import { addressWritten, chooseItem, expect, expectNoAxeViolations, openPage, settled, test } from "../support/lamplight.js";
 
@@ -85,6 +85,18 @@ test("dragging the track moves through the tour, and another scenario ends it", 
   await page.goBack();
   await expect(place(page)).toHaveText("10 of 25");
 });
+
+for (const [protocol, stops, headline] of [["paxos", 10, "“tea” is chosen."], ["two-phase-commit", 14, "no money moves"]]) {
+  test(`Next follows the tour of ${protocol} to its end`, async ({ page }) => {
+    await openPage(page, `./?tour=${protocol}`);
+    for (let stop = 2; stop <= stops; stop += 1) {
+      await button(page, "Next").click();
+      await expect(place(page)).toHaveText(`${stop} of ${stops}`);
+    }
+    await expect(page.locator(".headline")).toContainText(headline);
+    await expect(page.locator(".toast")).toHaveCount(0);
+  });
+}
 
 test.describe("on a phone", () => {
   test.use({ viewport: { width: 375, height: 667 }, hasTouch: true, locale: "zh-CN", colorScheme: "dark" });
