@@ -464,7 +464,7 @@ pub trait Workbench {
         super::verdict::Review::default()
     }
 
-    /// See [`Portray::ACCESSES`](super::Portray::ACCESSES).
+    /// The accesses that its [`Portray::PROGRAM`](super::Portray::PROGRAM) reports.
     #[doc(hidden)]
     fn accesses(&self) -> Option<serde_json::Value> {
         None

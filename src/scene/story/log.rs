@@ -119,7 +119,7 @@ pub(super) struct Log {
     pub losses: Vec<(Loss, bool)>,
     /// What the steps concern, by step index.
     pub topics: Vec<(u32, Topic)>,
-    /// See [`Portray::RUNS_PROGRAM`].
+    /// Whether the protocol has a [`Portray::PROGRAM`].
     pub is_program: bool,
     /// Whether a program runs under a steady workload. Such a run was not shrunk, so most of its steps are unrelated.
     pub is_busy: bool,
