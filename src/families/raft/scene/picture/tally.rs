@@ -41,14 +41,14 @@ pub(super) fn of_cluster(now: &Situation<'_>) -> Block {
         return of_contenders(now);
     }
     // In reverse, each tally of three is below its own node on a phone.
-    let tallies = now.moment.node_ids().rev().map(|id| Block::row(of_node(now, id, true)));
+    let tallies = now.moment.node_ids().rev().map(|id| Block::row(of_node(now, id)));
     Block::wrap(TALLY_WIDTH, tallies.collect())
 }
 
 /// A follower counts nothing, but keeps the room for it.
-fn of_node(now: &Situation<'_>, id: NodeId, is_named: bool) -> Vec<Block> {
+fn of_node(now: &Situation<'_>, id: NodeId) -> Vec<Block> {
     match now.moment.cluster.node(id).filter(|node| node.role() != Role::Follower) {
-        Some(node) => tallies(now, node, is_named),
+        Some(node) => tallies(now, node),
         None => vec![blank()],
     }
 }
@@ -59,11 +59,10 @@ fn of_contenders(now: &Situation<'_>) -> Block {
     let joint = askers.iter().copied().find(|node| node.configuration().is_joint());
     // They keep their sides when the rival wins.
     askers.sort_by_key(|node| node.id());
-    let named = |node: &Server| tallies(now, node, true);
     Block::row(match joint {
-        Some(node) => named(node),
+        Some(node) => tallies(now, node),
         None if now.subject.is_none() => vec![blank()],
-        None => askers.into_iter().flat_map(named).collect(),
+        None => askers.into_iter().flat_map(|node| tallies(now, node)).collect(),
     })
 }
 
@@ -71,16 +70,13 @@ fn blank() -> Block {
     Slots::default().titled("").block()
 }
 
-fn tallies(now: &Situation<'_>, node: &Server, is_named: bool) -> Vec<Block> {
+fn tallies(now: &Situation<'_>, node: &Server) -> Vec<Block> {
     let configuration = node.configuration();
     let count = count(now, node);
     if !now.moment.shows(count.part) && count.lost.is_empty() {
         return vec![blank()];
     }
     let heading = |title: &str| {
-        if !is_named {
-            return Label::from(title);
-        }
         let named =
             now.moment.label(|names| say!(now.lang, "{}: {title}", "{}：{title}", names.of(node.id())));
         named.or_else(title)
