@@ -55,6 +55,15 @@ impl Page {
         self.tour = Some(request.protocol.clone());
         self.set_mode(Mode::Watch).await;
         self.resume_tour(request.place.clone()).await;
+        let has_fork = self.shown_tour().is_some_and(|tour| tour.fork.is_some());
+        if matches!(request.place, TourPlace::Fork { .. }) && !has_fork {
+            let text = word!(
+                self.ui.lang,
+                "The run in this link could not be read, so the tour starts from its beginning.",
+                "无法读取链接中的运行，导览将从头开始。"
+            );
+            self.toast(text.to_owned());
+        }
     }
 
     pub(super) async fn back_to_tour(&mut self) -> bool {

@@ -46,6 +46,13 @@ pub(crate) fn TourBar(TourBarProps { ui, tour, is_playing }: &TourBarProps) -> H
             </button>
         }
     };
+    // That button disappears, and the keyboard's focus would go with it. A key makes a click of 0 presses.
+    let back_to_tour = ui.on(Ask::BackToTour).reform(|event: MouseEvent| {
+        if let Some(next) = dom::find(".tour-next").filter(|_| event.detail() == 0) {
+            dom::focus(&next);
+        }
+        event
+    });
     html! {
         <section class="tour-bar" aria-label={word!(lang, "Tour controls", "导览控制")}>
             <div class="tour-buttons" onclick={Callback::from(|event: MouseEvent| dom::let_go(&event))}>
@@ -56,7 +63,7 @@ pub(crate) fn TourBar(TourBarProps { ui, tour, is_playing }: &TourBarProps) -> H
             <Track ui={ui.clone()} tour={tour.clone()} />
             <div class="tour-place">
                 if tour.fork.is_some() {
-                    <button type="button" class="strong" onclick={ui.on(Ask::BackToTour)}>{ word!(lang, "Back to the tour", "回到导览") }</button>
+                    <button type="button" class="strong" onclick={back_to_tour}>{ word!(lang, "Back to the tour", "回到导览") }</button>
                 } else {
                     <span>{ count(tour, ui) }</span>
                 }

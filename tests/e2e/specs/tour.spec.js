@@ -1,5 +1,6 @@
 // The tours in Watch: their stops, the command box, forks and links.
 
+import { openInFirefox } from "../support/firefox.js";
 import { addressWritten, chooseItem, expect, expectNoAxeViolations, openPage, settled, test } from "../support/lamplight.js";
 
 test.use({ startsInInspect: false, viewport: { width: 1366, height: 650 }, reducedMotion: "reduce" });
@@ -64,7 +65,8 @@ test("a reader's own value survives a crash of the leader, and a link keeps that
   await addressWritten(page);
   await page.reload();
   await expect(stage(page)).toContainText("✓ <b>tea");
-  await button(page, "Back to the tour").click();
+  await button(page, "Back to the tour").press("Enter");
+  await expect(button(page, "Next")).toBeFocused();
   await expect(place(page)).toHaveText("5 of 25");
   await expect(stage(page)).not.toContainText("tea");
 });
@@ -84,6 +86,30 @@ test("dragging the track moves through the tour, and another scenario ends it", 
   await expect(page).not.toHaveURL(/tour=/);
   await page.goBack();
   await expect(place(page)).toHaveText("10 of 25");
+});
+
+test("a link with a damaged fork says so, and opens the tour", async ({ page }) => {
+  await openPage(page, "./?tour=raft&stop=5&fork=42#run=3.damaged");
+  await expect(page.locator(".toast")).toContainText("could not be read");
+  await expect(place(page)).toHaveText("1 of 25");
+});
+
+test("the track and the command box work in Firefox", async ({ firefox, site }) => {
+  const problems = [];
+  const page = await openInFirefox(firefox, new URL("?tour=raft", site.url).href, problems, { width: 1366, height: 650 });
+  const text = (selector) => page.evaluate((selector) => document.querySelector(selector)?.textContent ?? "", selector);
+  await expect.poll(() => text(".tour-place")).toBe("1 of 25");
+  const { x, y, width, height } = await (await page.$(".tour-track")).boundingBox();
+  await page.mouse.move(x + 12, y + height / 2);
+  await page.mouse.down();
+  await page.mouse.move(x + width / 2, y + height / 2, { steps: 12 });
+  await page.mouse.up();
+  await expect.poll(() => text(".tour-place")).toBe("10 of 25");
+  await page.$eval(".command-box input", (input) => (input.focus(), input.select()));
+  await page.keyboard.type("put x tea\n");
+  await expect.poll(() => text(".stage")).toContain("x=tea");
+  expect(await text(".tour-place")).toBe("Back to the tour");
+  expect(problems).toEqual([]);
 });
 
 for (const [protocol, stops, headline] of [["paxos", 10, "“tea” is chosen."], ["two-phase-commit", 14, "no money moves"]]) {
