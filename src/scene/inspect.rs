@@ -20,24 +20,24 @@ use crate::{say, word};
 /// The most records of a disk that the table shows: the last ones.
 const RECORDS_SHOWN: usize = 12;
 
-/// How a node's timers are listed.
+/// Who gets a node's fields.
 #[derive(Clone, Copy)]
-pub(super) enum TimerRows {
-    /// One field for each timer: scripts look them up by key.
-    Each,
-    /// One field for each kind, with the count and the next deadline.
-    PerKind,
+pub(super) enum Audience {
+    /// It gets addresses, and one field for each timer, which it looks up by key.
+    Program,
+    /// They get names, and one field for each kind of timer, with the count and the next deadline.
+    Reader,
 }
 
 pub(super) fn inspect<P: Portray>(
     run: &OpenRun<P>,
     selection: Selection,
-    rows: TimerRows,
+    audience: Audience,
     lang: Lang,
 ) -> Option<Inspection> {
     let cluster = run.history.cluster();
     match selection {
-        Selection::Party(Address::Node(node)) => node_inspection(run, node, rows, lang),
+        Selection::Party(Address::Node(node)) => node_inspection(run, node, audience, lang),
         Selection::Party(Address::Client(client)) => {
             let client = cluster.clients().get(client.index())?;
             let names = run.names(lang);
@@ -76,21 +76,26 @@ pub(super) fn inspect<P: Portray>(
 fn node_inspection<P: Portray>(
     run: &OpenRun<P>,
     node: NodeId,
-    rows: TimerRows,
+    audience: Audience,
     lang: Lang,
 ) -> Option<Inspection> {
     let cluster = run.history.cluster();
     let options = &cluster.setup().options;
     let host = cluster.host(node)?;
     let name = P::name_of(node, options, lang);
+    let names = run.names(lang);
+    let fields_of = |process: &P| match audience {
+        Audience::Program => process.fields(options, lang),
+        Audience::Reader => process.named_fields(options, &names),
+    };
     let mut fields = Vec::new();
     let role = match cluster.node(node) {
         Some(process) => {
-            fields = process.fields(options, lang);
+            fields = fields_of(process);
             let before =
                 run.detail.as_ref().filter(|(_, _, detail)| detail.party == Some(Address::Node(node)));
             if let Some(before) = before.and_then(|(_, _, detail)| detail.before.as_ref()) {
-                mark_changes(&mut fields, &before.fields(options, lang));
+                mark_changes(&mut fields, &fields_of(before));
             }
             P::share_fields(&mut fields, lang);
             process.portrait(node, options, lang).role
@@ -109,8 +114,8 @@ fn node_inspection<P: Portray>(
         let value = format!("{sign}{}, {drift_ppm} ppm", time(skew_us.unsigned_abs(), lang));
         fields.push(Field::new("clock", word!(lang, "clock", "时钟"), value));
     }
-    fields.extend(timer_fields(cluster, node, rows, lang));
-    let role_name = run.names(lang).role(node).filter(|role| *role != name);
+    fields.extend(timer_fields(cluster, node, audience, lang));
+    let role_name = names.role(node).filter(|role| *role != name);
     Some(Inspection { title: title(role_name, &name, &role), fields })
 }
 
@@ -124,7 +129,12 @@ fn title(role_name: Option<String>, address: &str, state: &str) -> String {
 }
 
 /// Several timers of a kind can run side by side, so their keys are numbered. A folded row has the key of the first.
-fn timer_fields<P: Portray>(cluster: &Cluster<P>, node: NodeId, rows: TimerRows, lang: Lang) -> Vec<Field> {
+fn timer_fields<P: Portray>(
+    cluster: &Cluster<P>,
+    node: NodeId,
+    audience: Audience,
+    lang: Lang,
+) -> Vec<Field> {
     let Some(host) = cluster.host(node) else { return Vec::new() };
     let mut counts: SortedMap<&str, usize> = SortedMap::new();
     let mut fields = Vec::new();
@@ -133,10 +143,10 @@ fn timer_fields<P: Portray>(cluster: &Cluster<P>, node: NodeId, rows: TimerRows,
         let number = counts.get(&kind).map_or(1, |earlier| earlier + 1);
         counts.insert(kind, number);
         let alike = || host.timers.iter().filter(|other| trace::timer_name::<P>(other.timer) == kind);
-        let (shown, count) = match rows {
-            TimerRows::Each => (running, 1),
-            TimerRows::PerKind if number > 1 => continue,
-            TimerRows::PerKind => {
+        let (shown, count) = match audience {
+            Audience::Program => (running, 1),
+            Audience::Reader if number > 1 => continue,
+            Audience::Reader => {
                 (alike().min_by_key(|other| other.due_us).unwrap_or(running), alike().count())
             }
         };

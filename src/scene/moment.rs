@@ -204,9 +204,9 @@ fn bug(broken: &[&RuleName], text: fn(&str, Lang) -> Option<&'static str>, lang:
     let (rule, others) = broken.split_first()?;
     let more = if others.is_empty() { String::new() } else { format!(" (+{})", others.len()) };
     let sentence = text(rule.name, lang).unwrap_or(rule.meaning).trim();
-    // A rule's name is English, so the short Chinese form is the sentence without its source.
+    // A rule's name is English, so Chinese has nothing shorter than the sentence.
     let brief = match lang.language {
-        crate::lang::Language::Zh => sentence.split('（').next().unwrap_or(sentence).to_owned(),
+        crate::lang::Language::Zh => sentence.to_owned(),
         _ => rule.name.replace('_', " "),
     };
     Some(Label::or(

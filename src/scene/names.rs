@@ -94,7 +94,7 @@ pub fn named_stage(mut stage: Stage, roles: &Naming, lang: Lang) -> Stage {
     stage
 }
 
-/// The tables with role names for the rows that are named after a node, for a reader. Programs look rows up by address.
+/// The tables with role names for the rows and columns that are named after a node, for a reader. Programs look rows up by address.
 pub fn named_tables(mut tables: Vec<Table>, roles: &Naming, lang: Lang) -> Vec<Table> {
     let usual = roles.with_given(&[]);
     for row in tables.iter_mut().flat_map(|table| &mut table.rows) {
@@ -103,6 +103,19 @@ pub fn named_tables(mut tables: Vec<Table>, roles: &Naming, lang: Lang) -> Vec<T
         });
         if let Some(name) = address.and_then(|address| name(address, roles, lang)) {
             name.clone_into(&mut row.name);
+        }
+    }
+    for table in &mut tables {
+        // The columns of a table of keys have a user's text, but its rows are the machines.
+        let has_machine_rows = table
+            .rows
+            .iter()
+            .any(|row| row.address.is_some_and(|it| name(it, roles, lang) == Some(&row.name)));
+        for column in table.columns.iter_mut().filter(|_| !has_machine_rows) {
+            let named = roles.given().find(|(address, _)| address.to_string() == *column);
+            if let Some(name) = named.and_then(|(_, forms)| forms.first()) {
+                column.clone_from(name);
+            }
         }
     }
     tables

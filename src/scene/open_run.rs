@@ -593,12 +593,12 @@ impl<P: Portray> Workbench for OpenRun<P> {
 
     fn inspect(&mut self, selection: Selection, lang: Lang) -> Option<Inspection> {
         self.refresh_detail();
-        inspect::inspect(self, selection, inspect::TimerRows::Each, lang)
+        inspect::inspect(self, selection, inspect::Audience::Program, lang)
     }
 
     fn inspect_folded(&mut self, selection: Selection, lang: Lang) -> Option<Inspection> {
         self.refresh_detail();
-        inspect::inspect(self, selection, inspect::TimerRows::PerKind, lang)
+        inspect::inspect(self, selection, inspect::Audience::Reader, lang)
     }
 
     fn causes_within(&mut self, cursor: u32, lang: Lang, steps_max: usize) -> Option<Vec<Cause>> {

@@ -469,6 +469,12 @@ pub trait Portray: Presets {
         Self::FACTS.iter().map(fact).collect()
     }
 
+    /// [`Portray::fields`] for a reader, with the run's names for the machines in them.
+    #[doc(hidden)]
+    fn named_fields(&self, options: &Self::Options, names: &dyn Names) -> Vec<Field> {
+        self.fields(options, names.lang())
+    }
+
     /// Logs, state machine and the like of all nodes.
     fn tables(_nodes: &[Option<Self>], _options: &Self::Options, _lang: Lang) -> Vec<Table> {
         Vec::new()

@@ -297,7 +297,7 @@ pub trait Workbench {
     /// The fields of what is selected, with what the step at the cursor changed.
     fn inspect(&mut self, selection: Selection, lang: Lang) -> Option<Inspection>;
 
-    /// The same for a reader: a node's timers of one kind share a field, with their count and the next deadline.
+    /// The same for a reader: machines have their names, and a node's timers of one kind share a field, with their count and the next deadline.
     #[doc(hidden)]
     fn inspect_folded(&mut self, selection: Selection, lang: Lang) -> Option<Inspection> {
         self.inspect(selection, lang)

@@ -77,7 +77,7 @@ fn peer<P: Protocol>(moment: &Moment<'_, Node<P>>, node: NodeId) -> Peer {
     let value = first.and_then(|index| moment.cluster.node(node)?.field_text(index));
     let value = Label::or(compact(&value.unwrap_or_default()), "");
     let (role, detail) = if role.is_empty() { (value, role) } else { (role, value) };
-    let (address, name) = (Address::Node(node), node.to_string());
+    let (address, name) = (Address::Node(node), Label::of_address(node));
     Peer { address, name, role, detail, tone, tag: Label::default(), tag_tone: Tone::Plain }
 }
 

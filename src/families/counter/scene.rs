@@ -32,7 +32,7 @@ impl Portray for Counter {
             let portrait = moment.state(id).map(|node| node.portrait(id, moment.options(), lang));
             Peer {
                 address: Address::Node(id),
-                name: id.to_string(),
+                name: Label::of_address(id),
                 tone: portrait.as_ref().map_or(Tone::Absent, |it| it.tone),
                 role: Label::or(portrait.as_ref().map_or("", |it| &it.role), ""),
                 detail: Label::or(portrait.as_ref().map_or("", |it| &it.figure), ""),

@@ -85,13 +85,23 @@ fn ring(moment: &Moment) -> Block {
     Block::row(vec![ring, Block { is_blank: true, ..strut.block().width(0) }]).gaps(0, 0)
 }
 
+/// A tape counts its nodes from 0. A name with that number is shortened to it.
+fn name(moment: &Moment, node: NodeId) -> Label {
+    let number = node.0.to_string();
+    match Foreign::role_name(node, moment.options(), moment.lang) {
+        Some(name) if name.ends_with(&number) => Label::or(name, number),
+        Some(name) => name.into(),
+        None => Label::of_address(node),
+    }
+}
+
 fn peer(moment: &Moment, node: NodeId) -> Peer {
     let portrait = moment.cluster.node(node).map(|it| it.portrait(node, moment.options(), moment.lang));
     let (role, detail, tone) =
         portrait.map_or((String::new(), String::new(), Tone::Plain), |it| (it.role, it.figure, it.tone));
     Peer {
         address: Address::Node(node),
-        name: Foreign::role_name(node, moment.options(), moment.lang).unwrap_or_else(|| node.to_string()),
+        name: name(moment, node),
         role: if role.is_empty() { word!(moment.lang, "running", "运行中").into() } else { role.into() },
         detail: detail.into(),
         tone,

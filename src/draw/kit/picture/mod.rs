@@ -164,6 +164,17 @@ impl Label {
         Label::of_forms(forms.to_vec()).or_else("")
     }
 
+    /// An address, or only its number where that does not fit.
+    #[doc(hidden)]
+    pub fn of_address(machine: impl Into<Address>) -> Label {
+        let address = machine.into();
+        let index = match address {
+            Address::Node(node) => node.index(),
+            Address::Client(client) => client.index(),
+        };
+        Label::or(address.to_string(), (index + 1).to_string())
+    }
+
     /// Adds a last form, for where no other fits.
     #[doc(hidden)]
     pub fn or_else(&self, last: &str) -> Label {

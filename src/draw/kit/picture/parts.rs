@@ -165,7 +165,7 @@ impl Figure {
 #[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
 pub struct Peer {
     pub address: Address,
-    pub name: String,
+    pub name: Label,
     /// A word, such as `follower`.
     pub role: Label,
     /// A figure, such as `term 3`.
@@ -231,7 +231,7 @@ pub struct RingStop {
     pub position: u16,
     /// A machine is a disc with its name inside. Anything else, such as a key, is a diamond with its name outside.
     pub address: Option<Address>,
-    pub name: String,
+    pub name: Label,
     pub tone: Tone,
     /// A line outside the ring, such as `replica 2`.
     pub caption: Label,

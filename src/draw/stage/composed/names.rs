@@ -16,11 +16,9 @@ impl<'a> Sheet<'a> {
         if let [address] = addresses { self.frame.annotations.given_name(*address) } else { None }
     }
 
-    /// Writes the longest form of a machine's name that fits into its disc. Without a given name, `n12` or `node 12` is shortened to its number.
-    pub(super) fn name_disc(&mut self, address: Address, usual: &str, at: Point, room: f64) {
-        let number = usual.rsplit(|letter: char| !letter.is_ascii_digit()).next().unwrap_or_default();
-        let usual = Label::or(usual, number);
-        let name = self.given_name(&[address]).unwrap_or(&usual);
+    /// Writes the longest form of a machine's name that fits into its disc.
+    pub(super) fn name_disc(&mut self, address: Address, usual: &Label, at: Point, room: f64) {
+        let name = self.given_name(&[address]).unwrap_or(usual);
         let mut forms =
             [(name.text.as_str(), TITLE)].into_iter().chain(name.forms().map(|form| (form, TEXT)));
         if let Some((form, font)) = forms.find(|(form, font)| !form.is_empty() && font.width(form) <= room) {

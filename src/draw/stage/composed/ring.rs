@@ -85,7 +85,7 @@ pub(super) fn draw(sheet: &mut Sheet<'_>, ring: &Ring, rect: Rect) {
         taken.push(area);
         let Some(address) = stop.address else {
             sheet.marks.add(Symbol::Glyph(Glyph::Diamond, stop.tone));
-            sheet.push(tiles::glyph(Glyph::Diamond, stop.tone, *place, 6.5).tooltip(&stop.name));
+            sheet.push(tiles::glyph(Glyph::Diamond, stop.tone, *place, 6.5).tooltip(&stop.name.text));
             continue;
         };
         machine::draw(sheet, &[address], area, Look::disc(stop.tone), |sheet| {
@@ -126,7 +126,7 @@ fn label(
 ) {
     // A disc has room for little of a script's name, so that is repeated beside it.
     let name = match stop.address {
-        None => Some(BOLD.fit(&stop.name, 90.0)),
+        None => Some(fit(&stop.name, BOLD, 90.0)),
         Some(address) => {
             sheet.given_name(&[address]).map(|name| fit(name, BOLD, if sheet.is_wide { 130.0 } else { 80.0 }))
         }

@@ -467,6 +467,10 @@ impl<V: Staged> Portray for Node<V> {
         fields(self.into(), &Roles::<Self>::new(options, lang))
     }
 
+    fn named_fields(&self, _: &Self::Options, names: &dyn Names) -> Vec<Field> {
+        fields(self.into(), names)
+    }
+
     fn omit_recovery(tables: &mut [Table], crashed: NodeId) {
         tables::omit_recovery(tables, crashed);
     }

@@ -16,9 +16,13 @@ pub(super) fn role(node: NodeId, lang: Lang) -> Role {
 }
 
 /// n2 is bank A. Banks after Z go by their address.
-pub(super) fn bank(site: NodeId, lang: Lang) -> Role {
+pub(super) fn letter(site: NodeId) -> String {
     let letter = site.index().checked_sub(1).and_then(|at| ('A'..='Z').nth(at));
-    let name = letter.map_or_else(|| site.to_string(), String::from);
+    letter.map_or_else(|| site.to_string(), String::from)
+}
+
+pub(super) fn bank(site: NodeId, lang: Lang) -> Role {
+    let name = letter(site);
     Role::member(say!(lang, "bank {name}", "银行 {name}"), word!(lang, "banks", "家银行"))
 }
 

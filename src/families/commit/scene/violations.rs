@@ -4,15 +4,18 @@ use lamplight_scene::Lang;
 use lamplight_scene::names::Names;
 use lamplight_scene::{say, word};
 
+use super::beats::violated_transaction;
 use super::causes::outcome_text;
-use crate::protocol::{COORDINATOR, CommitViolation};
+use crate::protocol::{COORDINATOR, CommitViolation, TransactionId};
 
 /// The invariant's name, and the two facts that contradict each other.
 pub(super) fn text(violation: &CommitViolation, names: &dyn Names) -> (String, String) {
     use CommitViolation as V;
     let lang = names.lang();
+    let tag = |t: &TransactionId| violated_transaction(*t, names);
     let facts = match violation {
         V::SplitDecision { transaction: t, first, decided, second } => {
+            let t = tag(t);
             let first = names.of(*first);
             let second = names.of(*second);
             let other = outcome_text(decided.opposite(), lang);
@@ -24,6 +27,7 @@ pub(super) fn text(violation: &CommitViolation, names: &dyn Names) -> (String, S
             )
         }
         V::ReversedDecision { transaction: t, node, decided } => {
+            let t = tag(t);
             let node = names.of(*node);
             let decided = outcome_text(*decided, lang);
             say!(
@@ -33,6 +37,7 @@ pub(super) fn text(violation: &CommitViolation, names: &dyn Names) -> (String, S
             )
         }
         V::CommittedWithoutVote { transaction: t, by, missing, voted_no: true } => {
+            let t = tag(t);
             let by = names.of(*by);
             let missing = names.of(*missing);
             say!(
@@ -42,6 +47,7 @@ pub(super) fn text(violation: &CommitViolation, names: &dyn Names) -> (String, S
             )
         }
         V::CommittedWithoutVote { transaction: t, by, missing, voted_no: false } => {
+            let t = tag(t);
             let by = names.of(*by);
             let missing = names.of(*missing);
             say!(
@@ -51,7 +57,7 @@ pub(super) fn text(violation: &CommitViolation, names: &dyn Names) -> (String, S
             )
         }
         V::NotSerialisable { circle } => {
-            let circle: Vec<String> = circle.iter().chain(circle.first()).map(ToString::to_string).collect();
+            let circle: Vec<String> = circle.iter().chain(circle.first()).map(tag).collect();
             let circle = circle.join(" → ");
             say!(
                 lang,
@@ -60,6 +66,7 @@ pub(super) fn text(violation: &CommitViolation, names: &dyn Names) -> (String, S
             )
         }
         V::DirtyRead { reader, writer, site } => {
+            let (reader, writer) = (tag(reader), tag(writer));
             let site = names.of(*site);
             say!(
                 lang,
@@ -68,6 +75,7 @@ pub(super) fn text(violation: &CommitViolation, names: &dyn Names) -> (String, S
             )
         }
         V::LostDecision { transaction: t, node, decided } if *node != COORDINATOR => {
+            let t = tag(t);
             let node = names.of(*node);
             let decided = outcome_text(*decided, lang);
             say!(
@@ -77,6 +85,7 @@ pub(super) fn text(violation: &CommitViolation, names: &dyn Names) -> (String, S
             )
         }
         V::LostDecision { transaction: t, node, decided } => {
+            let t = tag(t);
             let node = names.of(*node);
             let decided = outcome_text(*decided, lang);
             say!(
@@ -86,6 +95,8 @@ pub(super) fn text(violation: &CommitViolation, names: &dyn Names) -> (String, S
             )
         }
         V::LostWrite { site, key, committed, found: Some(found) } => {
+            let found = tag(found);
+            let committed = tag(committed);
             let site = names.of(*site);
             say!(
                 lang,
@@ -94,6 +105,7 @@ pub(super) fn text(violation: &CommitViolation, names: &dyn Names) -> (String, S
             )
         }
         V::LostWrite { site, key, committed, found: None } => {
+            let committed = tag(committed);
             let site = names.of(*site);
             say!(
                 lang,
@@ -102,6 +114,7 @@ pub(super) fn text(violation: &CommitViolation, names: &dyn Names) -> (String, S
             )
         }
         V::TwoOutcomes { client, request, first, decided, second, outcome } => {
+            let (first, second) = (tag(first), tag(second));
             let number = request.0;
             let (decided, outcome) = (outcome_text(*decided, lang), outcome_text(*outcome, lang));
             say!(
@@ -112,6 +125,7 @@ pub(super) fn text(violation: &CommitViolation, names: &dyn Names) -> (String, S
         }
         // The monitor first counts the locks after the step of the vote, when they may already be gone.
         V::LockReleasedInDoubt { transaction: t, site, held, left } if left == held => {
+            let t = tag(t);
             let site = names.of(*site);
             say!(
                 lang,
@@ -120,6 +134,7 @@ pub(super) fn text(violation: &CommitViolation, names: &dyn Names) -> (String, S
             )
         }
         V::LockReleasedInDoubt { transaction: t, site, held, left } if left > held => {
+            let t = tag(t);
             let site = names.of(*site);
             say!(
                 lang,
@@ -128,6 +143,7 @@ pub(super) fn text(violation: &CommitViolation, names: &dyn Names) -> (String, S
             )
         }
         V::LockReleasedInDoubt { transaction: t, site, held, left } => {
+            let t = tag(t);
             let site = names.of(*site);
             say!(
                 lang,

@@ -29,11 +29,11 @@ fn tone_of(ballot: Ballot) -> Tone {
 }
 
 /// Names of nodes, or a dash where there are none.
-fn set_text(nodes: NodeSet) -> String {
+fn set_text(nodes: NodeSet, names: &dyn lamplight_scene::names::Names) -> String {
     if nodes.is_empty() {
         return "–".to_owned();
     }
-    nodes.iter().map(|node| node.to_string()).collect::<Vec<_>>().join(" ")
+    nodes.iter().map(|node| names.of(node)).collect::<Vec<_>>().join(" ")
 }
 
 /// A ballot as a fact.

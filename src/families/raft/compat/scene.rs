@@ -123,7 +123,7 @@ impl Portray for Raft {
     }
 
     fn fields(&self, options: &Options, lang: Lang) -> Vec<Field> {
-        scene::fields(self, &options.widen_without_logs(), lang)
+        scene::fields(self, &options.widen_without_logs(), &lang)
     }
 
     fn share_fields(fields: &mut Vec<Field>, lang: Lang) {

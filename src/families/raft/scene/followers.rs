@@ -3,6 +3,7 @@
 use lamplight_protocol::NodeId;
 use lamplight_scene::lang::Lang;
 use lamplight_scene::model::{Cell, Field, Row, Table, Tone};
+use lamplight_scene::names::Names;
 use lamplight_scene::{say, word};
 use lamplight_sim::Address;
 
@@ -20,8 +21,9 @@ const KEY: &str = "progress ";
 /// A field for each follower.
 pub(super) fn fields<P: LogPayload<Store>>(
     node: &Group<Store, P>,
-    lang: Lang,
+    names: &dyn Names,
 ) -> impl Iterator<Item = Field> {
+    let lang = names.lang();
     (0..100).map(NodeId).filter_map(move |follower| {
         let progress = node.progress(follower)?;
         let state = match &progress.state {
@@ -30,7 +32,7 @@ pub(super) fn fields<P: LogPayload<Store>>(
             ProgressState::Snapshot(_) => word!(lang, "snapshot", "快照"),
         };
         let (matched, next) = (progress.match_index, progress.next_index);
-        let name = say!(lang, "progress of {follower}", "{follower} 的进度");
+        let name = say!(lang, "progress of {}", "{} 的进度", names.of(follower));
         let value = say!(
             lang,
             "matchIndex {matched}, nextIndex {next}, {state}",

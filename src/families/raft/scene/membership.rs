@@ -106,11 +106,12 @@ pub(super) fn quorum_name(tone: Tone, lang: Lang) -> Option<&'static str> {
 pub(super) fn fields<P: LogPayload<Store>>(
     node: &Group<Store, P>,
     has_spares: bool,
-    lang: Lang,
+    names: &dyn Names,
 ) -> Vec<Field> {
+    let lang = names.lang();
     let mut fields = Vec::new();
     if has_spares || node.configuration_index() > 0 {
-        let text = configuration_text(node.configuration(), &lang);
+        let text = configuration_text(node.configuration(), names);
         fields.push(Field::new("configuration", word!(lang, "configuration", "配置"), text).hint(word!(
             lang,
             "the latest configuration in its log, committed or not",
@@ -118,7 +119,7 @@ pub(super) fn fields<P: LogPayload<Store>>(
         )));
     }
     if let Some(requested) = node.requested_configuration() {
-        let text = configuration_text(requested, &lang);
+        let text = configuration_text(requested, names);
         fields.push(
             Field::new("requested_configuration", word!(lang, "requested", "请求的配置"), text).hint(word!(
                 lang,

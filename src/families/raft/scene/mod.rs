@@ -102,10 +102,6 @@ pub(super) fn entry_text<P: LogPayload<Store>>(entry: &EntryOf<P>) -> String {
     }
 }
 
-fn or_none(node: Option<NodeId>) -> String {
-    node.map_or_else(|| "–".to_owned(), |node| node.to_string())
-}
-
 impl Portray for Server {
     type Headline = ServerHeadline;
 
@@ -307,7 +303,11 @@ impl Portray for Server {
     }
 
     fn fields(&self, options: &Options, lang: Lang) -> Vec<Field> {
-        fields(self, options, lang)
+        fields(self, options, &lang)
+    }
+
+    fn named_fields(&self, options: &Options, names: &dyn Names) -> Vec<Field> {
+        fields(self, options, names)
     }
 
     fn share_fields(fields: &mut Vec<Field>, lang: Lang) {
@@ -448,8 +448,10 @@ pub(crate) fn portrait<P: LogPayload<Store>>(node: &Group<Store, P>, lang: Lang)
 pub(crate) fn fields<P: LogPayload<Store>>(
     node: &Group<Store, P>,
     options: &Options,
-    lang: Lang,
+    names: &dyn Names,
 ) -> Vec<Field> {
+    let lang = names.lang();
+    let or_none = |node: Option<NodeId>| node.map_or_else(|| "–".to_owned(), |node| names.of(node));
     let mut fields = vec![
         Field::new("term", word!(lang, "term", "任期"), node.term().to_string()).hint(meaning!(lang, "term")),
         Field::new("voted_for", word!(lang, "votedFor", "votedFor"), or_none(node.voted_for())).hint(word!(
@@ -489,12 +491,12 @@ pub(crate) fn fields<P: LogPayload<Store>>(
                 "此索引及之前的条目已通过 fsync 持久化，崩溃后不会丢失"
             )),
     ];
-    fields.extend(membership::fields(node, options.voters.is_some(), lang));
+    fields.extend(membership::fields(node, options.voters.is_some(), names));
     if let Membership::Out(out) = node.membership() {
         fields.push(Field::new("kept_out", word!(lang, "quarantined", "已停用"), loss_text(out.loss, lang)));
     }
     if let Some(votes) = node.votes() {
-        let list = |nodes| membership::listed(nodes, &lang);
+        let list = |nodes| membership::listed(nodes, names);
         fields.push(Field::new("votes", word!(lang, "votes granted", "赞成票"), list(votes.granted)));
         fields.push(Field::new("refusals", word!(lang, "votes denied", "反对票"), list(votes.refused)));
     }
@@ -509,7 +511,7 @@ pub(crate) fn fields<P: LogPayload<Store>>(
         );
     }
     if node.is_leader() {
-        fields.extend(followers::fields(node, lang));
+        fields.extend(followers::fields(node, names));
     }
     let timeout = node.election_timeout_us();
     if timeout > 0 && !node.is_leader() {

@@ -14,6 +14,7 @@ use super::arrows::plain_arrow;
 use super::machine::{self, Look};
 use super::rect::{Extent, Rect};
 use super::sheet::{Sheet, TEXT, line};
+use crate::kit::picture::Label;
 use crate::kit::picture::spacetime::SpaceTime;
 use crate::list::{Anchor, Item};
 use crate::model::Tone;
@@ -49,7 +50,7 @@ fn lanes(sheet: &mut Sheet<'_>, plane: &Plane<'_>, left: f64) {
         sheet.zones.extend(plain_arrow(&[(name.right(), y), (plane.rect.right(), y)], Paint::Absent));
         let look = Look::card(Tone::Plain, party.node().is_none());
         machine::draw(sheet, &[party], name.area(7.0), look, |sheet| {
-            sheet.name_disc(party, &party.to_string(), name.center(), name.width);
+            sheet.name_disc(party, &Label::of_address(party), name.center(), name.width);
         });
     }
 }

@@ -5,7 +5,13 @@ use lamplight_scene::names::Role;
 use lamplight_scene::{Lang, say, word};
 
 use crate::protocol::paxos_commit::PaxosCommitOptions;
-use crate::scene::roles::bank;
+use crate::scene::roles::{bank, letter};
+
+/// What tells a node from the others of its role.
+pub(super) fn initial(node: NodeId, nodes: u16, options: &PaxosCommitOptions) -> String {
+    let number = options.acceptors(nodes).iter().position(|acceptor| acceptor == node);
+    number.map_or_else(|| letter(node), |at| (at + 1).to_string())
+}
 
 /// An acceptor may also hold accounts, and any acceptor may lead, but it keeps this one name.
 pub(super) fn role(node: NodeId, nodes: u16, options: &PaxosCommitOptions, lang: Lang) -> Role {

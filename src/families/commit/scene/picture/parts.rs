@@ -10,16 +10,11 @@ use lamplight_sim::Address;
 use crate::protocol::{Outcome, TransactionId};
 use crate::scene::beats::transaction_tag;
 use crate::scene::causes::ended_text;
-
-/// The `A` of `bank A`.
-pub(crate) fn initial(name: &str) -> &str {
-    name.rsplit(' ').next().unwrap_or(name)
-}
+use crate::scene::roles;
 
 /// The header of a bank's vote.
 pub(crate) fn voter<P: Portray>(moment: &Moment<'_, P>, site: NodeId) -> Label {
-    let name = moment.names().of(site);
-    moment.name_or(site, Label::or(name.as_str(), initial(&name)))
+    moment.name_or(site, Label::or(moment.names().of(site), roles::letter(site)))
 }
 
 /// An outcome is harm only if another node has reached the opposite one.

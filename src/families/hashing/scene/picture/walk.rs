@@ -86,7 +86,7 @@ impl Walk<'_> {
         let key = RingStop {
             position: 0,
             address: None,
-            name: self.place.key.to_string(),
+            name: self.place.key.to_string().into(),
             tone: Tone::Plain,
             caption: word!(lang, "key", "键").into(),
             tiles: Vec::new(),
@@ -169,7 +169,7 @@ impl Walk<'_> {
             tiles.push(Tile::new(text, Fill::Bare, tone));
         }
         let address = Some(Address::Node(node));
-        let name = node.to_string();
+        let name = Label::of_address(node);
         Some(RingStop { position: self.position(node)?, address, name, tone, caption, tiles })
     }
 

@@ -52,8 +52,8 @@ fn value_text(value: &Value, names: &dyn Names) -> String {
     }
 }
 
-fn node_text(node: Option<NodeId>) -> String {
-    node.map_or_else(|| "–".to_owned(), |node| node.to_string())
+fn node_text(node: Option<NodeId>, names: &dyn Names) -> String {
+    node.map_or_else(|| "–".to_owned(), |node| names.of(node))
 }
 
 /// Those whose accepted ballot for this slot is the one under which the leader has it.
@@ -258,10 +258,15 @@ impl Portray for MultiPaxos {
         reasons::weight(why)
     }
 
-    fn fields(&self, _: &Options, lang: Lang) -> Vec<Field> {
+    fn fields(&self, options: &Options, lang: Lang) -> Vec<Field> {
+        self.named_fields(options, &lang)
+    }
+
+    fn named_fields(&self, _: &Options, names: &dyn Names) -> Vec<Field> {
+        let lang = names.lang();
         let mut fields = vec![
             promised_field(self.promised(), lang),
-            Field::new("leader", word!(lang, "leader", "领导者"), node_text(self.leader()))
+            Field::new("leader", word!(lang, "leader", "领导者"), node_text(self.leader(), names))
                 .hint(meaning!(lang, "leader")),
             Field::new("applied", word!(lang, "applied", "已应用"), self.applied().to_string()).hint(word!(
                 lang,
@@ -306,7 +311,7 @@ impl Portray for MultiPaxos {
                 Field::new(
                     format!("would_promise {}", canvass.ballot),
                     say!(lang, "would promise {}", "愿意承诺 {}", canvass.ballot),
-                    set_text(canvass.would_promise),
+                    set_text(canvass.would_promise, names),
                 )
                 .hint(word!(
                     lang,
@@ -324,7 +329,7 @@ impl Portray for MultiPaxos {
                 fields.push(Field::new(
                     "promised_by",
                     word!(lang, "promised by", "承诺者"),
-                    set_text(preparing.promised_by),
+                    set_text(preparing.promised_by, names),
                 ));
             }
             Role::Leading(leading) => {
@@ -352,7 +357,7 @@ impl Portray for MultiPaxos {
                         Field::new(
                             format!("accepted_by {slot}"),
                             say!(lang, "slot {slot} accepted by", "已接受槽位 {slot}"),
-                            set_text(in_flight.accepted_by),
+                            set_text(in_flight.accepted_by, names),
                         )
                         .hint(value_text(&in_flight.value, &lang)),
                     );

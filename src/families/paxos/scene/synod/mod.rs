@@ -297,7 +297,12 @@ impl Portray for Synod {
         reasons::weight(why)
     }
 
-    fn fields(&self, _: &Options, lang: Lang) -> Vec<Field> {
+    fn fields(&self, options: &Options, lang: Lang) -> Vec<Field> {
+        self.named_fields(options, &lang)
+    }
+
+    fn named_fields(&self, _: &Options, names: &dyn Names) -> Vec<Field> {
+        let lang = names.lang();
         let (acceptor, proposer) = (self.acceptor(), self.proposer());
         let short = |proposal: Option<&Proposal>| proposal.map_or_else(|| "–".to_owned(), proposal_text);
         let mut fields = vec![
@@ -337,7 +342,7 @@ impl Portray for Synod {
                 fields.push(Field::new(
                     "promised_by",
                     word!(lang, "promised by", "承诺者"),
-                    set_text(*promised_by),
+                    set_text(*promised_by, names),
                 ));
                 fields.push(
                     Field::new("reported", word!(lang, "reported", "报告的提案"), short(highest.as_ref()))
@@ -352,7 +357,7 @@ impl Portray for Synod {
                 fields.push(Field::new(
                     "accepted_by",
                     word!(lang, "accepted by", "已接受的节点"),
-                    set_text(*accepted_by),
+                    set_text(*accepted_by, names),
                 ));
             }
             _ => {}
@@ -362,7 +367,7 @@ impl Portray for Synod {
             fields.push(Field::new(
                 format!("votes {proposal}"),
                 say!(lang, "votes for {proposal}", "{proposal} 的票"),
-                set_text(votes.by),
+                set_text(votes.by, names),
             ));
         }
         fields

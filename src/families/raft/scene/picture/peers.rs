@@ -26,7 +26,7 @@ pub(super) fn peer(now: &Situation<'_>, id: NodeId) -> Peer {
     let (tag, tag_tone) = now.moment.cluster.node(id).and_then(|node| tag(now, node)).unzip();
     Peer {
         address: Address::Node(id),
-        name: id.to_string(),
+        name: Label::of_address(id),
         role,
         detail: Label::or(detail.unwrap_or_default(), ""),
         tone,

@@ -50,7 +50,7 @@ fn peer(group: &Group, &Subject { id, truth, .. }: &Subject) -> Peer {
     };
     Peer {
         address: Address::Node(id),
-        name: id.to_string(),
+        name: Label::of_address(id),
         role,
         detail,
         tone: if truth == Truth::Up { Tone::Member } else { truth.tone() },

@@ -51,7 +51,7 @@ pub(super) fn peers(ensemble: &Ensemble<'_>) -> Vec<Peer> {
             .map(|it| say!(ensemble.lang, "epoch {}", "纪元 {}", it.current_epoch()));
         Peer {
             address: Address::Node(id),
-            name: id.to_string(),
+            name: Label::of_address(id),
             role: role.into(),
             detail: Label::or(epoch.unwrap_or_default(), ""),
             tone,

@@ -58,7 +58,8 @@ pub(super) fn tallies(moment: &Moment<'_, PaxosCommit>, voters: &[NodeId]) -> Ve
         let slots = (0..quorum).map(|at| Content::from((at < support).then(|| tile.clone())).into());
         let label = if voters.last() == Some(site) { word!(lang, "majority", "多数派") } else { "" };
         let threshold = Some((quorum, label.into()));
-        let voter = moment.brief_name(*site, VOTER_CHARS_MAX, parts::initial(&moment.names().of(*site)));
+        let initial = super::super::roles::initial(*site, moment.cluster.setup().nodes, moment.options());
+        let voter = moment.brief_name(*site, VOTER_CHARS_MAX, initial);
         let title = say!(lang, "vote {voter}", "{voter} 的票");
         Slots { threshold, ..Slots::new(MAJORITY_WIDTH / quorum.max(1), slots) }.titled(title).block()
     };

@@ -34,7 +34,7 @@ pub(super) fn peer(log: &Log, id: NodeId) -> Peer {
     };
     Peer {
         address: Address::Node(id),
-        name: id.to_string(),
+        name: Label::of_address(id),
         role,
         detail,
         tone,
