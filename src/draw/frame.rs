@@ -7,7 +7,7 @@ use serde::{Deserialize, Serialize};
 
 use super::kit::chart::Chart;
 use super::kit::grid::Grid;
-use super::kit::picture::{Label, Picture};
+use super::kit::picture::{Headline, Label, Picture};
 use super::kit::slider::Slider;
 use super::kit::tiers::Tier;
 use super::kit::timeline::Timeline;
@@ -85,11 +85,13 @@ impl Annotations {
     /// The headline above a system's own picture.
     #[doc(hidden)]
     pub fn headline<'a>(&'a self, stage: &'a Stage) -> &'a str {
+        // A tour's reader does not know the invariants yet.
+        let is_plain_harm = |own: &Headline| self.tour.is_some() && own.tone == super::model::Tone::Bad;
         let own = self
             .picture
             .as_ref()
             .and_then(|picture| picture.headline.as_ref())
-            .filter(|_| self.violation.is_none());
+            .filter(|own| self.violation.is_none() || is_plain_harm(own));
         own.map_or(&stage.headline, |own| own.label.short.as_ref().unwrap_or(&own.label.text))
     }
 

@@ -32,6 +32,9 @@ mod selection;
 mod stage;
 #[doc(hidden)]
 pub mod story;
+#[doc(hidden)]
+#[allow(missing_docs, reason = "only for Lamplight's other crates")]
+pub mod strip;
 pub mod svg;
 mod text;
 #[doc(hidden)]

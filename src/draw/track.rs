@@ -1,6 +1,6 @@
 //! A tour's track. Its chapters are evenly spaced, so it never rescales. A fork runs above it.
 
-use crate::kit::tour::{Fork, TRACK_END, TourView, TrackPosition};
+use crate::kit::tour::{Fork, StripView, TRACK_END, TourView, TrackPosition};
 use crate::list::{Anchor, DisplayList, Font, Item, Layer};
 use crate::palette::Paint;
 use crate::path::{Path, Point};
@@ -23,19 +23,25 @@ pub fn track(tour: &TourView, width: f64) -> DisplayList {
     let x = |position: TrackPosition| {
         MARGIN + (width - 2.0 * MARGIN) * f64::from(position) / f64::from(TRACK_END)
     };
-    let here = (x(tour.position), TRACK_Y);
+    let fault = tour.strip.as_ref().and_then(StripView::marker_position);
+    let position = fault.unwrap_or(tour.position);
+    let here = (x(position), TRACK_Y);
     let line = |to: f64, paint| Item::line((MARGIN, TRACK_Y), (to, TRACK_Y)).stroke(paint, 4.0).round();
     let mut items = vec![line(x(TRACK_END), Paint::Lane), line(here.0, Paint::Amber)];
     for (_, start) in &tour.chapters {
         let dot = Item::circle((x(*start), TRACK_Y), 4.0);
-        items.push(match *start <= tour.position {
+        items.push(match *start <= position {
             true => dot.fill(Paint::AmberText),
             false => dot.fill(Paint::Raised).stroke(Paint::Muted, 1.0),
         });
     }
     items.extend(titles(tour, &x, width));
-    let knob = tour.fork.as_ref().map_or(here, |fork| draw_fork(fork, here, width, &mut items));
-    items.push(Item::circle(knob, 8.0).fill(Paint::Amber).stroke(Paint::AmberText, 1.5));
+    if fault.is_some() {
+        items.push(crate::strip::marker(here));
+    } else {
+        let knob = tour.fork.as_ref().map_or(here, |fork| draw_fork(fork, here, width, &mut items));
+        items.push(Item::circle(knob, 8.0).fill(Paint::Amber).stroke(Paint::AmberText, 1.5));
+    }
     let mut list = DisplayList::new(width, HEIGHT, "");
     list.layers.push(Layer::new("track", items));
     list

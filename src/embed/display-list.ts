@@ -9,6 +9,17 @@ export interface DisplayList {
   scale: number;
   now_us: number;
   layers: Layer[];
+  controls?: Control[];
+}
+
+/** `Control` in src/draw/kit/control.rs. */
+export interface Control {
+  at: [number, number];
+  size: [number, number];
+  client: number;
+  suggestion: string;
+  scripted_step: number | null;
+  argument: { before: string; after: string; label: string; button: string; is_number: boolean } | null;
 }
 
 export interface Layer {

@@ -1,5 +1,6 @@
 // The styles that only a live figure needs. They are not part of the loader, which every page with a figure pays for.
 
+import { COMMAND_BOX_STYLE } from "./command-boxes.ts";
 import { GUIDE_STYLE } from "./guide-view.ts";
 import { BAD, GOOD, GOOD_SOFT, PALETTE } from "./palette.ts";
 import { STORY_STYLE } from "./story.ts";
@@ -56,4 +57,4 @@ caption, h3 { text-align: start; font: inherit; font-weight: 600; margin: 0; }
 .palette [role="button"] { cursor: pointer; outline: none; }
 .ring { pointer-events: all; }
 .palette :focus-visible .ring { stroke: var(--focus); stroke-width: 3; opacity: 1; }
-${GUIDE_STYLE}${STORY_STYLE}`;
+${COMMAND_BOX_STYLE}${GUIDE_STYLE}${STORY_STYLE}`;

@@ -3,6 +3,7 @@
 import { interventionsOf, nameOf, slidersOf } from "./actions.js";
 import { Beats } from "./beats.ts";
 import { Cluster } from "./cluster.js";
+import { CommandBoxes } from "./command-boxes.ts";
 import { DiagramFilters } from "./diagram-filters.ts";
 import { html } from "./dom.ts";
 import { Drawing } from "./drawing.ts";
@@ -57,6 +58,7 @@ export class Figure {
   #asked;
   #stage;
   #scroller = new StageScroller();
+  #commandBoxes = new CommandBoxes(this.#scroller.element, (control, command, isOffered) => this.#send(control, command, isOffered));
   #isPicture = true;
   /** The size of the element for which `#isPicture` was decided. */
   #decidedFor;
@@ -407,6 +409,19 @@ export class Figure {
     this.#intervene(() => interventionsOf(action, this.cluster.state().stage)).catch((error) => this.#parts.sentence.replaceChildren(error.message));
   }
 
+  /** What a command box asks for. The script's own next command continues the story. */
+  async #send({ client, scripted_step: step }, command, isOffered) {
+    if (isOffered && step !== null && this.#guide.player?.playPast(step)) return true;
+    try {
+      await this.#intervene(() => [{ command: { client, command } }]);
+    } catch (error) {
+      this.#parts.sentence.replaceChildren(error.message);
+      return false;
+    }
+    if (!prefersStill()) this.play();
+    return true;
+  }
+
   /** What a slider asks for. Playback goes on, unless the reader has asked for something else meanwhile. */
   async #set(action) {
     const wasPlaying = this.#isPlaying;
@@ -673,11 +688,14 @@ export class Figure {
     // A stop or a lesson chooses the picture's optional parts.
     const parts = this.#guide.player?.stop.parts ?? this.#host[Symbol.for("lamplight.parts")];
     const inBeat = this.#beats.shot !== undefined;
+    // A lesson decides for itself what its reader may do.
+    const hasControls = this.#asked.controls === "faults" && !this.#isInLesson;
     const show = (picture, drawing) =>
       drawing?.show(say(this.#lang, picture), async (view) => {
-        const list = JSON.parse(await this.cluster.draw({ picture, filter, composed, parts, in_beat: inBeat, scales: this.#sharedScales, ...view, ...marks }));
+        const list = JSON.parse(await this.cluster.draw({ picture, filter, composed, parts, in_beat: inBeat, has_controls: hasControls, scales: this.#sharedScales, ...view, ...marks }));
         if (picture !== "stage") return list;
         this.#noteScales(list.scales ?? []);
+        this.#commandBoxes.show(list, this.#lang);
         this.#isBeatDrawn = inBeat;
         return inBeat ? { ...list, now_us: this.#beats.screenUs } : list;
       });

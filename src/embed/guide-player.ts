@@ -81,6 +81,15 @@ export class GuidePlayer {
     return paused;
   }
 
+  /** Plays to the next stop that has another picture, if this step is on the way there. Returns whether it is. */
+  playPast(step: number): boolean {
+    const index = this.isAhead ? this.index : this.stops.findIndex((stop) => stop.step > this.stop.step);
+    if (index < 0 || step >= this.stops[index].step) return false;
+    if (!this.isAhead) this.#select(index, true);
+    if (!this.#figure.isPlaying()) void this.next();
+    return true;
+  }
+
   previous(): Promise<number> {
     return this.jumpTo(Math.max(0, this.index - 1));
   }

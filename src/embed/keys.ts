@@ -14,7 +14,9 @@ export function guardKeys(root: ShadowRoot, step: (steps: number) => void): void
     if (event.ctrlKey || event.altKey || event.metaKey || !root.contains(target)) return;
     const usesArrows = target.matches(SCROLLS_OR_SELECTS);
     // A presenter's remote control sends the page keys, so those pass unless the control needs them.
-    if (!OWN_KEYS.has(key) && !(usesArrows && key.startsWith("Page"))) return;
+    // The page cannot see that a letter is typed into a field, and may have a shortcut for it.
+    const isTyped = target.matches("input[type=text]") && key !== "Tab";
+    if (!OWN_KEYS.has(key) && !isTyped && !(usesArrows && key.startsWith("Page"))) return;
     const button = usesArrows ? null : root.querySelector<HTMLElement>(`[aria-keyshortcuts="${key}"]`);
     // Beyond the first and the last stop, a deck takes over.
     if (button?.ariaDisabled === "true" && root.host.closest(".reveal .slides")) return;

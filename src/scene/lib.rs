@@ -61,6 +61,8 @@ mod reader;
 mod recovered;
 mod refusal;
 pub mod registry;
+#[doc(hidden)]
+pub mod replicas;
 mod routine;
 #[doc(hidden)]
 pub mod run_log;
@@ -106,7 +108,7 @@ pub mod draw {
         Segment, Shape, StageLayout, Style, Target, View, diagram, palette, stage, svg,
     };
     #[doc(hidden)]
-    pub use lamplight_draw::{Scale, track};
+    pub use lamplight_draw::{Scale, strip, track};
 }
 
 /// What to run, as data: built-in scenarios, scenario files and links.

@@ -11,7 +11,7 @@ use super::parts::Parts;
 use super::picture::{Block, Card, CardStyle, Label, Picture};
 use super::recovered::RecoveryCache;
 use super::{Lang, Portray};
-use crate::protocol::{NodeId, RuleName};
+use crate::protocol::{ClientId, NodeId, RuleName};
 use crate::scenario::json::value_of;
 use crate::sim::client::Client;
 use crate::sim::step::{Body, Event};
@@ -124,6 +124,16 @@ impl<P: Portray> Moment<'_, P> {
 
     /// A small card for each client that has anything to do. The last of `most` stands for all the others.
     pub fn client_cards(&self, most: usize) -> Vec<Block> {
+        self.client_cards_without(None, most)
+    }
+
+    /// The same for a picture that has the reader's card.
+    #[doc(hidden)]
+    pub fn other_client_cards(&self, most: usize) -> Vec<Block> {
+        self.client_cards_without(self.reader(), most)
+    }
+
+    fn client_cards_without(&self, reader: Option<ClientId>, most: usize) -> Vec<Block> {
         let cluster = self.cluster;
         let is_used = |client: &&Client<P>| {
             cluster.workload().is_some()
@@ -132,7 +142,8 @@ impl<P: Portray> Moment<'_, P> {
                     .actions()
                     .any(|act| matches!(act, Intervention::Command { client: id, .. } if *id == client.id))
         };
-        let used: Vec<&Client<P>> = cluster.clients().iter().filter(is_used).collect();
+        let used: Vec<&Client<P>> =
+            cluster.clients().iter().filter(|it| Some(it.id) != reader).filter(is_used).collect();
         let (single, rest) = used.split_at(used.len().min(most.saturating_sub(1)));
         let card = |clients: &[&Client<P>]| {
             let title = match clients {

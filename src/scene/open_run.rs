@@ -670,9 +670,10 @@ impl<P: Portray> Workbench for OpenRun<P> {
         self.naming.clone()
     }
 
-    fn next_command(&self) -> Option<(u32, String)> {
-        let (step, command) = super::reader::next_command(self.history.recording()?, self.cursor())?;
-        Some((step, P::command_text(command)))
+    fn next_command(&self, client: crate::protocol::ClientId, text: &str) -> Option<u32> {
+        let (step, command) = super::reader::next_command(self.history.recording()?, client, self.cursor())?;
+        let typed = super::typed::read(text, Lang::En, P::parse_command).ok()?;
+        (P::command_text(&typed) == P::command_text(command)).then_some(step)
     }
 
     fn is_reader_waiting(&self) -> bool {

@@ -129,6 +129,9 @@ pub struct Player {
     /// What was shown before each of the latest presses of Next, so that Back returns exactly there.
     trail: Vec<beats::Place>,
     tour: Option<Tour>,
+    /// Which of a script's runs is shown, and the others with their numbers.
+    run: usize,
+    other_runs: Vec<(usize, Box<dyn Workbench>)>,
 }
 
 /// What is shown between two steps that are worth stopping at.
@@ -212,6 +215,8 @@ impl Player {
             playback: Playback::default(),
             trail: Vec::new(),
             tour: None,
+            run: 0,
+            other_runs: Vec::new(),
         }
     }
 

@@ -5,26 +5,29 @@ use std::ops::Range;
 use crate::model::Tone;
 use crate::moment::Moment;
 use crate::names::Names;
-use crate::picture::{Block, Card, CommandBox, Label, Part};
+use crate::picture::{Card, CommandBox, Label, Part};
 use crate::protocol::ClientId;
-use crate::sim::{Cluster, Intervention, InterventionOf, Recording};
+use crate::sim::{Address, Cluster, Intervention, InterventionOf, Recording};
 use crate::tour::ForkMark;
 use crate::{Portray, names, narration, say, telling, word};
 
-/// The client whose commands the reader types.
-pub(crate) const READER: ClientId = ClientId(0);
 const MARKS_MAX: usize = 6;
 
-fn command_of<P: Portray>(act: &InterventionOf<P>) -> Option<&P::Command> {
+fn command_of<P: Portray>(act: &InterventionOf<P>, sender: ClientId) -> Option<&P::Command> {
     match act {
-        Intervention::Command { client: READER, command } => Some(command),
+        Intervention::Command { client, command } if *client == sender => Some(command),
         _ => None,
     }
 }
 
-/// The reader's next command in a recorded run, with the cursor position before it.
-pub(crate) fn next_command<P: Portray>(recording: &Recording<P>, cursor: u32) -> Option<(u32, &P::Command)> {
-    recording.interventions().range(cursor..).find_map(|(step, act)| Some((*step, command_of::<P>(act)?)))
+/// A client's next command in a recorded run, with the cursor position before it.
+pub(crate) fn next_command<P: Portray>(
+    recording: &Recording<P>,
+    client: ClientId,
+    cursor: u32,
+) -> Option<(u32, &P::Command)> {
+    let mut later = recording.interventions().range(cursor..);
+    later.find_map(|(step, act)| Some((*step, command_of::<P>(act, client)?)))
 }
 
 /// The latest interventions among some steps, oldest first.
@@ -36,7 +39,7 @@ pub(crate) fn marks<P: Portray>(
     let interventions = recording.interventions().range(steps.start..steps.end.max(steps.start));
     let mark = |(_, act): (_, &InterventionOf<P>)| match act {
         Intervention::Command { command, .. } => {
-            ForkMark { text: P::command_text(command), is_command: true }
+            ForkMark { text: narration::command::<P>(command, names), is_command: true }
         }
         _ => ForkMark { text: telling::named_act::<P>(act, names), is_command: false },
     };
@@ -45,56 +48,99 @@ pub(crate) fn marks<P: Portray>(
     marks
 }
 
+/// Whether a client that the reader can use has a command without a response.
 pub(crate) fn is_waiting<P: Portray>(cluster: &Cluster<P>) -> bool {
-    let client = cluster.clients().get(READER.index());
+    free_clients(cluster).any(|client| is_busy(cluster, client))
+}
+
+fn is_busy<P: Portray>(cluster: &Cluster<P>, client: ClientId) -> bool {
+    let client = cluster.clients().get(client.index());
     client.is_some_and(|client| client.outstanding.is_some() || !client.waiting.is_empty())
 }
 
-/// Whether that client sends only what it is told to. A workload uses every client.
-fn is_free<P: Portray>(cluster: &Cluster<P>) -> bool {
-    let is_scripted = |act: &InterventionOf<P>| {
-        command_of::<P>(act).is_some() || matches!(act, Intervention::Workload { workload: Some(_) })
-    };
-    !cluster.clients().is_empty()
-        && cluster.workload().is_none()
-        && !cluster.setup().script.iter().any(|line| is_scripted(&line.act))
+/// A workload uses every client.
+fn has_workload<P: Portray>(cluster: &Cluster<P>) -> bool {
+    let starts_one = |act: &InterventionOf<P>| matches!(act, Intervention::Workload { workload: Some(_) });
+    cluster.workload().is_some() || cluster.setup().script.iter().any(|line| starts_one(&line.act))
 }
 
+/// The clients that send only what they are told to.
+fn free_clients<P: Portray>(cluster: &Cluster<P>) -> impl Iterator<Item = ClientId> {
+    let count = if has_workload(cluster) { 0 } else { cluster.setup().clients };
+    let is_timed =
+        |client| cluster.setup().script.iter().any(|line| command_of::<P>(&line.act, client).is_some());
+    (0..count).map(ClientId).filter(move |client| !is_timed(*client))
+}
+
+#[doc(hidden)]
 impl<P: Portray> Moment<'_, P> {
-    /// The reader's last command up to the cursor, if they have a client of their own.
-    #[doc(hidden)]
-    pub fn reader_command(&self) -> Option<&P::Command> {
-        let earlier =
-            self.recording.filter(|_| is_free(self.cluster))?.interventions().range(..self.cluster.steps());
-        earlier.rev().find_map(|(_, act)| command_of::<P>(act))
+    /// The client whose commands the reader types, if one has nothing else to send.
+    pub fn reader(&self) -> Option<ClientId> {
+        free_clients(self.cluster).next()
     }
 
-    /// The reader's card, if they have a client of their own. Its box offers the script's next command, or else what
-    /// `suggest` makes of the last one. Only a host with controls shows it.
-    #[doc(hidden)]
-    pub fn reader_card(&self, suggest: impl Fn(Option<&P::Command>) -> String) -> Option<Block> {
-        let (cluster, lang) = (self.cluster, self.lang);
-        if !is_free(cluster) {
-            return None;
-        }
-        let last = self.reader_command();
-        let next = self.recording.and_then(|recording| next_command(recording, cluster.steps()));
-        let (response, tone) = match cluster.result(READER) {
+    pub fn reader_command(&self) -> Option<&P::Command> {
+        self.last_command(self.reader()?)
+    }
+
+    pub fn has_workload(&self) -> bool {
+        has_workload(self.cluster)
+    }
+
+    /// Whether any other client sends a command, now or later.
+    pub fn has_other_clients(&self, reader: ClientId) -> bool {
+        self.actions().any(|act| matches!(act, Intervention::Command { client, .. } if *client != reader))
+    }
+
+    /// The last command that a client was told to send, up to the cursor.
+    pub fn last_command(&self, client: ClientId) -> Option<&P::Command> {
+        let earlier = self.recording?.interventions().range(..self.cluster.steps());
+        earlier.rev().find_map(|(_, act)| command_of::<P>(act, client))
+    }
+
+    /// The next command that the script gives to a client.
+    pub fn next_command(&self, client: ClientId) -> Option<&P::Command> {
+        Some(next_command(self.recording?, client, self.cluster.steps())?.1)
+    }
+
+    /// The response to a client's last command, once it has arrived.
+    pub fn response(&self, client: ClientId) -> Option<&P::Answer> {
+        self.cluster.result(client).filter(|_| !is_busy(self.cluster, client))
+    }
+
+    /// A client's box. It offers the script's next command, or else what `suggest` makes of the last one.
+    pub fn command_box(
+        &self,
+        client: ClientId,
+        suggest: impl Fn(Option<&P::Command>) -> String,
+    ) -> CommandBox {
+        let last = self.last_command(client);
+        let (response, tone) = match self.response(client) {
             _ if last.is_none() => (String::new(), Tone::Plain),
-            Some(answer) if !is_waiting(cluster) => {
+            Some(answer) => {
                 let text = names::phrase(self.names(), &|names| narration::answer::<P>(answer, names));
                 (format!("✓ {text}"), Tone::Good)
             }
-            _ => (word!(lang, "waiting…", "等待中……").to_owned(), Tone::Plain),
+            None => (word!(self.lang, "waiting…", "等待中……").to_owned(), Tone::Plain),
         };
-        let part = CommandBox {
-            client: READER,
-            suggestion: next.map_or_else(|| suggest(last), |(_, command)| P::command_text(command)),
+        CommandBox {
+            client,
+            suggestion: self.next_command(client).map_or_else(|| suggest(last), P::command_text),
+            scripted_step: self
+                .recording
+                .and_then(|it| Some(next_command(it, client, self.cluster.steps())?.0)),
+            argument: None,
+            shows_response: true,
             command: last.map(P::command_text).unwrap_or_default(),
             response,
             tone,
-        };
-        let title = Label::from(say!(lang, "You ({READER})", "你（{READER}）"));
-        Some(Card::new([READER.into()], title).with(Block::from(Part::CommandBox(part))).block())
+        }
+    }
+
+    /// The reader's card. Only a host with controls can show it.
+    pub fn reader_card(&self, command_box: CommandBox) -> Card {
+        let client = command_box.client;
+        let title = Label::from(say!(self.lang, "You ({client})", "你（{client}）"));
+        Card::new([Address::Client(client)], title).with(Part::CommandBox(command_box))
     }
 }

@@ -339,13 +339,13 @@ pub trait Workbench {
     #[doc(hidden)]
     fn set_names(&mut self, _names: &[super::names::MachineName]) {}
 
-    /// The reader's next command in the recorded run, with the cursor position before it.
+    /// The cursor position before a client's next command in the recorded run, if this text means that command.
     #[doc(hidden)]
-    fn next_command(&self) -> Option<(u32, String)> {
+    fn next_command(&self, _client: crate::protocol::ClientId, _text: &str) -> Option<u32> {
         None
     }
 
-    /// Whether the reader's client has a command without a response at the cursor.
+    /// Whether the reader has a command without a response at the cursor.
     #[doc(hidden)]
     fn is_reader_waiting(&self) -> bool {
         false

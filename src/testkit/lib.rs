@@ -31,6 +31,7 @@ pub mod soak;
 pub mod step_checkers;
 #[cfg(test)]
 mod tier_tests;
+pub mod tours;
 pub mod validator;
 
 use lamplight_scene::registry::{Protocol, line, open_among, run_script};

@@ -29,6 +29,8 @@ pub enum Ask {
     /// Leaves the reader's fork.
     #[doc(hidden)]
     BackToTour,
+    /// Opens the fork of this cell of a tour's strip.
+    WhatIf(usize),
     /// Opens what stands in a file: its beginning, and how many bytes it has.
     OpenFile(Rc<[u8]>, u64),
     /// Checks an imported history, and leaves the run open.

@@ -12,7 +12,7 @@ use super::request::{Export, PanelsWanted, Request, Source};
 use crate::scene::draw::{Frame, StageLayout};
 use crate::scene::export::{diagram, mermaid, prometheus, shiviz};
 use crate::scene::names::named_tables;
-use crate::scene::playback::Playback;
+use crate::scene::playback::{Playback, Tour};
 use crate::scene::player::Change;
 use crate::scene::registry::{self, Progress, Protocol};
 use crate::scene::settings;
@@ -38,10 +38,11 @@ pub struct Host {
     pub(super) layout: StageLayout,
     /// The widget's beats. They outlast its searches, which move the player's cursor and put it back.
     pub(super) playback: Playback,
-    /// The script that the run was opened from.
-    pub(super) script: Option<String>,
+    /// The script that the run was opened from, and the seed that replaces its own.
+    pub(super) script: Option<(String, Option<u64>)>,
     /// That script's stops and names.
     pub(super) guide: script::Guide,
+    pub(super) tour: Option<Tour>,
     /// What could be saved of what was refused last.
     salvaged: Option<Box<dyn Workbench>>,
     /// What is being opened.
@@ -70,6 +71,7 @@ impl Host {
             playback: Playback::default(),
             script: None,
             guide: script::Guide::default(),
+            tour: None,
             salvaged: None,
             opening: None,
             openings: 0,
@@ -332,7 +334,11 @@ impl Host {
             (Some(mut bench), None) => {
                 bench.seek(bench.nodes().into());
                 let opened = self.show(bench, slowdown);
-                self.script = Some(text.to_owned());
+                if let Some(player) = &mut self.player {
+                    player.set_later_runs(report.later_runs);
+                }
+                self.script = Some((text.to_owned(), seed));
+                self.tour = report.tour;
                 self.guide = report.guide;
                 Ok(Opening::There(opened))
             }
@@ -394,7 +400,7 @@ impl Host {
         });
         self.placements = Placements::default();
         self.playback.reset();
-        self.script = None;
+        (self.script, self.tour) = (None, None);
         self.guide = script::Guide::default();
         Opened { facts }
     }

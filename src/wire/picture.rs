@@ -54,6 +54,9 @@ struct Request {
     /// Whether a stage shows the current beat instead of the step alone.
     #[serde(default)]
     in_beat: bool,
+    /// Whether the caller lays inputs over the stage's controls.
+    #[serde(default)]
+    has_controls: bool,
     /// The optional parts that a stage shows. By default, all of them.
     parts: Option<Parts>,
     selected: Option<NodeId>,
@@ -188,6 +191,7 @@ fn stage(
     let mut view = View::new(request.width.into(), request.height.into(), lang);
     view.composed = request.composed.unwrap_or(request.height >= PICTURE_HEIGHT_MIN);
     view.draws_headline = true;
+    view.has_controls = request.has_controls;
     view.highlighted = pointed.map(|party| party.address).collect();
     let node = request.selected.map(|node| Selection::Party(Address::Node(node)));
     view.selection = node.or(request.message.map(Selection::Message)).or(request.event.map(Selection::Step));

@@ -1,9 +1,8 @@
-//! Returning to a tour, and resuming one from a link.
+//! Starting a tour, returning to it, and opening one of its forks.
 
 use serde::{Deserialize, Serialize};
 
 use super::host::Host;
-use crate::scene::playback::Tour;
 use crate::scene::player::Change;
 use crate::scene::{Command, Lang, Player, registry, source};
 
@@ -21,30 +20,43 @@ pub enum TourPlace {
         /// The link.
         link: String,
     },
+    /// The fork of a cell of the strip, counted from 0.
+    WhatIf {
+        /// The cell.
+        cell: usize,
+        /// Whether the fork plays. Otherwise its first verdict shows at once.
+        plays: bool,
+    },
 }
 
 impl Host {
-    /// Runs the script again, because a fork has dropped the rest of it. Nothing changes if there is no such place.
+    /// Nothing changes if there is no such place.
     pub(super) fn resume_tour(&mut self, place: TourPlace, lang: Lang) -> Option<Change> {
-        let (tour, player) = (Tour::new(&self.guide)?, self.player.as_mut()?);
-        let (bench, stop, fork) = match place {
-            // The script's own run is still open.
+        let (tour, player) = (self.tour.clone()?, self.player.as_mut()?);
+        match place {
+            // The script's own runs are still open.
             TourPlace::Stop(stop) if player.tour().is_none_or(|tour| tour.fork().is_none()) => {
-                player.begin_tour(tour, stop, None);
-                return Some(Change { cursor: true, mode: true, ..Change::default() });
+                Some(player.begin_tour(tour, stop, None))
             }
+            // A fork has dropped the rest of the script, so that runs again.
             TourPlace::Stop(stop) => {
-                (registry::run_script(self.protocols, self.script.as_ref()?, None, lang).run?, stop, None)
+                let (script, seed) = self.script.as_ref()?;
+                let report = registry::run_script(self.protocols, script, *seed, lang);
+                let change = player.replace_run(report.run?);
+                player.set_later_runs(report.later_runs);
+                player.begin_tour(tour, stop, None);
+                Some(change)
             }
             TourPlace::Fork { stop, step, link } => {
                 let mut bench = source::finish(source::begin(self.protocols, &link, None)).ok()?;
                 bench.set_names(&self.guide.names);
-                (Some(bench).filter(|it| it.protocol() == player.bench().protocol())?, stop, Some(step))
+                let bench = Some(bench).filter(|it| it.protocol() == player.bench().protocol())?;
+                let change = player.replace_run(bench);
+                player.begin_tour(tour, stop, Some(step));
+                Some(change)
             }
-        };
-        let change = player.replace_run(bench);
-        player.begin_tour(tour, stop, fork);
-        Some(change)
+            TourPlace::WhatIf { cell, plays } => player.try_what_if(tour, cell, plays),
+        }
     }
 
     /// Returns from a fork if the command needs the tour. Returns the change, and whether the command is done with that.

@@ -2,6 +2,7 @@
 
 use serde::Serialize;
 
+use super::picture::Argument;
 use crate::path::Point;
 use crate::protocol::ClientId;
 
@@ -14,4 +15,7 @@ pub struct Control {
     pub client: ClientId,
     /// What it holds until the reader types.
     pub suggestion: String,
+    /// The cursor position at which the script sends that itself, if it does.
+    pub scripted_step: Option<u32>,
+    pub argument: Option<Argument>,
 }

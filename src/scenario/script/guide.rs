@@ -5,6 +5,7 @@ use serde::Serialize;
 use super::labels::is_reserved;
 use super::report::{Parsed, ScriptError};
 use super::statement::{Parser, index_of};
+use super::what_if::nothing_to_translate;
 use super::words::{Line, Words, echo};
 use crate::lang::{Lang, Language};
 use crate::naming::{MachineName, NAME_CHARS_MAX, Naming};
@@ -37,6 +38,9 @@ pub struct Guide {
 pub struct Stop {
     pub line: u32,
     pub step: u32,
+    /// Which of the script's runs it is in, counted from 0.
+    #[serde(skip)]
+    pub run: usize,
     pub text: String,
     #[serde(skip)]
     pub chinese: Option<String>,
@@ -49,8 +53,24 @@ pub struct Stop {
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct Chapter {
     pub first_stop: usize,
-    title: String,
-    chinese: Option<String>,
+    title: Text,
+}
+
+/// An author's text, with its translation.
+#[derive(Clone, PartialEq, Eq, Debug)]
+pub struct Text {
+    original: String,
+    pub(super) chinese: Option<String>,
+}
+
+impl Text {
+    pub(super) fn new(original: String) -> Text {
+        Text { original, chinese: None }
+    }
+
+    pub fn get(&self, lang: Lang) -> &str {
+        translated(&self.original, self.chinese.as_deref(), lang)
+    }
 }
 
 fn translated<'a>(text: &'a str, chinese: Option<&'a str>, lang: Lang) -> &'a str {
@@ -65,7 +85,7 @@ impl Stop {
 
 impl Chapter {
     pub fn title_in(&self, lang: Lang) -> &str {
-        translated(&self.title, self.chinese.as_deref(), lang)
+        self.title.get(lang)
     }
 }
 
@@ -95,6 +115,16 @@ impl Guide {
         if has_pairs && !self.chapters.is_empty() { caption.split('*').collect() } else { vec![caption] }
     }
 
+    /// Adds the stops and chapters of the script's next run.
+    pub fn append(&mut self, next: &Guide, run: usize) {
+        let later = |chapter: &Chapter| Chapter {
+            first_stop: self.stops.len() + chapter.first_stop,
+            ..chapter.clone()
+        };
+        self.chapters.extend(next.chapters.iter().map(later));
+        self.stops.extend(next.stops.iter().map(|stop| Stop { run, ..stop.clone() }));
+    }
+
     /// The same guide with plain captions in one language.
     pub fn in_language(&self, lang: Lang) -> Guide {
         let plain = |stop: &Stop| Stop {
@@ -117,11 +147,7 @@ impl Guide {
         let open_chapter = self.chapters.last_mut().filter(|chapter| chapter.first_stop == first_stop);
         match (is_chapter, open_chapter, self.stops.last_mut()) {
             (true, None, _) => {
-                self.chapters.push(Chapter {
-                    first_stop,
-                    title: quoted(words, TITLE_CHARS_MAX)?,
-                    chinese: None,
-                });
+                self.chapters.push(Chapter { first_stop, title: Text::new(quoted(words, TITLE_CHARS_MAX)?) });
             }
             (true, Some(_), _) => {
                 let cause = say!(lang, "The previous chapter has no `say`.", "上一章没有 `say`。");
@@ -130,21 +156,13 @@ impl Guide {
                     say!(lang, "Add one, or remove that chapter.", "请添加一条，或删除该章。"),
                 ));
             }
-            (false, Some(Chapter { chinese: chinese @ None, .. }), _) => {
+            (false, Some(Chapter { title: Text { chinese: chinese @ None, .. }, .. }), _) => {
                 *chinese = Some(quoted(words, TITLE_CHARS_MAX)?)
             }
             (false, None, Some(Stop { chinese: chinese @ None, .. })) => {
                 *chinese = Some(quoted(words, CAPTION_CHARS_MAX)?);
             }
-            (false, ..) => {
-                let cause = say!(lang, "This `zh` has nothing to translate.", "这条 `zh` 没有可翻译的内容。");
-                let remedy = say!(
-                    lang,
-                    "Put it below a `say` or a `chapter`.",
-                    "请将它放在 `say` 或 `chapter` 之后。"
-                );
-                return Err(start.error(cause, remedy));
-            }
+            (false, ..) => return Err(nothing_to_translate(start)),
         }
         Ok(true)
     }
@@ -292,19 +310,23 @@ pub(super) fn addressed_names(lines: &[Words<'_>]) -> Naming {
 
 /// Takes `"NAME"` or `"NAME" "SHORT"`.
 fn full_and_short(words: &mut Words<'_>) -> Parsed<(String, Option<String>)> {
-    let (at, mut second) = (*words, *words);
+    let mut second = *words;
     second.take();
     if !second.rest.starts_with(['"', '“']) {
         return Ok((quoted(words, NAME_CHARS_MAX)?, None));
     }
-    let first: String = { at }.take_raw().chars().take(at.peek().chars().count()).collect();
-    let name = unquoted(&first, at, NAME_CHARS_MAX)?;
-    *words = second;
-    Ok((name, Some(quoted(words, NAME_CHARS_MAX)?)))
+    Ok((first_quoted(words, NAME_CHARS_MAX)?, Some(quoted(words, NAME_CHARS_MAX)?)))
+}
+
+/// Takes a text in quotes that more words follow.
+pub(super) fn first_quoted(words: &mut Words<'_>, chars_max: usize) -> Parsed<String> {
+    let at = *words;
+    let raw: String = { at }.take_raw().chars().take(words.take().chars().count()).collect();
+    unquoted(&raw, at, chars_max)
 }
 
 /// Takes the rest of the line, which is text in quotes. Only the outermost quotes delimit it.
-fn quoted(words: &mut Words<'_>, chars_max: usize) -> Parsed<String> {
+pub(super) fn quoted(words: &mut Words<'_>, chars_max: usize) -> Parsed<String> {
     let at = *words;
     unquoted(&words.take_raw(), at, chars_max)
 }

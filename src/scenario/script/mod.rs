@@ -11,14 +11,16 @@ mod report;
 mod run;
 mod statement;
 mod variation;
+mod what_if;
 mod words;
 
-pub use guide::{Chapter, Guide, Stop, StopParts};
+pub use guide::{Chapter, Guide, Stop, StopParts, Text};
 pub use header::{Source, Start, protocol_of};
 pub use print::{lines, print};
 pub use report::{Expectation, ScriptError};
 pub use run::{Execution, run};
 pub use variation::Variation;
+pub use what_if::{Mood, Trial, VerdictId, WhatIf};
 
 /// The newest version of the language. A script without a `format` line has version 1.
 pub const FORMAT: u64 = 2;

@@ -4,8 +4,9 @@ use super::BYTES_MAX;
 use super::guide::Guide;
 use super::header::{Header, Start, protocol_of};
 use super::report::{Expectation, Parsed, ScriptError};
-use super::statement::{Body, Origin, parse, parse_names};
+use super::statement::{Body, Origin, parse, parse_names, second_what_if};
 use super::variation::Variation;
+use super::what_if::{self, WhatIf};
 use super::words::{Line, echo, raw_lines};
 use crate::condition::Names;
 use crate::lang::{Lang, time};
@@ -19,7 +20,11 @@ use crate::protocol::NodeId;
 use crate::say;
 use crate::sim::{Address, Problem, limits};
 
-/// The result of running a script on a machine of type `M`.
+/// The line that starts a script's next run.
+const SEPARATOR: &str = "---";
+const RUNS_MAX: usize = 8;
+
+/// The result of one of a script's runs, on a machine of type `M`.
 pub struct Execution<M> {
     /// The protocol that the script names, known or not.
     pub protocol: String,
@@ -28,6 +33,7 @@ pub struct Execution<M> {
     /// What follows its header.
     pub plan: Plan,
     pub guide: Guide,
+    pub what_if: Option<WhatIf>,
     pub expectations: Vec<Expectation>,
     /// One sentence for each operation that a node refused.
     pub warnings: Vec<String>,
@@ -36,44 +42,112 @@ pub struct Execution<M> {
     pub error: Option<ScriptError>,
 }
 
-/// Runs a script for one of these protocols.
+/// Runs a script for one of these protocols. There is a result for each of its runs, up to the first with an error.
 pub fn run<M: AsMut<dyn Machine>>(
     among: &[(&'static str, Start<M>)],
     text: &str,
     variation: Variation<'_>,
     lang: Lang,
-) -> Execution<M> {
+) -> Vec<Execution<M>> {
     let only = among.first().filter(|_| among.len() == 1).map(|(name, _)| (*name).to_owned());
     let protocol = protocol_of(text).or(only).unwrap_or_default();
-    let mut execution = Execution {
-        protocol,
+    let unstarted = || Execution {
+        protocol: protocol.clone(),
         machine: None,
         plan: Plan::default(),
         guide: Guide::default(),
+        what_if: None,
         expectations: Vec::new(),
         warnings: Vec::new(),
         hints: Vec::new(),
         error: None,
     };
-    execution.error = run_into(&mut execution, among, text, variation, lang).err().map(|error| *error);
-    execution
+    let runs = match lines_of_runs(among, text, lang) {
+        Ok(runs) => runs,
+        Err(error) => return vec![Execution { error: Some(*error), ..unstarted() }],
+    };
+    let mut executions: Vec<Execution<M>> = Vec::new();
+    for (start, lines) in &runs {
+        let mut execution = unstarted();
+        let result = run_into(&mut execution, among, lines, variation, lang);
+        let result = result.and_then(|()| continues(&mut executions, &mut execution, *start, lang));
+        execution.error = result.err().map(|error| *error);
+        executions.push(execution);
+        if executions.iter().any(|execution| execution.error.is_some()) {
+            break;
+        }
+    }
+    executions
+}
+
+/// Each run's first line number, and its lines after those of the header that all runs share.
+fn lines_of_runs<'t, M>(
+    among: &[(&'static str, Start<M>)],
+    text: &'t str,
+    lang: Lang,
+) -> Parsed<Vec<(u32, Vec<Line<'t>>)>> {
+    if text.len() > BYTES_MAX {
+        let message = say!(lang, "The script is larger than 1 MiB.", "脚本超过 1 MiB。");
+        return Err(ScriptError::new(1, 1, message, String::new(), lang));
+    }
+    let lines: Vec<Line<'t>> = raw_lines(text).map(|(number, raw)| Line::new(number, raw)).collect();
+    let is_separator = |line: &Line<'_>| line.words(lang).rest == SEPARATOR;
+    if !lines.iter().any(is_separator) {
+        return Ok(vec![(1, lines)]);
+    }
+    let (header, rest) = lines.split_at(Header::read(&lines, among, lang)?.length.min(lines.len()));
+    let mut runs = Vec::new();
+    for own in rest.split(is_separator) {
+        let Some(first) = own.first().map(|line| line.words(lang)) else { continue };
+        if runs.len() == RUNS_MAX {
+            let message =
+                say!(lang, "A script has at most {RUNS_MAX} runs.", "一个脚本最多有 {RUNS_MAX} 次运行。");
+            return Err(first.error(message, String::new()));
+        }
+        runs.push((first.line(), [header, own].concat()));
+    }
+    Ok(if runs.is_empty() { vec![(1, header.to_vec())] } else { runs })
+}
+
+/// A host shows all runs of a script in one frame, with one strip.
+fn continues<M: AsMut<dyn Machine>>(
+    earlier: &mut [Execution<M>],
+    next: &mut Execution<M>,
+    start: u32,
+    lang: Lang,
+) -> Parsed<()> {
+    let size = |execution: &mut Execution<M>| {
+        execution.machine.as_mut().map(|machine| machine.as_mut().names()).map(|it| (it.nodes, it.clients))
+    };
+    if earlier.first_mut().is_some_and(|first| size(first) != size(next)) {
+        let cause = say!(
+            lang,
+            "This run has other numbers of nodes or clients than the first.",
+            "这次运行的节点数或客户端数与第一次不同。"
+        );
+        let remedy = say!(
+            lang,
+            "Set `nodes` and `clients` above the first `---`.",
+            "请在第一个 `---` 之前设置 `nodes` 和 `clients`。"
+        );
+        return Err(ScriptError::new(start, 1, cause, remedy, lang));
+    }
+    match &next.what_if {
+        Some(block) if earlier.iter().any(|it| it.what_if.is_some()) => Err(second_what_if(block.line, lang)),
+        _ => Ok(()),
+    }
 }
 
 fn run_into<M: AsMut<dyn Machine>>(
     execution: &mut Execution<M>,
     among: &[(&'static str, Start<M>)],
-    text: &str,
+    lines: &[Line<'_>],
     variation: Variation<'_>,
     lang: Lang,
 ) -> Parsed<()> {
     let blank = Line::new(1, "");
-    if text.len() > BYTES_MAX {
-        let message = say!(lang, "The script is larger than 1 MiB.", "脚本超过 1 MiB。");
-        return Err(blank.words(lang).error(message, String::new()));
-    }
-    let lines: Vec<Line<'_>> = raw_lines(text).map(|(number, raw)| Line::new(number, raw)).collect();
     let first = lines.first().unwrap_or(&blank).words(lang);
-    let mut header = Header::read(&lines, among, lang)?;
+    let mut header = Header::read(lines, among, lang)?;
     header.seed = variation.seed.or(header.seed);
     for change in variation.changes {
         header.push(first, &change.path, change.value.clone())?;
@@ -94,7 +168,7 @@ fn run_into<M: AsMut<dyn Machine>>(
     let machine = started.as_mut();
     let given = parse_names(&header.names, machine, machine.names().clients)?;
     machine.set_names(&given);
-    let Body { mut plan, origins, mut guide } = parse(body, machine, machine.names(), lang)?;
+    let Body { mut plan, origins, mut guide, what_if } = parse(body, machine, machine.names(), lang)?;
     guide.names = given;
     plan.timed.extend_from_slice(variation.timed);
     execution.hints.extend(header.format_hint(machine.format_2_defaults(), lang));
@@ -116,7 +190,24 @@ fn run_into<M: AsMut<dyn Machine>>(
             "第 {line} 行：该条件从未成立，但 `{condition}` 成立过。文本比较区分大小写。"
         )
     }));
-    outcome.halt.map_or(Ok(()), |halt| Err(error(&halt, origin(halt.statement), &roles)))
+    outcome.halt.map_or(Ok(()), |halt| Err(error(&halt, origin(halt.statement), &roles)))?;
+    execution.what_if = what_if.map(|block| within_limit(block, &execution.guide, lang)).transpose()?;
+    Ok(())
+}
+
+fn within_limit(block: WhatIf, guide: &Guide, lang: Lang) -> Parsed<WhatIf> {
+    let step = |stop: usize| guide.stops.get(stop).map_or(0, |stop| stop.step);
+    let (count, most) = (step(block.to_stop).saturating_sub(step(block.from_stop)), what_if::STEPS_MAX);
+    if (1..=most).contains(&count) {
+        return Ok(block);
+    }
+    let cause = say!(lang, "This `whatif` covers {count} steps.", "这条 `whatif` 覆盖了 {count} 步。");
+    let remedy = say!(
+        lang,
+        "Use `since` and `through` to cover 1 to {most}.",
+        "请使用 `since` 和 `through`，使其覆盖 1 到 {most} 步。"
+    );
+    Err(ScriptError::new(block.line, 1, cause, remedy, lang))
 }
 
 /// How many clients a plan's commands need. Client i sends its first request to node i.

@@ -6,6 +6,7 @@ use super::fault::NamedParties;
 use super::guide::{Guide, is_figure_line};
 use super::header::KEYWORDS;
 use super::report::{Parsed, ScriptError};
+use super::what_if::WhatIf;
 use super::words::{Line, Words, echo};
 use crate::condition::{self, Condition, ConditionProblem, Names};
 use crate::lang::Lang;
@@ -70,6 +71,7 @@ pub(super) struct Body<'t> {
     pub origins: Vec<Origin<'t>>,
     /// Its stops have no steps yet.
     pub guide: Guide,
+    pub what_if: Option<WhatIf>,
 }
 
 /// Parses the header's `name` lines.
@@ -97,27 +99,40 @@ pub(super) fn parse<'t>(
 ) -> Parsed<Body<'t>> {
     let mut body = Body::default();
     let parser = Parser::new(machine, names);
-    for line in lines {
+    let mut lines = lines.iter();
+    while let Some(line) = lines.next() {
         let mut words = line.words(lang);
+        if WhatIf::starts(words) {
+            let block = WhatIf::read(words, &mut lines, &Parser::new(machine, names), &body.guide)?;
+            if body.what_if.replace(block).is_some() {
+                return Err(second_what_if(line.words(lang).line(), lang));
+            }
+            continue;
+        }
         while !words.rest.is_empty() {
             let start = words;
             // These verbs are not reserved, because an older script may use them as labels.
             let is_label = parser.labeled(words.peek()).is_some();
-            let last = if !is_label && body.guide.read_heading_or_translation(&mut words)? {
+            let statements = if !is_label && body.guide.read_heading_or_translation(&mut words)? {
                 continue;
             } else if !is_label && words.takes("show") {
                 body.guide.read_parts(&mut words)?;
                 continue;
             } else if !is_label && words.takes("say") {
-                parser.stop(&mut words, &mut body.guide)?
+                vec![parser.stop(&mut words, &mut body.guide)?]
             } else {
-                parser.statement(&mut words)?
+                parser.statements(&mut words)?
             };
-            body.plan.sequence.extend(parser.leading.take().into_iter().chain([last]));
+            body.plan.sequence.extend(statements);
             body.origins.resize(body.plan.sequence.len(), Origin { start, leader: parser.leader.take() });
         }
     }
     Ok(body)
+}
+
+pub(super) fn second_what_if(line: u32, lang: Lang) -> Box<ScriptError> {
+    let cause = say!(lang, "A script has at most one `whatif`.", "一个脚本最多有一个 `whatif`。");
+    ScriptError::new(line, 1, cause, String::new(), lang)
 }
 
 pub(super) struct Parser<'m, 't> {
@@ -148,6 +163,12 @@ impl<'m, 't> Parser<'m, 't> {
         }
     }
 
+    /// Reads one statement, and returns all that it stands for.
+    pub(super) fn statements(&self, words: &mut Words<'t>) -> Parsed<Vec<Statement>> {
+        let last = self.statement(words)?;
+        Ok(self.leading.take().into_iter().chain([last]).collect())
+    }
+
     /// Reads one statement. After `when …:` and `at …:`, the rest of the line is left for the next call.
     fn statement(&self, words: &mut Words<'t>) -> Parsed<Statement> {
         let start = *words;
@@ -165,7 +186,7 @@ impl<'m, 't> Parser<'m, 't> {
                 say!(start.lang, "Move it above the first action.", "请将它移到第一个操作之前。"),
             ));
         }
-        let verbs = [VERBS.map(|(verb, _)| verb).as_slice(), &["say", "show", "chapter"]].concat();
+        let verbs = [VERBS.map(|(verb, _)| verb).as_slice(), &["say", "show", "chapter", "whatif"]].concat();
         let index =
             words.choose(&verbs, word!(words.lang, "a statement", "语句")).map_err(|error| {
                 match self
@@ -247,7 +268,7 @@ impl<'m, 't> Parser<'m, 't> {
         Ok(Statement::Until { condition: self.condition(words)?, within_us: within_us(words)? })
     }
 
-    fn condition(&self, words: &mut Words<'t>) -> Parsed<Condition> {
+    pub(super) fn condition(&self, words: &mut Words<'t>) -> Parsed<Condition> {
         let mut at = *words;
         let text = words.take_until(|mut words| words.takes(":") || words.takes("within"));
         condition::parse_with_labels(text, self.vocabulary, &self.labels.borrow()).map_err(|error| {

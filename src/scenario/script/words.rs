@@ -11,6 +11,7 @@ use crate::{say, slips, word};
 const ECHO_CHARS_MAX: usize = 40;
 
 /// A line that is not blank.
+#[derive(Clone)]
 pub(super) struct Line<'t> {
     number: u32,
     raw: &'t str,

@@ -14,6 +14,7 @@ mod rewind;
 mod schedule;
 mod shot;
 pub(crate) mod still;
+mod strip;
 pub(crate) mod tour;
 mod waves;
 mod words;

@@ -1,19 +1,26 @@
 //! A reader's place among a script's stops. See `docs/internals/PLAYBACK.md`.
 
 use std::ops::Range;
+use std::rc::Rc;
 
-use lamplight_draw::kit::tour::{Fork, Span, TRACK_END, TourView, TrackPosition};
+use lamplight_draw::kit::tour::{Fork, Span, StripView, TRACK_END, TourView, TrackPosition};
 use lamplight_scenario::script::{Guide, Stop};
 
+use super::strip::{self, Marker};
 use super::{Goal, reading_us};
-use crate::Lang;
+use crate::script::Forks;
+use crate::{Lang, Workbench};
 
 /// How long a stop stays at least.
 pub(crate) const STOP_US: u64 = 2_000_000;
 
 /// A script's stops, of which there is at least one.
+#[derive(Clone)]
 pub struct Tour {
-    guide: Guide,
+    guide: Rc<Guide>,
+    /// The script's `whatif`, after the index of the first stop of its run.
+    forks: Option<(usize, Rc<Forks>)>,
+    marker: Option<Marker>,
     /// The stop whose caption shows. The cursor cannot tell it, because stops can share a step.
     index: usize,
     /// Whether the picture is still on its way to that stop.
@@ -28,9 +35,21 @@ pub struct Tour {
 impl Tour {
     /// At the first stop. `None` if there is none.
     pub fn new(guide: &Guide) -> Option<Tour> {
-        let tour =
-            || Tour { guide: guide.clone(), index: 0, is_ahead: false, played_us: 0, held_us: 0, fork: None };
+        let tour = || Tour {
+            guide: Rc::new(guide.clone()),
+            forks: None,
+            marker: None,
+            index: 0,
+            is_ahead: false,
+            played_us: 0,
+            held_us: 0,
+            fork: None,
+        };
         (!guide.stops.is_empty()).then(tour)
+    }
+
+    pub(crate) fn with_forks(self, forks: Option<(usize, Rc<Forks>)>) -> Tour {
+        Tour { forks, ..self }
     }
 
     pub fn index(&self) -> usize {
@@ -59,28 +78,55 @@ impl Tour {
 
     pub(crate) fn leave(&mut self, cursor: u32) {
         self.fork = Some(self.fork.map_or(cursor, |fork| fork.min(cursor)));
+        self.marker = None;
+    }
+
+    /// Leaves the tour for the fork of one of the strip's cells, and returns that run.
+    pub(crate) fn mark(&mut self, cell: usize) -> Option<Box<dyn Workbench>> {
+        let (first, forks) = self.forks.clone()?;
+        let (run, verdicts) = forks.run(cell)?;
+        self.select(first + forks.block.own_stop, false);
+        (self.fork, self.marker) = (Some(run.cursor()), Some(Marker { cell, verdicts }));
+        Some(run)
+    }
+
+    /// The cursor position of the next verdict on that fork.
+    pub(crate) fn next_verdict(&self, cursor: u32) -> Option<u32> {
+        self.marker.as_ref()?.verdicts.iter().map(|(step, _)| *step).find(|step| *step > cursor)
+    }
+
+    /// Which of the script's runs the stop is in.
+    pub(crate) fn run(&self) -> usize {
+        self.stop().map_or(0, |stop| stop.run)
+    }
+
+    /// The stops of that run, with their indexes.
+    fn own_stops(&self) -> impl Iterator<Item = (usize, &Stop)> {
+        self.guide.stops.iter().enumerate().filter(|(_, stop)| stop.run == self.run())
     }
 
     fn step_of(&self, index: usize) -> u32 {
         self.guide.stops.get(index).map_or(0, |stop| stop.step)
     }
 
-    /// The cursor positions of the previous stop and of this one.
+    /// The cursor positions of the previous stop and of this one. A run starts at its first stop.
     pub(crate) fn leg(&self) -> Range<u32> {
-        self.step_of(self.index.saturating_sub(1))..self.step_of(self.index)
+        let previous = self.own_stops().find(|(index, _)| index + 1 == self.index);
+        previous.map_or(self.step_of(self.index), |(_, stop)| stop.step)..self.step_of(self.index)
     }
 
     /// Passes the stops that share this one's picture.
     pub(crate) fn skip_to_next_leg(&mut self) {
-        while !self.is_ahead && self.index < self.last() && self.step_of(self.index + 1) == self.leg().end {
-            self.select(self.index + 1, false);
+        let last = self.own_stops().filter(|(_, stop)| stop.step == self.leg().end).last();
+        if let Some((index, _)) = last.filter(|_| !self.is_ahead) {
+            self.select(index, false);
         }
     }
 
     /// The cursor position of the next stop that has another picture.
     pub(crate) fn next_step(&self) -> u32 {
         let here = self.leg().end;
-        let later = self.guide.stops.iter().map(|stop| stop.step).find(|step| *step > here);
+        let later = self.own_stops().map(|(_, stop)| stop.step).find(|step| *step > here);
         later.filter(|_| !self.is_ahead).unwrap_or(here)
     }
 
@@ -118,7 +164,8 @@ impl Tour {
             return;
         }
         if cursor != leg.end {
-            let index = self.guide.stops.iter().filter(|stop| stop.step < cursor).count();
+            let ahead = self.own_stops().find(|(_, stop)| stop.step >= cursor);
+            let index = ahead.or(self.own_stops().last()).map_or(0, |(index, _)| index);
             self.select(index, cursor < self.step_of(index));
         } else {
             self.arrive();
@@ -179,17 +226,25 @@ impl Tour {
         let (positions, leg) = (self.positions(), self.leg());
         let position = |index: usize| positions.get(index).copied().unwrap_or(0);
         let (from, to) = (position(self.index.saturating_sub(1)), position(self.index));
-        let cursor = self.fork.unwrap_or(cursor).clamp(leg.start, leg.end);
-        let way = u32::from(to - from) * (cursor - leg.start) / (leg.end - leg.start).max(1);
+        let left_at = self.fork.unwrap_or(cursor).clamp(leg.start, leg.end);
+        let way = u32::from(to - from) * (left_at - leg.start) / (leg.end - leg.start).max(1);
         let title =
             |at: usize| self.guide.chapters.get(at).map_or("", |chapter| chapter.title_in(lang)).to_owned();
-        let text = self.stop().map_or("", |stop| stop.text_in(lang));
+        let text = match self.fork {
+            Some(_) => self.explanation(cursor, lang),
+            None => self.stop().map(|stop| stop.text_in(lang)),
+        };
         let span = |(at, text): (usize, &str)| Span { text: text.to_owned(), is_strong: at % 2 == 1 };
         TourView {
             stop: self.index,
             stops: self.guide.stops.len(),
             is_ahead: self.is_ahead,
-            caption: self.guide.pieces(text).into_iter().enumerate().map(span).collect(),
+            caption: text
+                .into_iter()
+                .flat_map(|text| self.guide.pieces(text))
+                .enumerate()
+                .map(span)
+                .collect(),
             highlighted: self
                 .stop()
                 .filter(|_| fork.is_none())
@@ -203,6 +258,29 @@ impl Tour {
                 .collect(),
             position: if self.is_ahead { from + way as TrackPosition } else { to },
             fork,
+            strip: self.strip(&positions, lang),
         }
+    }
+
+    /// The author's explanation of the verdict that the marker's fork reaches at this cursor position.
+    fn explanation(&self, cursor: u32, lang: Lang) -> Option<&str> {
+        let (_, id) = self.marker.as_ref()?.verdicts.iter().find(|(step, _)| *step == cursor)?;
+        Some(self.forks.as_ref()?.1.block.verdict(*id)?.explanation.as_ref()?.get(lang))
+    }
+
+    fn strip(&self, positions: &[TrackPosition], lang: Lang) -> Option<StripView> {
+        let (first, forks) = self.forks.as_ref()?;
+        let last = first + forks.block.to_stop;
+        let position = |index: usize| u32::from(positions.get(index).copied().unwrap_or(TRACK_END));
+        let on_track = |cursor: u32| {
+            let index = (first + 1..last).find(|index| self.step_of(*index) >= cursor).unwrap_or(last);
+            let (from, to) = (self.step_of(index.saturating_sub(1)), self.step_of(index));
+            let (start, end) = (position(index.saturating_sub(1)), position(index));
+            start + (end - start) * cursor.saturating_sub(from) / to.saturating_sub(from).max(1)
+        };
+        let edges = forks.cursors.clone().map(on_track).chain([position(last)]);
+        let view =
+            strip::view(forks, edges.map(|it| it as TrackPosition).collect(), self.marker.as_ref(), lang);
+        Some(StripView { is_introduced: self.index == first + forks.block.own_stop, ..view })
     }
 }

@@ -71,6 +71,9 @@ impl Waves {
         if goal.is_some_and(Goal::is_next_passage) && !log.shows_load {
             waves.rank_pending(log);
         }
+        if goal.is_none() && !log.shows_load {
+            waves.rank_requests(log);
+        }
         // A plan starts at the reader's intervention. Their command may wait for a busy client, so it is told by itself.
         if goal.is_none() && log.events.first().is_some_and(|event| event.kind == EventKind::Command) {
             waves.raise_event(0, Rank::Fault);
@@ -133,6 +136,20 @@ impl Waves {
             log.flights.iter().filter(|it| it.sent.is_none() && !it.is_routine && it.obstacle.is_none());
         for end in pending.filter_map(|flight| flight.end) {
             self.raise_wave(log, end, Rank::Milestone);
+        }
+    }
+
+    /// The reader waits for their command, so each attempt is told, and so is every wave that leads to its response.
+    fn rank_requests(&mut self, log: &Log) {
+        let command = log.events.first().filter(|event| event.kind == EventKind::Command);
+        let Some(reader) = command.and_then(|event| event.party) else { return };
+        for (at, event) in log.events.iter().enumerate() {
+            if event.party == Some(reader) && event.is_served {
+                return self.rank_chain(log, at, Rank::LeadsToGoal);
+            }
+            if log.flight_of(event).is_some_and(|flight| flight.from == reader || flight.to == reader) {
+                self.raise_wave(log, at, Rank::Milestone);
+            }
         }
     }
 

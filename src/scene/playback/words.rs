@@ -60,8 +60,26 @@ impl<P: Portray> Words<P> {
     }
 
     fn because(&self, flight: usize, from: &Parties, names: &dyn Names) -> Option<Because> {
+        if let Some(silent) = self.unanswered_receiver(flight) {
+            let silent = names::with_article(silent, names);
+            return Some(Because::Own(say!(
+                names.lang(),
+                "{from} got no response from {silent}",
+                "{from} 没有收到 {silent} 的响应"
+            )));
+        }
         let (event, why) = self.messages.get(flight)?.send.as_ref()?;
         self.notes.get(event)?.grounds.as_ref()?.because(why, from, names)
+    }
+
+    /// The node that a client has asked in vain, if this message repeats that request.
+    fn unanswered_receiver(&self, flight: usize) -> Option<Address> {
+        let retry = &self.messages.get(flight)?.envelope;
+        let Body::Request { request, .. } = retry.body else { return None };
+        let mut earlier = self.messages.get(..flight)?.iter().rev().map(|message| &message.envelope);
+        let last = earlier.find(|it| it.from == retry.from || it.to == retry.from)?;
+        let is_same = matches!(last.body, Body::Request { request: other, .. } if other == request);
+        (is_same && last.sent_us < retry.sent_us).then_some(last.to)
     }
 
     fn intervention(&self, mut act: InterventionOf<P>, step: u32, lang: Lang) -> String {

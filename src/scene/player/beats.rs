@@ -63,6 +63,7 @@ impl Player {
         if self.touring().is_some() {
             return self.step_tour(forward);
         }
+        self.aim_at_verdict();
         self.playback.set_manner(self.manner());
         self.playback.set_pace(Pace::Step);
         let was_stepping = self.motion == Motion::OneBeat;
@@ -167,10 +168,11 @@ impl Player {
         if self.touring().is_some() {
             return self.tick_tour(screen_us);
         }
+        self.aim_at_verdict();
         self.playback.set_manner(self.manner());
         self.playback.set_pace(if self.is_playing() { Pace::Play } else { Pace::Step });
         let had_said_so = self.playback.repeats();
-        let was_waiting = self.tour.is_some() && self.bench.is_reader_waiting();
+        let was_waiting = self.tour.is_some() && self.end.is_none() && self.bench.is_reader_waiting();
         let mut change = self.follow_playback(|player| {
             let advance = player.playback.advance(player.bench.as_mut(), screen_us);
             if player.is_playing() { advance } else { player.end_single_beat(advance) }

@@ -3,23 +3,27 @@
 use lamplight_draw::kit::tour::{Fork, TRACK_END, TourView};
 
 use super::{Action, Change, Command, Motion, Player};
-use crate::playback::{Advance, Pace, Tour};
-use crate::reader::READER;
+use crate::playback::{Advance, Goal, Pace, Tour};
 use crate::{Lang, Workbench};
 
 impl Player {
     /// Follows a tour from one of its stops, or from the fork that left it at a cursor position.
     #[doc(hidden)]
-    pub fn begin_tour(&mut self, mut tour: Tour, stop: usize, fork: Option<u32>) {
+    pub fn begin_tour(&mut self, mut tour: Tour, stop: usize, fork: Option<u32>) -> Change {
         tour.select(stop, false);
         if let Some(step) = fork {
             tour.follow(step);
             tour.leave(step);
         }
         self.tour = Some(tour);
-        if fork.is_none() {
-            self.jump_to_stop(stop);
-        }
+        if fork.is_none() { self.jump_to_stop(stop) } else { Change::default() }
+    }
+
+    /// Keeps the runs of a script that follow the one that is shown.
+    #[doc(hidden)]
+    pub fn set_later_runs(&mut self, runs: Vec<Box<dyn Workbench>>) {
+        self.other_runs = (1..).zip(runs).collect();
+        self.run = 0;
     }
 
     /// Shows another run of the same cluster, and keeps the reader's settings.
@@ -29,6 +33,40 @@ impl Player {
         self.tour = None;
         self.leave_beat();
         self.settled_elsewhere()
+    }
+
+    /// Opens the fork of a cell of the tour's strip. `None` if there is no such cell.
+    #[doc(hidden)]
+    pub fn try_what_if(&mut self, mut tour: Tour, cell: usize, plays: bool) -> Option<Change> {
+        let mut change = self.replace_run(tour.mark(cell)?);
+        let verdict = tour.next_verdict(self.bench.cursor());
+        self.tour = Some(tour);
+        if plays {
+            self.motion = Motion::Playing;
+            change.merge(self.tick_beats(0));
+        } else {
+            change.merge(self.go_to(verdict.unwrap_or(self.bench.cursor() + 1)));
+        }
+        Some(change)
+    }
+
+    /// On the fork of the strip's marker, the beats lead to the next verdict and stop there.
+    pub(super) fn aim_at_verdict(&mut self) {
+        let from = self.bench.cursor();
+        let next = self.tour.as_ref().and_then(|tour| tour.next_verdict(from));
+        self.end = self.end.or(next.map(|to| Goal::Paragraph { from, to }));
+    }
+
+    /// Shows the run that the tour's stop is in.
+    fn switch_run(&mut self) -> Change {
+        let wanted = self.tour.as_ref().map(Tour::run);
+        let Some((run, bench)) = self.other_runs.iter_mut().find(|(run, _)| Some(*run) == wanted) else {
+            return Change::default();
+        };
+        std::mem::swap(run, &mut self.run);
+        std::mem::swap(bench, &mut self.bench);
+        self.selection = None;
+        Change::everything()
     }
 
     pub(super) fn find_stop(&mut self) {
@@ -52,7 +90,12 @@ impl Player {
     pub(super) fn tour_view(&self, lang: Lang) -> Option<TourView> {
         let tour = self.tour.as_ref()?;
         let fork = tour.fork().map(|step| Fork { step, marks: self.bench.fork_marks(step, lang) });
-        Some(tour.view(self.bench.cursor(), fork, lang))
+        let mut view = tour.view(self.bench.cursor(), fork, lang);
+        // On a fork, a beat has its own caption.
+        if view.fork.is_some() && self.playback.shot().is_some() {
+            view.caption.clear();
+        }
+        Some(view)
     }
 
     /// Does what a command means on a tour, if that differs from its usual meaning.
@@ -88,12 +131,10 @@ impl Player {
 
     /// Whether the script gives this command itself, before its next stop.
     fn is_next_in_script(&self, action: &Action) -> bool {
-        let (Action::Command { client: READER, command }, Some(tour)) = (action, self.touring()) else {
+        let (Action::Command { client, command }, Some(tour)) = (action, self.touring()) else {
             return false;
         };
-        self.bench.next_command().is_some_and(|(step, text)| {
-            text.split_whitespace().eq(command.split_whitespace()) && step < tour.next_step()
-        })
+        self.bench.next_command(*client, command).is_some_and(|step| step < tour.next_step())
     }
 
     /// Plays to the next stop, or goes back to the previous one. A second press skips the rest of the way.
@@ -142,7 +183,9 @@ impl Player {
     fn show_still(&mut self, cursor: u32) -> Change {
         self.motion = Motion::Still;
         self.leave_beat();
-        Change { cursor: true, mode: true, ..self.go_to(cursor) }
+        let mut change = self.switch_run();
+        change.merge(Change { cursor: true, mode: true, ..self.go_to(cursor) });
+        change
     }
 
     /// Lets screen time pass, on the way to a stop or while its caption is read.

@@ -33,6 +33,9 @@ use crate::workbench::{Action, Workbench};
 trait Finish: Machine {
     /// The run, with its cursor at the last step and with these notices.
     fn finish(self: Box<Self>, notices: Vec<String>, unmet: Option<Expectation>) -> Box<dyn Workbench>;
+
+    /// The same run up to this step, with an open future.
+    fn fork(&self, steps: u32) -> Box<dyn Finish>;
 }
 
 /// A machine of any protocol.
@@ -45,6 +48,10 @@ impl Started {
 
     pub(super) fn finish(self, notices: Vec<String>, unmet: Option<Expectation>) -> Box<dyn Workbench> {
         self.0.finish(notices, unmet)
+    }
+
+    pub(super) fn fork(&self, steps: u32) -> Started {
+        Started(self.0.fork(steps))
     }
 }
 
@@ -285,5 +292,17 @@ impl<P: Portray> Finish for MachineOf<P> {
         run.unmet = unmet;
         run.naming = self.roles;
         Box::new(run)
+    }
+
+    fn fork(&self, steps: u32) -> Box<dyn Finish> {
+        let recording = self.recording.fork(steps);
+        Box::new(MachineOf {
+            scenario: self.scenario.clone(),
+            vocabulary: self.vocabulary.clone(),
+            roles: self.roles.clone(),
+            trail: recording.head().clone(),
+            recording,
+            timed: self.timed,
+        })
     }
 }

@@ -4,8 +4,10 @@
 //! [`print()`] writes a scenario as one.
 
 mod machine;
+mod what_if;
 
 use std::convert::Infallible;
+use std::rc::Rc;
 
 pub use lamplight_scenario::plan::STEPS_MAX;
 use lamplight_scenario::plan::{Outcome, Plan};
@@ -17,8 +19,10 @@ use serde::Serialize;
 use serde::de::DeserializeOwned;
 
 pub(crate) use self::machine::{schedule, start};
+pub(crate) use self::what_if::Forks;
 use crate::lang::Lang;
 use crate::parts::Parts;
+use crate::playback::Tour;
 use crate::portray::Portray;
 use crate::scenario::Scenario;
 use crate::scenario::json::text_of;
@@ -35,7 +39,7 @@ pub(crate) type Start = language::Start<machine::Started>;
 pub struct Report {
     /// The protocol that the script names, known or not.
     pub protocol: String,
-    /// The run, with its cursor where the script ended. `None` if the script was refused before it started.
+    /// The run, or the first of several, with its cursor at its end. `None` if the script was refused before it started.
     pub run: Option<Box<dyn Workbench>>,
     /// The result of each `expect` line that was reached.
     pub expectations: Vec<Expectation>,
@@ -48,9 +52,15 @@ pub struct Report {
     /// Its statements, which `run_plan` can run under another seed.
     #[doc(hidden)]
     pub plan: Plan,
-    /// Its stops and names.
+    /// The stops and names of its first run.
     #[doc(hidden)]
     pub guide: Guide,
+    /// The stops of all its runs, if it has any.
+    #[doc(hidden)]
+    pub tour: Option<Tour>,
+    /// The runs after each `---`.
+    #[doc(hidden)]
+    pub later_runs: Vec<Box<dyn Workbench>>,
 }
 
 /// Runs a script for one of these protocols.
@@ -60,16 +70,37 @@ pub(crate) fn run(
     variation: Variation<'_>,
     lang: Lang,
 ) -> Report {
-    let Execution { protocol, machine, plan, guide, expectations, warnings, hints, error } =
-        language::run(among, text, variation, lang);
-    let failed = expectations.iter().filter(|expectation| !expectation.holds);
-    let unmet = failed.clone().next().cloned();
-    let notices = warnings.iter().chain(failed.map(|failed| &failed.message)).cloned().collect();
-    let mut run = machine.map(|machine| machine.finish(notices, unmet));
-    let error = error.or_else(|| guide.part_error(&offered_parts(run.as_deref_mut()?, &guide, lang), lang));
-    let protocol =
-        run.as_ref().map_or(lamplight_scenario::aliases::resolve(&protocol), |run| run.protocol()).to_owned();
-    Report { protocol, run, expectations, warnings, hints, error, plan, guide }
+    let executions = language::run(among, text, variation, lang);
+    let mut report = Report::default();
+    for execution in &executions {
+        report.expectations.extend_from_slice(&execution.expectations);
+        report.warnings.extend_from_slice(&execution.warnings);
+        report.hints.extend_from_slice(&execution.hints);
+    }
+    report.hints.dedup();
+    let failed = report.expectations.iter().filter(|expectation| !expectation.holds);
+    // A host reads the notices of the run that it opens.
+    let mut notices = report.warnings.iter().chain(failed.map(|failed| &failed.message)).cloned().collect();
+    let (mut whole, mut forks) = (Guide::default(), None);
+    for (index, execution) in executions.into_iter().enumerate() {
+        let Execution { protocol, machine, plan, guide, what_if, expectations, error, .. } = execution;
+        let own_forks = what_if.zip(machine.as_ref()).and_then(|(block, run)| Forks::new(block, &guide, run));
+        forks = forks.or(own_forks.map(|forks| (whole.stops.len(), Rc::new(forks))));
+        whole.append(&guide, index);
+        let unmet = expectations.into_iter().find(|expectation| !expectation.holds);
+        let mut run = machine.map(|machine| machine.finish(std::mem::take(&mut notices), unmet));
+        let part_error = || guide.part_error(&offered_parts(run.as_deref_mut()?, &guide, lang), lang);
+        report.error = report.error.or(error).or_else(part_error);
+        if index > 0 {
+            report.later_runs.extend(run);
+            continue;
+        }
+        let named = lamplight_scenario::aliases::resolve(&protocol);
+        run.as_ref().map_or(named, |run| run.protocol()).clone_into(&mut report.protocol);
+        (report.run, report.plan, report.guide) = (run, plan, guide);
+    }
+    report.tour = Tour::new(&whole).map(|tour| tour.with_forks(forks));
+    report
 }
 
 /// The optional parts of the pictures at the stops, if the script chooses among them.

@@ -221,6 +221,7 @@ impl Page {
         page.read_colours();
         if let Some(run) = run {
             page.show(run).await;
+            page.report_unknown_tour();
             if let Some(request) = requested_tour().filter(|_| page.shot.annotations.tour.is_some()) {
                 page.enter_tour(&request).await;
             } else if let Some(request) = requested_story().filter(|_| page.failure.is_none()) {
@@ -685,7 +686,7 @@ impl Page {
     /// Gives screen readers the current sentence, or nothing while a run plays.
     pub(super) fn announce(&mut self) {
         let is_playing = self.run.as_ref().is_some_and(|run| run.is_playing());
-        let stop = self.shown_tour().filter(|tour| tour.fork.is_none());
+        let stop = self.authored_caption();
         let text = match &self.shot.annotations.traffic.shot {
             _ if stop.is_some() => stop.map(|stop| stop.text()),
             Some(shot) => Some(format!("{} {}", shot.caption.action, shot.caption.outcome)),

@@ -7,10 +7,11 @@ use crate::ui::prefs::Mode;
 use crate::ui::session::Wanted;
 use crate::ui::{dom, tours};
 use crate::wire::TourPlace;
-use crate::word;
+use crate::{say, word};
 
 const STOP_PARAMETER: &str = "stop";
 const FORK_PARAMETER: &str = "fork";
+const WHAT_IF_PARAMETER: &str = "whatif";
 
 /// A tour of the site, and a place in it.
 pub(super) struct TourRequest {
@@ -23,9 +24,10 @@ pub(super) fn requested_tour() -> Option<TourRequest> {
     let protocol = dom::query_parameter(tours::PARAMETER).filter(|protocol| tours::exists(protocol))?;
     let number = |name| dom::query_parameter(name)?.parse::<u32>().ok();
     let stop = number(STOP_PARAMETER).unwrap_or(1).saturating_sub(1) as usize;
-    let place = match number(FORK_PARAMETER) {
-        Some(step) => TourPlace::Fork { stop, step, link: dom::fragment() },
-        None => TourPlace::Stop(stop),
+    let place = match (number(WHAT_IF_PARAMETER), number(FORK_PARAMETER)) {
+        (Some(cell), _) => TourPlace::WhatIf { cell: cell.saturating_sub(1) as usize, plays: false },
+        (None, Some(step)) => TourPlace::Fork { stop, step, link: dom::fragment() },
+        (None, None) => TourPlace::Stop(stop),
     };
     Some(TourRequest { protocol, place })
 }
@@ -34,6 +36,13 @@ impl Page {
     /// The reader's place, while Watch shows a script with stops.
     pub(super) fn shown_tour(&self) -> Option<&TourView> {
         self.shot.annotations.tour.as_ref().filter(|_| self.mode == Mode::Watch)
+    }
+
+    /// Tells the reader if the URL asks for a tour that the site does not have.
+    pub(super) fn report_unknown_tour(&mut self) {
+        if let Some(name) = dom::query_parameter(tours::PARAMETER).filter(|name| !tours::exists(name)) {
+            self.toast(say!(self.ui.lang, "There is no tour of “{name}”.", "没有“{name}”的导览。"));
+        }
     }
 
     pub(super) async fn start_tour(&mut self, protocol: String) -> bool {
@@ -56,7 +65,7 @@ impl Page {
         self.set_mode(Mode::Watch).await;
         self.resume_tour(request.place.clone()).await;
         let has_fork = self.shown_tour().is_some_and(|tour| tour.fork.is_some());
-        if matches!(request.place, TourPlace::Fork { .. }) && !has_fork {
+        if !matches!(request.place, TourPlace::Stop(_)) && !has_fork {
             let text = word!(
                 self.ui.lang,
                 "The run in this link could not be read, so the tour starts from its beginning.",
@@ -71,21 +80,37 @@ impl Page {
         self.resume_tour(TourPlace::Stop(tour.stop)).await
     }
 
+    pub(super) async fn try_what_if(&mut self, cell: usize) -> bool {
+        self.resume_tour(TourPlace::WhatIf { cell, plays: !self.reduced_motion }).await
+    }
+
+    /// The author's sentence for this moment.
+    pub(super) fn authored_caption(&self) -> Option<&TourView> {
+        self.shown_tour().filter(|tour| !tour.caption.is_empty())
+    }
+
     async fn resume_tour(&mut self, place: TourPlace) -> bool {
         let Some(run) = self.run.clone() else { return false };
         self.interrupted.clear();
         self.toasts.clear();
         self.is_unsaid = true;
         let change = run.resume_tour(place, self.ui.lang).await;
-        self.follow(change).await
+        let drawn = self.follow(change).await;
+        self.keep_moving();
+        drawn
     }
 
     pub(super) fn write_tour_query(&self) {
         let tour = self.shot.annotations.tour.as_ref().filter(|_| self.tour.is_some());
-        let fork = tour.and_then(|tour| tour.fork.as_ref()).map(|fork| fork.step.to_string());
+        let cell = tour.and_then(|tour| tour.strip.as_ref()?.marker).map(|cell| (cell + 1).to_string());
+        let fork = tour
+            .and_then(|tour| tour.fork.as_ref())
+            .filter(|_| cell.is_none())
+            .map(|fork| fork.step.to_string());
         let stop = tour.filter(|tour| tour.stop > 0).map(|tour| (tour.stop + 1).to_string());
         dom::set_query_parameter(tours::PARAMETER, self.tour.as_deref());
         dom::set_query_parameter(STOP_PARAMETER, stop.as_deref());
         dom::set_query_parameter(FORK_PARAMETER, fork.as_deref());
+        dom::set_query_parameter(WHAT_IF_PARAMETER, cell.as_deref());
     }
 }

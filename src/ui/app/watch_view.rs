@@ -25,7 +25,7 @@ impl Page {
             .as_ref()
             .filter(|_| shot.figures.now_us == 0 && shot.annotations.traffic.shot.is_none());
         let aside = self.aside();
-        let stop = self.shown_tour().filter(|tour| tour.fork.is_none());
+        let stop = self.authored_caption();
         html! {
             <section class="watch" aria-label={word!(lang, "Stage", "集群图")}>
                 <div class="watch-head">

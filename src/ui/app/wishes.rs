@@ -44,6 +44,10 @@ impl Page {
         }
         match ask {
             Ask::Next { forward } if self.skips_routine() || self.shown_tour().is_some() => {
+                // The hint for a refused command would cover the tour's next picture.
+                if self.shown_tour().is_some() {
+                    self.toasts.clear();
+                }
                 self.step_beat(forward).await
             }
             Ask::Next { forward } => self.command(Command::Step(if forward { 1 } else { -1 })).await,
@@ -65,6 +69,7 @@ impl Page {
             Ask::Player(command) => self.command(command).await,
             Ask::Open(source) => self.open(Wanted::text(source), Entry::New).await,
             Ask::Tour(protocol) => self.start_tour(protocol).await,
+            Ask::WhatIf(cell) => self.try_what_if(cell).await,
             Ask::BackToTour => self.back_to_tour().await,
             Ask::Replace(link) => self.open(Wanted::text(link), Entry::Same).await,
             Ask::OpenFile(bytes, length) => {

@@ -5,6 +5,7 @@ use yew::prelude::*;
 
 use crate::scene::Command;
 use crate::scene::control::Control;
+use crate::scene::picture::Argument;
 use crate::sim::Intervention;
 use crate::ui::ask::Ui;
 use crate::ui::dom;
@@ -43,21 +44,39 @@ pub(super) fn CommandBox(Props { ui, control, scale }: &Props) -> Html {
         Callback::from(move |_: InputEvent| *is_edited.borrow_mut() = true)
     };
     let onsubmit = {
-        let (ui, input, client) = (ui.clone(), input.clone(), control.client);
+        let (ui, input, control) = (ui.clone(), input.clone(), control.clone());
         Callback::from(move |event: SubmitEvent| {
             event.prevent_default();
             let Some(input) = input.cast::<HtmlInputElement>() else { return };
             *is_edited.borrow_mut() = false;
-            ui.play(Command::Act(Intervention::Command { client, command: input.value() }));
+            let command = match &control.argument {
+                Some(Argument { before, after, .. }) => format!("{before}{}{after}", input.value().trim()),
+                None => input.value(),
+            };
+            ui.play(Command::Act(Intervention::Command { client: control.client, command }));
         })
+    };
+    let (lang, argument) = (ui.lang, control.argument.as_ref());
+    let label = argument.map_or(word!(lang, "Your command", "你的命令"), |it| &it.label).to_owned();
+    // The browser explains a wrong argument, because the protocol's hint would be about whole commands.
+    let (pattern, hint, keyboard) = match argument.map(|it| it.is_number) {
+        Some(true) => {
+            (Some(r"\s*\d{1,9}\s*"), Some(word!(lang, "A whole number", "一个整数")), Some("numeric"))
+        }
+        Some(false) => (Some(r"\s*\S+\s*"), Some(word!(lang, "One word", "一个词，不含空格")), None),
+        None => (None, None, None),
     };
     html! {
         <form class="command-box" ref={form} {onsubmit}>
-            <input ref={input} type="text" name="command" aria-label={word!(ui.lang, "Your command", "你的命令")} {oninput}
-                autocomplete="off" autocapitalize="off" spellcheck="false" enterkeyhint="send" />
-            <button type="submit" aria-label={word!(ui.lang, "Send", "发送")} title={word!(ui.lang, "Send (Enter)", "发送（Enter）")}>
-                <span aria-hidden="true">{ "↵" }</span>
-            </button>
+            <input ref={input} type="text" name="command" aria-label={label} {oninput} {pattern} title={hint} inputmode={keyboard}
+                required={argument.is_some()} autocomplete="off" autocapitalize="off" spellcheck="false" enterkeyhint="send" />
+            if let Some(argument) = argument {
+                <button type="submit" class="has-word">{ argument.button.clone() }</button>
+            } else {
+                <button type="submit" aria-label={word!(lang, "Send", "发送")} title={word!(lang, "Send (Enter)", "发送（Enter）")}>
+                    <span aria-hidden="true">{ "↵" }</span>
+                </button>
+            }
         </form>
     }
 }

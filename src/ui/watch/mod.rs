@@ -3,3 +3,4 @@
 pub(crate) mod caption;
 pub(crate) mod fault_buttons;
 pub(crate) mod tour_bar;
+mod what_if;

@@ -3,7 +3,9 @@
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
+use super::what_if::WhatIf;
 use crate::scene::Command;
+use crate::scene::draw::DisplayList;
 use crate::scene::draw::svg::{Theme, elements};
 use crate::scene::draw::track::track;
 use crate::scene::tour::{TRACK_END, TourView};
@@ -32,6 +34,7 @@ pub(crate) fn TourBar(TourBarProps { ui, tour, is_playing }: &TourBarProps) -> H
     } else {
         (Icon::Play, word!(lang, "Play", "播放"))
     };
+    let strip = tour.strip.as_ref();
     let is_at_start = tour.fork.is_none() && tour.stop == 0;
     // A `disabled` button would lose the keyboard's focus.
     let step = |forward: bool, is_disabled: bool| {
@@ -54,7 +57,7 @@ pub(crate) fn TourBar(TourBarProps { ui, tour, is_playing }: &TourBarProps) -> H
         event
     });
     html! {
-        <section class="tour-bar" aria-label={word!(lang, "Tour controls", "导览控制")}>
+        <section class={classes!("tour-bar", strip.map(|_| "has-strip"), strip.filter(|it| it.marker.is_some() || (it.is_introduced && tour.fork.is_none())).map(|_| "is-asking"))} aria-label={word!(lang, "Tour controls", "导览控制")}>
             <div class="tour-buttons" onclick={Callback::from(|event: MouseEvent| dom::let_go(&event))}>
                 { step(false, is_at_start) }
                 <button type="button" class="play" aria-label={play_label} title={play_label} onclick={ui.on_play(Command::PlayPause)}>{ icon(play) }</button>
@@ -71,8 +74,16 @@ pub(crate) fn TourBar(TourBarProps { ui, tour, is_playing }: &TourBarProps) -> H
             <button type="button" class="boxed fault-menu" aria-haspopup="menu" onclick={ui.on_menu(Subject::Faults)}>
                 { word!(lang, "Fault", "故障") }
             </button>
+            if let Some(strip) = strip { <WhatIf ui={ui.clone()} strip={strip.clone()} /> }
         </section>
     }
+}
+
+pub(super) fn still_picture(list: &DisplayList) -> Html {
+    // The SVG back end escapes all text.
+    let (width, height, content) = (list.width, list.height, elements(list, Theme::Themed));
+    let markup = format!(r#"<svg viewBox="0 0 {width} {height}" aria-hidden="true">{content}</svg>"#);
+    html! { <div>{ Html::from_html_unchecked(markup.into()) }</div> }
 }
 
 fn count(tour: &TourView, ui: &Ui) -> String {
@@ -91,9 +102,6 @@ fn Track(TrackProps { ui, tour }: &TrackProps) -> Html {
     let frame = use_node_ref();
     let room = dom::use_room(frame.clone());
     let list = track(tour, (room.width / room.scale).max(80.0));
-    // The SVG back end escapes all text.
-    let (width, height, content) = (list.width, list.height, elements(&list, Theme::Themed));
-    let markup = format!(r#"<svg viewBox="0 0 {width} {height}" aria-hidden="true">{content}</svg>"#);
     let oninput = {
         let ui = ui.clone();
         Callback::from(move |event: InputEvent| {
@@ -118,7 +126,7 @@ fn Track(TrackProps { ui, tour }: &TrackProps) -> Html {
     let chapter = tour.chapters.get(tour.chapter()).map_or("", |(title, _)| title);
     html! {
         <div class="tour-track" ref={frame}>
-            <div>{ Html::from_html_unchecked(markup.into()) }</div>
+            { still_picture(&list) }
             <input type="range" min="0" max={TRACK_END.to_string()} value={tour.position.to_string()} {oninput} {onkeydown}
                 aria-label={word!(ui.lang, "Position in the tour", "导览进度")} aria-valuetext={format!("{chapter} {}", count(tour, ui))} />
         </div>

@@ -18,7 +18,8 @@ use serde::{Deserialize, Serialize};
 
 pub use lanes::{Fill, Lane, Lanes, Pointer, PointerShape, Replicas, Tile};
 pub use parts::{
-    Card, CardStyle, CommandBox, Figure, Glyph, Group, Peer, Queue, Ring, RingArc, RingStop, Text,
+    Argument, Card, CardStyle, CommandBox, Figure, Glyph, Group, Peer, Queue, Region, Ring, RingArc,
+    RingStop, Text,
 };
 pub use plot::{Plot, Threshold};
 pub use slots::{Content, Slot, Slots};
@@ -48,6 +49,10 @@ pub struct Picture {
     #[serde(default)]
     #[doc(hidden)]
     pub channels: Vec<(Address, Address, Tone)>,
+    /// Up to two quorums, drawn behind their members. The picture leaves a line of text free below those.
+    #[serde(default)]
+    #[doc(hidden)]
+    pub regions: Vec<Region>,
     /// The faults so far, oldest first, such as `broker 1 crashed at 1.2 s`. *Why?* lists them.
     #[serde(default)]
     #[doc(hidden)]
@@ -81,6 +86,7 @@ impl Picture {
             key: Vec::new(),
             links: Vec::new(),
             channels: Vec::new(),
+            regions: Vec::new(),
             faults: Vec::new(),
             bug: None,
             omits_absent_marks: false,

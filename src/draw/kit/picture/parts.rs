@@ -14,6 +14,8 @@ pub enum CardStyle {
     Supporting,
     /// A rack or another group. Messages pass through it.
     Zone,
+    /// A box inside a machine, such as a phase. [`Tone::Leader`] marks the current one.
+    Panel,
 }
 
 /// A machine with its state inside. The layout shows whether it is down, paused, partitioned, selected or acting.
@@ -46,6 +48,10 @@ pub struct Card {
     #[serde(default)]
     #[doc(hidden)]
     pub shows_timer: bool,
+    /// A client that has no card of its own, because its command box is in this one.
+    #[serde(default)]
+    #[doc(hidden)]
+    pub guest: Option<Address>,
 }
 
 /// What a card shows while one of its machines is selected.
@@ -71,6 +77,7 @@ impl Card {
             body: Vec::new(),
             group: None,
             shows_timer: false,
+            guest: None,
         }
     }
 
@@ -102,8 +109,35 @@ impl Card {
 pub struct CommandBox {
     pub client: crate::protocol::ClientId,
     pub suggestion: String,
+    /// The cursor position at which the script sends that itself, if it does.
+    pub scripted_step: Option<u32>,
+    /// If it is set, the box holds only this part of a command.
+    pub argument: Option<Argument>,
+    pub shows_response: bool,
     pub command: String,
     pub response: String,
+    pub tone: Tone,
+}
+
+/// The one word of a command that the reader types.
+#[doc(hidden)]
+#[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
+pub struct Argument {
+    /// The command's text around it.
+    pub before: String,
+    pub after: String,
+    /// The accessible name of the input, and the text of its button.
+    pub label: String,
+    pub button: String,
+    pub is_number: bool,
+}
+
+/// Machines that form a quorum.
+#[doc(hidden)]
+#[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
+pub struct Region {
+    pub members: Vec<Address>,
+    pub label: Label,
     pub tone: Tone,
 }
 

@@ -2,7 +2,7 @@
 
 use super::machine::{self, CORNER, CROSS, Look, crash_mark, fault, sole_party, timer};
 use super::rect::{Extent, Rect};
-use super::sheet::{LINE, Sheet, TEXT, TITLE, TITLE_LINE, fit, line, note_font};
+use super::sheet::{LINE, Machine, Sheet, TEXT, TITLE, TITLE_LINE, fit, line, note_font};
 use super::{containers, group};
 use crate::kit::picture::{Card, CardStyle, Label};
 use crate::list::Anchor;
@@ -14,26 +14,43 @@ const PADDING: f64 = 10.0;
 pub(super) const BODY_GAP: f64 = 4.0;
 /// A narrower card has its status on a line of its own.
 const ONE_LINE_MIN: f64 = 230.0;
+/// A narrower card with a body needs its padding for that.
+const PADDED_MIN: f64 = 76.0;
+
+fn padding(card: &Card, width: f64) -> f64 {
+    match card.style {
+        CardStyle::Panel => 6.0,
+        _ if width < PADDED_MIN && !card.body.is_empty() => 3.0,
+        _ => PADDING,
+    }
+}
 
 /// The space above and below the contents, together.
-fn frame(sheet: &Sheet<'_>) -> Extent {
-    Extent::new(if sheet.is_tight { 8.0 } else { 12.0 }, 22.0)
+fn frame(sheet: &Sheet<'_>, card: &Card) -> Extent {
+    match card.style {
+        CardStyle::Panel => Extent::new(8.0, 12.0),
+        _ => Extent::new(if sheet.is_tight { 8.0 } else { 12.0 }, 22.0),
+    }
 }
 
 fn header_height(card: &Card, width: f64) -> f64 {
-    TITLE_LINE + if card.status.is_some() && width < ONE_LINE_MIN { LINE } else { 0.0 }
+    let has_second_line = card.status.is_some() && width < ONE_LINE_MIN && card.style != CardStyle::Panel;
+    TITLE_LINE + if has_second_line { LINE } else { 0.0 }
 }
 
 pub(super) fn extent(sheet: &Sheet<'_>, card: &Card, width: f64) -> Extent {
-    let body = containers::column_extent(sheet, &card.body, BODY_GAP, width - 2.0 * PADDING)
-        + group::extent(sheet, card, width - 2.0 * PADDING);
+    let inner = width - 2.0 * padding(card, width);
+    let body =
+        containers::column_extent(sheet, &card.body, BODY_GAP, inner) + group::extent(sheet, card, inner);
     let gap = if body.max > 0.0 { BODY_GAP } else { 0.0 };
-    frame(sheet) + Extent::fixed(header_height(card, width) + gap) + body
+    frame(sheet, card) + Extent::fixed(header_height(card, width) + gap) + body
 }
 
 pub(super) fn draw(sheet: &mut Sheet<'_>, card: &Card, rect: Rect) {
-    let mut inner =
-        rect.inset(PADDING, frame(sheet).at(extent(sheet, card, rect.width).share(rect.height)) / 2.0);
+    let mut inner = rect.inset(
+        padding(card, rect.width),
+        frame(sheet, card).at(extent(sheet, card, rect.width).share(rect.height)) / 2.0,
+    );
     let head = inner.take_top(header_height(card, rect.width));
     inner.take_top(BODY_GAP);
     if let Some(members) = group::open_members(sheet, card) {
@@ -44,6 +61,15 @@ pub(super) fn draw(sheet: &mut Sheet<'_>, card: &Card, rect: Rect) {
         sheet.zones.push(rect.item(CORNER + 2.0).class("zone").stroke(Paint::Edge, 1.0));
         let used = heading.draw(sheet, head);
         sheet.occupy(Rect { width: used, ..head });
+        return containers::column(sheet, &card.body, BODY_GAP, inner);
+    }
+    if card.style == CardStyle::Panel {
+        let (fill, border) = match sheet.tone(card.tone) {
+            Tone::Leader => (Paint::LeaderSoft, Paint::Leader),
+            _ => (Paint::Paper, Paint::Hairline),
+        };
+        sheet.push(rect.item(CORNER - 2.0).class("panel").fill(fill).stroke(border, 1.0));
+        heading.draw(sheet, head);
         return containers::column(sheet, &card.body, BODY_GAP, inner);
     }
     if let Some(address) = card.addresses.first().filter(|_| card.shows_timer) {
@@ -59,6 +85,9 @@ pub(super) fn draw(sheet: &mut Sheet<'_>, card: &Card, rect: Rect) {
         Some(group) => group::draw_folded(sheet, card, group, rect, look, contents),
         None => machine::draw(sheet, &card.addresses, rect.area(CORNER), look, contents),
     }
+    sheet
+        .machines
+        .extend(card.guest.map(|guest| Machine { addresses: vec![guest], area: rect.area(CORNER) }));
 }
 
 /// A machine's name and status.

@@ -13,19 +13,37 @@ const RESPONSE_LINE: f64 = 22.0;
 const GAP: f64 = 6.0;
 /// From this width, the response is beside the box.
 const ONE_ROW_MIN: f64 = 280.0;
+/// The same for a box that holds one word.
+const ARGUMENT_ONE_ROW_MIN: f64 = 200.0;
 
-pub(super) fn extent(width: f64) -> Extent {
-    Extent::fixed(BOX_HEIGHT + if width < ONE_ROW_MIN { GAP + LINE + RESPONSE_LINE } else { 0.0 })
+fn is_one_row(part: &CommandBox, width: f64) -> bool {
+    width >= if part.argument.is_some() { ARGUMENT_ONE_ROW_MIN } else { ONE_ROW_MIN }
+}
+
+pub(super) fn extent(part: &CommandBox, width: f64) -> Extent {
+    let is_below = part.shows_response && !is_one_row(part, width);
+    Extent::fixed(BOX_HEIGHT + if is_below { GAP + LINE + RESPONSE_LINE } else { 0.0 })
 }
 
 pub(super) fn draw(sheet: &mut Sheet<'_>, part: &CommandBox, mut rect: Rect) {
-    let input = match rect.width < ONE_ROW_MIN {
-        true => rect.take_top(BOX_HEIGHT + GAP),
-        false => rect.take_left(0.62 * rect.width),
-    };
-    let width = if input.x < rect.x { input.width - 2.0 * GAP } else { input.width };
-    let (at, size) = ((input.x, input.y), (width, BOX_HEIGHT));
-    sheet.controls.push(Control { at, size, client: part.client, suggestion: part.suggestion.clone() });
+    let (at, mut width) = ((rect.x, rect.y), rect.width);
+    if part.shows_response && is_one_row(part, width) {
+        let share = if part.argument.is_some() { 0.54 } else { 0.62 };
+        width = rect.take_left(share * width).width - 2.0 * GAP;
+    } else {
+        rect.take_top(BOX_HEIGHT + GAP);
+    }
+    sheet.controls.push(Control {
+        at,
+        size: (width, BOX_HEIGHT),
+        client: part.client,
+        suggestion: part.suggestion.clone(),
+        scripted_step: part.scripted_step,
+        argument: part.argument.clone(),
+    });
+    if !part.shows_response {
+        return;
+    }
     let response = Paint::text(part.tone);
     for (text, font, height, paint) in
         [(&part.command, TEXT, LINE, Paint::Muted), (&part.response, RESPONSE, RESPONSE_LINE, response)]

@@ -40,7 +40,7 @@ pub(super) fn extent(sheet: &Sheet<'_>, block: &Block, width: f64) -> Extent {
         Part::Figure(_) => small_parts::FIGURE,
         Part::Lanes(lanes) => lanes::extent(lanes, width, sheet.is_tight),
         Part::Replicas(part) => replicas::extent(part, width, sheet.is_tight),
-        Part::CommandBox(_) => command_box::extent(width),
+        Part::CommandBox(part) => command_box::extent(part, width),
         Part::Slots(slots) => slots::extent(slots),
         Part::Peers(peers) => peers::extent(peers, width, sheet.is_tight),
         Part::Queue(_) => small_parts::QUEUE,

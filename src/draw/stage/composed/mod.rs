@@ -28,6 +28,7 @@ mod pills;
 mod plot;
 mod polyline;
 mod rect;
+mod regions;
 mod replicas;
 mod ring;
 mod routes;
@@ -173,6 +174,7 @@ impl Composed {
             Some(halves) => halves.draw(&mut sheet, rect),
             None => containers::draw(&mut sheet, &picture.root, rect),
         }
+        regions::draw(&mut sheet, &picture.regions);
         let key_top = top + TOP_MARGIN + room + BOTTOM_MARGIN;
         let (routes, changes) =
             previous.filter(|it| it.size.0 == width).map(|it| (it.routes, it.changes)).unzip();

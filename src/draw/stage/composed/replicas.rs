@@ -52,6 +52,13 @@ pub(super) fn draw(sheet: &mut Sheet<'_>, replicas: &Replicas, rect: Rect) {
             role(sheet, peer, Rect::new(roles.x + GAP, strip.y, roles.width - GAP, strip.height));
         }
     }
+    // A summary row has no disc to name it.
+    for (lane, strip) in
+        replicas.logs.rows.iter().zip(&strips).skip(replicas.peers.len()).filter(|_| has_discs)
+    {
+        let place = Rect::new(rect.x, strip.y, logs.x - rect.x - GAP, strip.height);
+        sheet.write(place, &lane.name, BOLD, Anchor::End, Paint::Ink);
+    }
     lanes::draw(sheet, &replicas.logs, logs);
     if let Some(first) = strips.first().filter(|_| state_width > 0.0) {
         let title = Rect::new(states.x, first.y - LINE - 1.0, states.width, LINE);

@@ -70,7 +70,7 @@ const FIRST_US: u64 = 20_000;
 pub(crate) const ACCOUNTS: [(&str, u16); 3] = [("alice", 1), ("bob", 2), ("carol", 3)];
 
 /// The account of a person.
-fn account(name: &str) -> Place {
+pub(crate) fn account(name: &str) -> Place {
     let site = ACCOUNTS.iter().find(|(other, _)| *other == name).map_or(1, |(_, site)| *site);
     Place::new(NodeId(site), name)
 }

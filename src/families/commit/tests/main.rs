@@ -27,3 +27,4 @@ mod paxos_commit;
 mod pictures;
 mod scenarios;
 mod step_checkers;
+mod tour;

@@ -41,6 +41,15 @@ pub(super) fn others_name(count: usize, lang: Lang) -> Label {
     Label::or(say!(lang, "{count} more", "另外 {count} 个"), format!("+{count}"))
 }
 
+/// What a tally's threshold is called.
+pub(super) fn quorum_word(needed: u16, acceptors: u16, lang: Lang) -> &'static str {
+    if needed == acceptors / 2 + 1 {
+        word!(lang, "majority", "多数派")
+    } else {
+        word!(lang, "quorum", "法定人数")
+    }
+}
+
 pub(super) fn quorum_note(quorums: Quorums, acceptors: u16, lang: Lang) -> String {
     let Quorums { phase_1, phase_2 } = quorums;
     let overlap = match quorums.intersect(acceptors) {

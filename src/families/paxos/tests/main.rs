@@ -22,3 +22,4 @@ mod scenarios_multi;
 mod scenarios_synod;
 mod sentences;
 mod step_checkers;
+mod tour;

@@ -79,3 +79,12 @@ fn every_rule_has_one_topic() {
     assert_grouped::<Server>();
     assert_grouped::<Raft>();
 }
+
+#[test]
+fn a_timer_that_is_fired_at_the_start_is_not_told_as_silence() {
+    let script = "protocol raft\nfire election timer of n2";
+    let mut run = lamplight_scene::registry::run_script(lamplight_raft::PROTOCOLS, script, None, Lang::En).run.unwrap();
+    let last = run.cursor();
+    let text = run.sentence(last, Lang::En).unwrap().text;
+    assert!(run.now_us() == 0 && text.contains("timer is fired") && !text.contains(" ms"), "{text}");
+}

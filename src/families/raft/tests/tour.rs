@@ -1,82 +1,43 @@
 //! The tour, and the player that follows it.
 
-use lamplight_protocol::{ClientId, NodeId};
+use lamplight_protocol::NodeId;
 use lamplight_raft::PROTOCOLS;
 use lamplight_scene::draw::{StageLayout, View};
-use lamplight_scene::playback::Tour;
-use lamplight_scene::tour::{TRACK_END, TourView};
+use lamplight_scene::tour::TRACK_END;
 use lamplight_scene::workbench::Layouts;
 use lamplight_scene::{Command, Lang, Player, registry};
 use lamplight_sim::Intervention;
+use lamplight_testkit::tours::{Script, place, play_out, send};
 
-const SCRIPT: &str = include_str!("../tours/raft.lamp");
+static TOUR: Script = Script { protocols: PROTOCOLS, text: include_str!("../tours/raft.lamp") };
 const FRAME_US: u64 = 20_000;
 /// The stop at which the reader is asked to write, counted from 0.
 const FIRST_TURN: usize = 4;
 
 fn player_at(stop: usize) -> Player {
-    let report = registry::run_script(PROTOCOLS, SCRIPT, None, Lang::En);
-    assert!(report.expectations.iter().all(|it| it.holds), "{:?}", report.expectations);
-    let mut player = Player::new(report.run.unwrap());
-    player.set_beats(Some(Lang::En));
-    player.set_glides(true);
-    player.begin_tour(Tour::new(&report.guide).unwrap(), stop, None);
-    player
-}
-
-fn place(player: &Player) -> TourView {
-    player.frame(Layouts::Picture, Lang::En).annotations.tour.unwrap()
-}
-
-/// Returns the screen time until the player stands still.
-fn play_out(player: &mut Player) -> u64 {
-    let mut elapsed_us = 0;
-    while player.is_moving() && elapsed_us < 600_000_000 {
-        player.tick(FRAME_US);
-        elapsed_us += FRAME_US;
-    }
-    elapsed_us
-}
-
-fn send(player: &mut Player, command: &str) {
-    let action = Intervention::Command { client: ClientId(0), command: command.to_owned() };
-    player.apply(Command::Act(action), Lang::En).ok().unwrap();
+    TOUR.player_at(stop)
 }
 
 #[test]
-fn each_stop_is_translated_and_offers_the_command_box() {
-    let guide = registry::run_script(PROTOCOLS, SCRIPT, None, Lang::En).guide;
-    assert!(guide.chapters.iter().all(|it| it.title_in(Lang::En) != it.title_in(Lang::Zh)));
-    for (index, stop) in guide.stops.iter().enumerate() {
-        assert!(stop.chinese.is_some(), "{}", stop.text);
-        let frame = player_at(index).frame(Layouts::Picture, Lang::En);
+fn each_stop_is_translated_and_soon_reached() {
+    TOUR.check_stops();
+}
+
+#[test]
+fn each_stop_offers_the_command_box() {
+    for stop in 0..place(&player_at(0)).stops {
+        let frame = player_at(stop).frame(Layouts::Picture, Lang::En);
         for (width, height) in [(1_340.0, 430.0), (360.0, 400.0)] {
             let mut view = View::new(width, height, Lang::En);
             (view.composed, view.has_controls) = (true, true);
-            let list = StageLayout::default().redraw(&frame, None, &view);
-            assert_eq!(list.controls.len(), 1, "{}", stop.text);
+            assert_eq!(StageLayout::default().redraw(&frame, None, &view).controls.len(), 1, "stop {stop}");
         }
     }
 }
 
 #[test]
-fn next_reaches_each_stop_in_about_five_seconds() {
-    let mut player = player_at(0);
-    for stop in 1..place(&player).stops {
-        player.step_beat(true);
-        let elapsed_us = play_out(&mut player);
-        assert!(elapsed_us <= 6_000_000, "stop {stop} takes {elapsed_us} µs");
-        assert_eq!((place(&player).stop, place(&player).is_ahead), (stop, false));
-    }
-    assert!(place(&player).is_at_end());
-}
-
-#[test]
-fn play_shows_the_whole_tour_within_five_minutes() {
-    let mut player = player_at(0);
-    player.apply(Command::Play, Lang::En).ok().unwrap();
-    assert!((120_000_000..300_000_000).contains(&play_out(&mut player)));
-    assert!(place(&player).is_at_end());
+fn a_write_is_safe_once_a_majority_has_it() {
+    TOUR.check_strip(&["the write is lost", "may survive", "survives"]);
 }
 
 #[test]
@@ -109,7 +70,7 @@ fn dragging_the_track_moves_forward_only_and_never_rescales_it() {
 fn the_offered_command_stays_on_the_tour() {
     for stop in [FIRST_TURN - 1, FIRST_TURN] {
         let mut player = player_at(stop);
-        send(&mut player, " put  x hello");
+        send(&mut player, 0, " put  x hello");
         play_out(&mut player);
         assert_eq!(place(&player), place(&player_at(FIRST_TURN + 1)));
     }
@@ -119,11 +80,11 @@ fn the_offered_command_stays_on_the_tour() {
 fn the_readers_value_survives_their_crash_of_the_leader() {
     let mut player = player_at(FIRST_TURN);
     let position = place(&player).position;
-    send(&mut player, "put drink tea");
+    send(&mut player, 0, "put drink tea");
     play_out(&mut player);
     let crash = Intervention::Crash { node: NodeId(2), unsynced: Default::default(), unsent: 0 };
     player.apply(Command::Act(crash), Lang::En).ok().unwrap();
-    send(&mut player, "get drink");
+    send(&mut player, 0, "get drink");
     play_out(&mut player);
     let view = place(&player);
     let marks: Vec<String> = view.fork.unwrap().marks.into_iter().map(|mark| mark.text).collect();
@@ -133,6 +94,26 @@ fn the_readers_value_survives_their_crash_of_the_leader() {
     assert!(caption.action.contains("returns “tea” to c1"), "{caption:?}");
     let picture = format!("{:?}", player.frame(Layouts::Picture, Lang::En).annotations.picture);
     assert!(picture.contains(r#"command: "get drink", response: "✓ tea""#), "{picture}");
+}
+
+#[test]
+fn every_attempt_of_the_readers_read_is_told_with_the_round_that_confirms_it() {
+    let mut player = player_at(FIRST_TURN + 4);
+    let crash = Intervention::Crash { node: NodeId(2), unsynced: Default::default(), unsent: 0 };
+    player.apply(Command::Act(crash), Lang::En).ok().unwrap();
+    send(&mut player, 0, "get x");
+    let mut told: Vec<String> = Vec::new();
+    while player.is_moving() {
+        let shot = player.frame(Layouts::Picture, Lang::En).annotations.traffic.shot.clone();
+        told.extend(
+            shot.map(|shot| format!("{} {}", shot.caption.action, shot.caption.outcome).trim().to_owned()),
+        );
+        player.tick(100_000);
+    }
+    told.dedup();
+    let last_request = told.iter().rposition(|text| text.contains("sends “get x”")).unwrap();
+    assert!(told[last_request..].iter().any(|text| text.contains("heartbeat")), "{told:#?}");
+    assert!(told.iter().any(|text| text.contains("no response")), "{told:#?}");
 }
 
 #[test]

@@ -89,5 +89,5 @@ pub(crate) fn block<P: Portray>(moment: &Moment<'_, P>, [balance, change, lock, 
         moment.part("balances", Slots::new(64, [balance, change]).block()),
         moment.part("locks", Slots::new(48, [lock, waiter]).block()),
     ];
-    Block::wrap(76, halves).gaps(4, 0)
+    Block::wrap(70, halves).gaps(4, 0)
 }

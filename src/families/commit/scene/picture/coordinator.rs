@@ -1,9 +1,9 @@
-//! The coordinator's card: the votes that it has, and its log.
+//! The coordinator's card: its phases, with the votes that it has and the decision in its log.
 
 use lamplight_protocol::NodeId;
 use lamplight_scene::model::Tone;
 use lamplight_scene::moment::Moment;
-use lamplight_scene::picture::{Block, Card, Content, Fill, Slots, Tile};
+use lamplight_scene::picture::{Block, Card, CardStyle, Content, Fill, Label, Slots, Tile};
 use lamplight_scene::{say, word};
 use lamplight_sim::Address;
 
@@ -36,21 +36,84 @@ pub(super) fn card<V: Staged>(
     let ended =
         focus.and_then(|focus| Some(parts::ended(focus.decision_of(COORDINATOR)?, focus.is_split(), lang)));
     let tone = ended.map_or(Tone::Plain, |(_, tone)| tone);
-    let body = vec![
-        moment.part("votes", votes(moment, focus).block()),
-        log::tail(moment, focus.map(|focus| focus.t), COORDINATOR, if is_wide { 3 } else { 2 }),
-    ];
     Card::new([Address::Node(COORDINATOR)], moment.name(COORDINATOR))
         .status(status, tone)
-        .with(Block::column(body).gaps(0, 4))
+        .with(phases(moment, focus, is_wide))
 }
 
-fn votes<V: Staged>(moment: &Moment<'_, Node<V>>, focus: Option<&Focus<'_>>) -> Slots {
+/// What a wide stage gives to the card.
+pub(super) fn width<V: Staged>(moment: &Moment<'_, Node<V>>) -> u16 {
+    if has_pre_commit(moment) { 600 } else { 440 }
+}
+
+fn has_pre_commit<V: Staged>(moment: &Moment<'_, Node<V>>) -> bool {
+    V::settings(moment.options()).asks_outcomes
+}
+
+/// A panel for each phase. The one that the coordinator is in stands out.
+fn phases<V: Staged>(moment: &Moment<'_, Node<V>>, focus: Option<&Focus<'_>>, is_wide: bool) -> Block {
+    let (lang, t) = (moment.lang, focus.map(|focus| focus.t));
+    let phase = focus.and_then(|focus| Some(focus.book?.phase));
+    let mut number = 0;
+    let mut panel = |name: &str, is_current: bool, body: Block| {
+        number += 1;
+        let title = Label::of_forms(vec![
+            say!(lang, "Phase {number}: {name}", "阶段 {number}：{name}"),
+            format!("{number} {name}"),
+            say!(lang, "Phase {number}", "阶段 {number}"),
+        ]);
+        let tone = if is_current { Tone::Leader } else { Tone::Plain };
+        Card { tone, ..Card::new([], title) }.style(CardStyle::Panel).with(body).block()
+    };
+    let is_voting = matches!(phase, Some(Phase::Initiating | Phase::Voting));
+    let voting = panel(word!(lang, "vote", "投票"), is_voting, votes(moment, focus, is_wide).block());
+    let mut panels = vec![moment.part("votes", voting.weight(5))];
+    if has_pre_commit(moment) {
+        let (is_current, acks) = (phase == Some(Phase::PreCommitting), acknowledgments(moment, focus));
+        let acks = if is_wide { acks.titled(word!(lang, "acks", "确认")) } else { acks };
+        let pre_commit = panel(word!(lang, "pre-commit", "预提交"), is_current, acks.block());
+        panels.push(moment.part("votes", pre_commit.weight(5)));
+    }
+    let records = if is_wide || moment.is_chosen("end-records") { 2 } else { 1 };
+    let is_deciding = matches!(phase, Some(Phase::Deciding(_) | Phase::Completing(_)));
+    let deciding = panel(
+        word!(lang, "decide", "决定"),
+        is_deciding,
+        log::tail(moment, t, COORDINATOR, records, is_wide),
+    );
+    panels.push(moment.part("log", deciding.weight(4)));
+    Block::row(panels).gaps(6, 0)
+}
+
+/// How many banks have acknowledged the pre-commit, while the coordinator waits for them.
+fn acknowledgments<V: Staged>(moment: &Moment<'_, Node<V>>, focus: Option<&Focus<'_>>) -> Slots {
+    let book = focus.and_then(|focus| focus.book).filter(|book| book.phase == Phase::PreCommitting);
+    let tile = book.map(|book| {
+        let (all, awaited) = (book.voters.len(), book.awaited.len());
+        Tile::new(
+            say!(moment.lang, "{} of {all}", "{} / {all}", all.saturating_sub(awaited)),
+            Fill::Filled,
+            Tone::Member,
+        )
+    });
+    Slots::new(120, [Content::from(tile).into()])
+}
+
+/// A narrow stage has no line for headers, so each vote names its bank.
+fn votes<V: Staged>(moment: &Moment<'_, Node<V>>, focus: Option<&Focus<'_>>, is_wide: bool) -> Slots {
     let mut sites =
         focus.map_or_else(|| moment.node_ids().skip(1).collect(), |focus| focus.account.participants.clone());
     sites.sort_unstable();
     let slot = |site: &NodeId| {
-        Content::from(focus.and_then(|focus| vote(moment, focus, *site))).under(parts::voter(moment, *site))
+        let (tile, voter) = (focus.and_then(|focus| vote(moment, focus, *site)), parts::voter(moment, *site));
+        if is_wide {
+            return Content::from(tile).under(voter);
+        }
+        let named = |tile: Tile| {
+            let forms = voter.forms().map(|name| format!("{name} {}", tile.text.text).trim().to_owned());
+            Tile { text: Label::of_forms(forms.collect()).or_else(&tile.text.text), ..tile }
+        };
+        Content::from(tile.map(named)).into()
     };
     Slots::new(72, sites.iter().map(slot))
 }

@@ -32,6 +32,7 @@ pub(super) fn tail<V: Staged>(
     focus: Option<TransactionId>,
     id: NodeId,
     most: usize,
+    is_titled: bool,
 ) -> Block {
     let lang = moment.lang;
     // They would displace the decisions, so only a lesson about them asks for them.
@@ -76,7 +77,6 @@ pub(super) fn tail<V: Staged>(
         return moment.part("log", Block::wrap(72, records.collect()).gaps(3, 2));
     }
     let slots = Slots::new(120, tiles.into_iter().map(|tile| Content::from(tile).into()));
-    // The banks' logs look the same, so one title serves all.
-    let slots = if id == COORDINATOR { slots.titled(word!(lang, "log", "日志")) } else { slots };
+    let slots = if is_titled { slots.titled(word!(lang, "log", "日志")) } else { slots };
     moment.part("log", slots.block())
 }

@@ -1,4 +1,4 @@
-//! The picture of 2PC and 3PC: the coordinator with its votes, above the banks with their accounts, locks and logs.
+//! The picture of 2PC and 3PC: the coordinator with its phases, above the banks with their accounts, locks and logs.
 
 pub(super) mod account;
 mod coordinator;
@@ -6,6 +6,8 @@ mod focus;
 mod log;
 mod participant;
 pub(super) mod parts;
+mod reader;
+mod total;
 pub(super) mod verdict;
 
 use lamplight_protocol::NodeId;
@@ -23,6 +25,10 @@ use crate::scenario::Staged;
 const WIDE_CARDS: usize = 4;
 const NARROW_CARDS: usize = 3;
 const CLIENT_WIDTH: u16 = 110;
+/// The room on each side of the coordinator, for the reader's card and for the total.
+const SIDE_WIDTH: u16 = 276;
+const BANK_WIDTH: u16 = 330;
+const NARROW_TOTAL_WIDTH: u16 = 96;
 const NARROW_CLIENT_WIDTH: u16 = 44;
 
 pub(super) fn picture<V: Staged>(moment: &Moment<'_, Node<V>>) -> Picture {
@@ -32,6 +38,10 @@ pub(super) fn picture<V: Staged>(moment: &Moment<'_, Node<V>>) -> Picture {
     let verdict = Verdict::written(moment.names(), &|names| {
         focus.map_or_else(|| Verdict::idle(lang), |focus| verdict::of(moment.cluster, focus, names))
     });
+    let money = total::count(moment, focus);
+    let changed =
+        money.as_ref().filter(|_| verdict.tone != Tone::Bad).and_then(|it| total::verdict(moment, it));
+    let verdict = changed.unwrap_or(verdict);
     let sites: Vec<NodeId> = moment.node_ids().skip(1).collect();
     let is_in_doubt = |site| {
         moment.cluster.node(site).and_then(Node::site).is_some_and(|site| site.in_doubt().next().is_some())
@@ -39,23 +49,38 @@ pub(super) fn picture<V: Staged>(moment: &Moment<'_, Node<V>>) -> Picture {
     let banks = |is_wide| {
         let most = if is_wide { WIDE_CARDS } else { NARROW_CARDS };
         let card = |site| participant::card(moment, focus, site, is_wide, verdict.tone);
-        Block::row(parts::bank_cards(moment, &sites, most, &card, &is_in_doubt))
+        parts::bank_cards(moment, &sites, most, &card, &is_in_doubt)
     };
     let coordinator = |is_wide| coordinator::card(moment, focus, is_wide).block();
+    let total = money.map(|money| total::block(moment, money, verdict.tone));
     let space = || Block::from(Part::Space);
+    let wide = |clients: Block| {
+        let total = Block::column(total.iter().cloned().chain([space()]).collect()).gaps(0, 0);
+        let width = coordinator::width::<V>(moment);
+        let top = vec![clients.width(SIDE_WIDTH), coordinator(true).width(width), total.width(SIDE_WIDTH)];
+        let gap_x = if sites.len() <= NARROW_CARDS { 150 } else { 30 };
+        let banks = banks(true).into_iter().map(|bank| bank.width(BANK_WIDTH)).collect();
+        Block::column(vec![Block::row(top).gaps(130, 0), Block::row(banks).gaps(gap_x, 8)]).gaps(0, 100)
+    };
+    let above_banks = |top: Block| Block::column(vec![top, Block::row(banks(false)).gaps(6, 8)]).gaps(0, 100);
     let clients = |width| Block::column(moment.client_cards(2)).width(width);
-    let top = vec![
-        clients(CLIENT_WIDTH),
-        space(),
-        coordinator(true).width(380),
-        space(),
-        space().width(CLIENT_WIDTH),
-    ];
-    let gap_x = if sites.len() <= NARROW_CARDS { 130 } else { 30 };
-    let wide = Block::column(vec![Block::row(top), banks(true).gaps(gap_x, 8)]).gaps(0, 100);
-    let top = Block::row(vec![clients(NARROW_CLIENT_WIDTH), coordinator(false)]).gaps(48, 0);
-    let narrow = Block::column(vec![top, banks(false).gaps(6, 8)]).gaps(0, 100);
-    Picture::new(Block::either(wide, narrow))
+    let top = Block::row(vec![clients(NARROW_CLIENT_WIDTH), coordinator(false)]).gaps(36, 0);
+    let narrow = Block::column(
+        [above_banks(top)]
+            .into_iter()
+            .chain(total.clone().map(|it| if moment.is_chosen("total") { it } else { it.aside() }))
+            .collect(),
+    );
+    let mut root = Block::either(wide(Block::row(vec![space(), clients(CLIENT_WIDTH)])), narrow);
+    if let Some(reader) = reader::card(moment) {
+        let others = moment.other_client_cards(1);
+        let beside = Block::column([reader.clone()].into_iter().chain(others).collect());
+        let total = total.clone().map(|total| total.width(NARROW_TOTAL_WIDTH));
+        let first = Block::row([reader].into_iter().chain(total).collect()).gaps(8, 0);
+        let narrow = above_banks(Block::column(vec![first, coordinator(false)]).gaps(0, 20));
+        root = Block::either(wide(beside), narrow).with_controls_or(root);
+    }
+    Picture::new(root)
         .headline(verdict.text, verdict.tone, verdict.detail)
         .explain(Symbol::Tile(Fill::Filled, Tone::Member), word!(lang, "on disk", "已落盘"))
         .explain(Symbol::Tile(Fill::Outlined, Tone::Member), word!(lang, "not on disk", "未落盘"))

@@ -51,6 +51,7 @@ pub(super) fn card<V: Staged>(
             in_focus,
             id,
             if is_wide || moment.is_chosen("earlier-records") { 2 } else { 1 },
+            false,
         ))
 }
 

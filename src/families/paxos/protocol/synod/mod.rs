@@ -24,6 +24,8 @@ pub use learner::{Learner, Votes};
 pub use message::{Answer, Command, Message, Operation, Proposal, Record, Timer, Value};
 pub use monitor::{SynodMonitor, Violation};
 pub use options::{BreakRules, Options, Rule};
+#[cfg(feature = "scene")]
+pub(crate) use proposer::Tally;
 pub use proposer::{Phase, Proposer};
 pub use reason::Reason;
 

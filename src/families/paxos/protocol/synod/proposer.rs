@@ -41,6 +41,16 @@ pub enum Phase {
     BackingOff,
 }
 
+/// Whose responses a proposer has counted for its latest ballot. Unlike [`Phase`], it outlasts each phase, for observers.
+#[derive(Clone, PartialEq, Eq, Debug)]
+pub(crate) struct Tally {
+    pub ballot: Ballot,
+    pub promised_by: NodeSet,
+    /// The report that decides its value, with the acceptor that sent it.
+    pub report: Option<(NodeId, Proposal)>,
+    pub accepted_by: NodeSet,
+}
+
 /// What a proposer remembers.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize)]
 pub struct Proposer {
@@ -57,6 +67,8 @@ pub struct Proposer {
     pub(super) clients: SortedMap<ClientId, RequestId>,
     /// How many ballots in a row were refused.
     refusals: u32,
+    #[serde(skip)]
+    pub(crate) tally: Option<Tally>,
 }
 
 impl Default for Proposer {
@@ -68,6 +80,7 @@ impl Default for Proposer {
             forgot_tried: false,
             clients: SortedMap::new(),
             refusals: 0,
+            tally: None,
         }
     }
 }
@@ -96,6 +109,8 @@ impl Proposer {
         };
         self.highest = Some(ballot);
         self.phase = Phase::Recording { ballot };
+        self.tally =
+            Some(Tally { ballot, promised_by: NodeSet::EMPTY, report: None, accepted_by: NodeSet::EMPTY });
         Some(ballot)
     }
 
@@ -150,6 +165,12 @@ impl Proposer {
         if is_higher != (differ && turn.breaks(Rule::AdoptLowestBallot)) {
             *highest = accepted;
         }
+        if let Some(tally) = &mut self.tally {
+            tally.promised_by = *promised_by;
+            if tally.report.as_ref().map(|(_, report)| report) != highest.as_ref() {
+                tally.report = highest.clone().map(|report| (from, report));
+            }
+        }
         let count = promised_by.len();
         turn.effects.note(Reason::PromiseCounted { ballot, count, needed });
         if count < needed {
@@ -195,6 +216,9 @@ impl Proposer {
         if !accepted_by.insert(from) {
             let silent = turn.acceptors().without(*accepted_by).first();
             accepted_by.insert(silent.filter(|_| turn.breaks(Rule::CountDuplicates))?);
+        }
+        if let Some(tally) = &mut self.tally {
+            tally.accepted_by = *accepted_by;
         }
         let (ballot, count) = (proposal.ballot, accepted_by.len());
         turn.effects.note(Reason::AcceptanceCounted { ballot, count, needed });

@@ -107,12 +107,13 @@ fn phase_text(node: &Synod, lang: Lang) -> String {
     }
 }
 
-/// The color of a ballot's proposer. It is never green, which means chosen.
+/// The color of a ballot's proposer.
 fn ballot_tone(ballot: crate::protocol::Ballot) -> Tone {
-    Tone::Era(match ballot.node.0 % 3 {
-        0 => 0,
-        other => u64::from(other) + 1,
-    })
+    match ballot.node.0 % 3 {
+        0 => Tone::Member,
+        1 => Tone::Contender,
+        _ => Tone::Era(0),
+    }
 }
 
 impl Portray for Synod {

@@ -6,7 +6,7 @@ use lamplight_scene::model::Tone;
 use lamplight_scene::picture::{
     Block, Fill, Label, Lane, Lanes, Part, Peer, Pointer, PointerShape, Replicas, Tile,
 };
-use lamplight_scene::{say, word};
+use lamplight_scene::{replicas, say, word};
 use lamplight_sim::Address;
 
 use super::situation::Situation;
@@ -67,7 +67,8 @@ pub(super) fn table(now: &Situation<'_>, is_wide: bool) -> Block {
 
 fn replicas(now: &Situation<'_>, peers: Vec<Peer>, logs: Lanes, nodes: &[NodeId], has_room: bool) -> Block {
     let shows_state = now.moment.shows("state") && has_room;
-    let states = nodes.iter().filter(|_| shows_state).map(|id| data::state(now, *id)).collect();
+    let state = |id: &NodeId| replicas::state(now.moment, now.moment.cluster.node(*id).map(Server::store));
+    let states = nodes.iter().filter(|_| shows_state).map(state).collect();
     let state_title = if shows_state { word!(now.lang, "state", "状态") } else { "" }.into();
     Part::Replicas(Replicas { peers, logs, state_title, states }).into()
 }

@@ -11,9 +11,8 @@ mod window;
 
 use lamplight_scene::model::Tone;
 use lamplight_scene::moment::Moment;
-use lamplight_scene::picture::{Block, Fill, Part, Picture, Symbol, Text};
-use lamplight_scene::word;
-use lamplight_sim::{Intervention, InterventionOf};
+use lamplight_scene::picture::{Block, Fill, Label, Part, Picture, Symbol, Text};
+use lamplight_scene::{replicas, word};
 
 pub(super) use self::gist::gist;
 use self::situation::Situation;
@@ -50,7 +49,7 @@ pub(super) fn of(moment: &Moment<'_, Server>) -> Picture {
     let narrow =
         || Block::wrap(NARROW_COLUMN_WIDTH, vec![ring(clients(now).width(48)), table(false)]).gaps(16, 4);
     let mut root = Block::either(wide(clients(now).width(CLIENT_WIDTH)), narrow());
-    if let Some(reader) = reader(now) {
+    if let Some(reader) = replicas::reader_card(moment).filter(|_| moment.shows("clients")) {
         let servers = match has_lanes(NARROW_LANES_MAX) {
             true => vec![logs::lanes(now, false), tallies()],
             false => vec![Part::Peers(peers::all(now)).into(), table(false)],
@@ -62,14 +61,6 @@ pub(super) fn of(moment: &Moment<'_, Server>) -> Picture {
     explain(now, Picture::new(root).headline(headline, tone, ""))
 }
 
-/// The reader's card, if no other client has anything to do.
-fn reader(now: &Situation<'_>) -> Option<Block> {
-    let is_other =
-        |act: &InterventionOf<Server>| matches!(act, Intervention::Command { client, .. } if client.0 > 0);
-    let card = now.moment.reader_card(data::suggestion).filter(|_| !now.moment.actions().any(is_other))?;
-    Some(card).filter(|_| now.moment.shows("clients"))
-}
-
 fn explain(now: &Situation<'_>, picture: Picture) -> Picture {
     let (moment, lang) = (now.moment, now.lang);
     let timer = word!(lang, "timer", "定时器");
@@ -79,7 +70,10 @@ fn explain(now: &Situation<'_>, picture: Picture) -> Picture {
     // A lesson's key omits absent marks, and must explain the numbers even while nothing is committed.
     let (picture, committed) = match moment.is_chosen("log") {
         true => (
-            picture.explain(Symbol::Sample("1".to_owned()), word!(lang, "an entry's term", "条目的任期")),
+            picture.explain(
+                Symbol::Sample("1".to_owned()),
+                Label::or(word!(lang, "an entry's term", "条目的任期"), word!(lang, "term", "任期")),
+            ),
             word!(lang, "committed", "已提交"),
         ),
         false => (picture, word!(lang, "committed, by term", "已提交（按任期）")),

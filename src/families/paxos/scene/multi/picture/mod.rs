@@ -1,4 +1,4 @@
-//! The picture of Multi-Paxos: a ring of nodes beside their aligned slots and the quorums that are forming.
+//! The picture of Multi-Paxos: each node with its slots and its state, below the quorums that are forming.
 
 mod nodes;
 mod tallies;
@@ -11,13 +11,17 @@ use lamplight_protocol::{NodeId, NodeSet};
 use lamplight_scene::model::Tone;
 use lamplight_scene::moment::Moment;
 use lamplight_scene::picture::{Block, Fill, Label, Part, Picture, Symbol, Text};
-use lamplight_scene::{Lang, say, word};
+use lamplight_scene::{Lang, replicas, say, word};
 
 use crate::protocol::multi::{Leading, Message, MultiPaxos, Role, Slot, Value};
 use crate::protocol::{Ballot, Quorums};
 use crate::scene::picture::clipped;
 
 const SLOTS: u64 = 4;
+/// A larger cluster has its nodes on a ring beside a table of slots.
+const LANES_MAX: u16 = 5;
+const READER_WIDTH: u16 = 204;
+const TALLIES_WIDTH: u16 = 520;
 /// With room for two such columns, the slots are beside the ring instead of below it.
 const NARROW_COLUMN_WIDTH: u16 = 310;
 /// A longer value appears only in the tooltip.
@@ -111,41 +115,46 @@ fn short_text(value: &Value, lang: Lang) -> String {
     }
 }
 
-/// The shorter form leaves room for the ballot in a narrow tile.
 fn tile_text(value: &Value, lang: Lang) -> Label {
-    let text = short_text(value, lang);
     match value {
-        Value::Command(command) => match &command.command {
-            Command::Delete { key } => Label::or(text, clipped(&format!("del {key}"))),
-            Command::CompareAndSet { key, .. } => Label::or(text, clipped(&format!("set {key}"))),
-            _ => text.into(),
-        },
-        Value::NoOp => text.into(),
+        Value::Command(command) => replicas::command_label(&command.command),
+        Value::NoOp => short_text(value, lang).into(),
     }
 }
 
 pub(super) fn picture(moment: &Moment<'_, MultiPaxos>) -> Picture {
     let log = &Log::of(moment);
     let lang = moment.lang;
-    let ring = Block::from(Part::Peers(moment.node_ids().map(|id| nodes::peer(log, id)).collect()));
-    let state = Block::column(vec![tallies::both(log), moment.part("log", nodes::table(log).block())]);
-    let clients = Block::column(moment.client_cards(4)).gaps(0, 28).width(56);
-    let wide = Block::row(vec![clients, ring.clone().weight(3), state.clone().gaps(0, 16).weight(2)]);
+    let has_lanes = |nodes_max| moment.cluster.setup().nodes <= nodes_max && moment.shows("log");
+    let ring = || Block::from(Part::Peers(moment.node_ids().map(|id| nodes::peer(log, id)).collect()));
+    let table = || Block::column(vec![tallies::both(log), moment.part("log", nodes::table(log).block())]);
+    let wide = |clients: Block| match has_lanes(LANES_MAX) {
+        true => {
+            let top = Block::row(vec![tallies::both(log).width(TALLIES_WIDTH), Part::Space.into()]);
+            Block::row(vec![clients, Block::column(vec![top, nodes::lanes(log)]).gaps(0, 2)]).gaps(48, 0)
+        }
+        false => Block::row(vec![clients, ring().weight(3), table().gaps(0, 16).weight(2)]).gaps(40, 0),
+    };
     let mut clients = moment.client_cards(2);
     clients.resize(2, Text::new("").lines(3).block());
     // At the top and the bottom, their messages pass the nodes.
-    let ring = Block::row(vec![Block::column(clients).gaps(0, 220).width(48), ring]).gaps(4, 8);
-    let narrow = Block::wrap(NARROW_COLUMN_WIDTH, vec![ring, state.gaps(0, 6)]);
+    let with_clients = Block::row(vec![Block::column(clients).gaps(0, 220).width(48), ring()]).gaps(4, 8);
+    let narrow = Block::wrap(NARROW_COLUMN_WIDTH, vec![with_clients, table().gaps(0, 6)]).gaps(16, 4);
+    let mut root = Block::either(wide(Block::column(moment.client_cards(4)).gaps(0, 28).width(56)), narrow);
+    if let Some(reader) = replicas::reader_card(moment) {
+        let servers = match has_lanes(LANES_MAX) {
+            true => vec![nodes::lanes(log), tallies::both(log)],
+            false => vec![ring(), table()],
+        };
+        let narrow = Block::column([vec![reader.clone()], servers].concat()).gaps(0, 6);
+        root = Block::either(wide(reader.width(READER_WIDTH)), narrow).with_controls_or(root);
+    }
     let (headline, tone) = verdict::headline(log);
-    let mut picture = Picture::new(Block::either(wide.gaps(40, 0), narrow.gaps(16, 4))).headline(
-        headline,
-        tone,
-        verdict::detail(log),
-    );
+    let mut picture = Picture::new(root).headline(headline, tone, verdict::detail(log));
     if moment.shows("log") {
         picture = picture
             .explain(Symbol::Tile(Fill::Outlined, Tone::Era(0)), word!(lang, "accepted", "已接受"))
-            .explain(Symbol::Sample("✓".to_owned()), word!(lang, "learned", "已获知"));
+            .explain(Symbol::Tile(Fill::Filled, Tone::Plain), word!(lang, "learned", "已获知"));
     }
     picture
         .explain(Symbol::Sample("1.n1".to_owned()), word!(lang, "ballot", "编号"))

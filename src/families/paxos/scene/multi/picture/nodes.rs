@@ -1,9 +1,9 @@
-//! Each node on the ring, and its row of slots above the row of chosen values.
+//! Each node's disc, and its row of slots above the row of chosen values.
 
 use lamplight_protocol::{NodeId, NodeSet};
 use lamplight_scene::model::Tone;
-use lamplight_scene::picture::{Fill, Label, Lane, Lanes, Peer, Tile};
-use lamplight_scene::word;
+use lamplight_scene::picture::{Block, Fill, Label, Lane, Lanes, Part, Peer, Replicas, Tile};
+use lamplight_scene::{replicas, word};
 use lamplight_sim::Address;
 
 use super::{Log, tile_text};
@@ -71,6 +71,31 @@ pub(super) fn table(log: &Log) -> Lanes {
     }
 }
 
+/// Each node's disc, slots and state in a lane.
+pub(super) fn lanes(log: &Log) -> Block {
+    let (moment, lang) = (log.moment, log.lang);
+    let mut logs = Lanes { name_width: 0, tile_width: 72, ..table(log) };
+    for row in &mut logs.rows {
+        row.is_tall = row.address.is_some();
+    }
+    // A lane has a line for the role, so its disc can keep the ballot.
+    let disc = |id| match peer(log, id) {
+        Peer { role, detail, tone: Tone::Member, .. } if detail.is_empty() && log.acceptors.contains(id) => {
+            Peer { role: word!(lang, "acceptor", "接受者").into(), detail: role, ..peer(log, id) }
+        }
+        other => other,
+    };
+    let shows_state = moment.shows("state");
+    let state = |id| replicas::state(moment, moment.cluster.node(id).map(MultiPaxos::store));
+    Part::Replicas(Replicas {
+        peers: moment.node_ids().map(disc).collect(),
+        logs,
+        state_title: if shows_state { word!(lang, "state", "状态") } else { "" }.into(),
+        states: moment.node_ids().filter(|_| shows_state).map(state).collect(),
+    })
+    .into()
+}
+
 /// The nodes that get a row. In a large cluster, the last of these rows goes to the node in charge.
 fn with_rows(nodes: u16, in_charge: Option<NodeId>) -> NodeSet {
     if nodes <= ROWS_MAX {
@@ -81,7 +106,7 @@ fn with_rows(nodes: u16, in_charge: Option<NodeId>) -> NodeSet {
     shown
 }
 
-/// A tile repeats neither the chosen value nor its node's promise, unless the `shown` nodes have voted differently.
+/// A tile does not repeat its node's promise, unless the `shown` nodes have voted differently.
 fn tile(log: &Log, id: NodeId, slot: Slot, shown: NodeSet) -> Option<Tile> {
     let lang = log.lang;
     let node = log.moment.state(id)?;
@@ -97,7 +122,6 @@ fn tile(log: &Log, id: NodeId, slot: Slot, shown: NodeSet) -> Option<Tile> {
     let is_known = state.chosen.is_some();
     let is_wrong = log.also_chosen(slot).is_some() || (is_known && log.chosen(slot) != Some(value));
     let votes = || shown.iter().filter_map(|other| log.moment.state(other)?.slots().accepted(slot));
-    let is_contested = is_wrong || votes().any(|vote| vote.value != *value);
     // Competing ballots often share their round, so the color follows the proposer.
     let tone =
         if is_wrong { Tone::Bad } else { ballot.map_or(Tone::Plain, |it| Tone::Era(it.node.0.into())) };
@@ -107,7 +131,6 @@ fn tile(log: &Log, id: NodeId, slot: Slot, shown: NodeSet) -> Option<Tile> {
     };
     let corner = ballot.filter(stands_out).map(|it| it.to_string()).unwrap_or_default();
     let text = match ballot {
-        _ if is_known && !is_contested => "✓".into(),
         // The proposer's tile keeps the value in view.
         Some(ballot) if !is_known && ballot.node != id && is_saving(log, id, slot, ballot) => {
             word!(lang, "saving", "写盘中").into()

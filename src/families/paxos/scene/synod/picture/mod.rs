@@ -1,7 +1,9 @@
-//! The picture of single-decree Paxos: what each node remembers, and what each proposer has counted.
+//! The picture of single-decree Paxos: the proposers with what they have counted, above the acceptors with their quorums.
 
 mod nodes;
 mod notes;
+mod proposer;
+mod quorums;
 
 use lamplight_protocol::{NodeId, NodeSet};
 use lamplight_scene::model::Tone;
@@ -15,8 +17,15 @@ use crate::protocol::synod::{Message, Proposal, Synod};
 use crate::protocol::{Ballot, Quorums};
 use crate::scene::picture::quoted;
 
-/// The most cards of nodes, including the one that stands for the others.
-const CARDS_MAX: usize = 5;
+/// The most cards in the lower row, including the one that stands for the other nodes.
+const WIDE_CARDS: usize = 7;
+const NARROW_CARDS: usize = 5;
+/// With more cards than this, a narrow lower row has no room for the clients.
+const CARDS_BESIDE_CLIENTS: usize = 3;
+const PROPOSER_WIDTH: u16 = 400;
+const BOX_WIDTH: u16 = 168;
+const ACCEPTOR_WIDTH: u16 = 200;
+const CLIENT_WIDTH: u16 = 96;
 
 /// The facts that several parts of the picture need.
 struct Decree<'a> {
@@ -93,12 +102,19 @@ pub(super) fn picture(moment: &Moment<'_, Synod>) -> Picture {
     let (decree, lang) = (Decree::of(moment), moment.lang);
     let (headline, tone) = notes::headline(&decree);
     let detail = [notes::cause(&decree), notes::adoption(&decree)].join(word!(lang, " ", ""));
-    let mut picture =
-        Picture::new(Block::either(wide(&decree), narrow(&decree))).headline(headline, tone, detail);
+    let arranged = |has_boxes| Block::either(wide(&decree, has_boxes), narrow(&decree, has_boxes));
+    let root = match main_proposers(&decree).iter().any(|id| proposer::client(&decree, *id).is_some()) {
+        true => arranged(true).with_controls_or(arranged(false)),
+        false => arranged(false),
+    };
+    let mut picture = Picture::new(root).headline(headline, tone, detail);
+    if moment.shows("quorums") {
+        picture.regions = quorums::regions(&decree);
+    }
     if moment.shows("accepted") {
         picture = picture
-            .explain(Symbol::Tile(Fill::Solid, Tone::Good), word!(lang, "chosen", "已选定"))
-            .explain(Symbol::Tile(Fill::Outlined, Tone::Era(0)), word!(lang, "not chosen", "未选定"));
+            .explain(Symbol::Tile(Fill::Solid, Tone::Plain), word!(lang, "chosen", "已选定"))
+            .explain(Symbol::Tile(Fill::Outlined, Tone::Plain), word!(lang, "not chosen", "未选定"));
     }
     match moment.shows("promised") || moment.shows("accepted") {
         true => picture.explain(Symbol::Sample("1.n1".to_owned()), word!(lang, "ballot", "编号")),
@@ -106,48 +122,62 @@ pub(super) fn picture(moment: &Moment<'_, Synod>) -> Picture {
     }
 }
 
+fn main_proposers(decree: &Decree) -> Vec<NodeId> {
+    decree.proposers.iter().take(2).collect()
+}
+
 /// The cards of the first two proposers, and those of the other nodes.
-fn cards(decree: &Decree, is_wide: bool) -> [Vec<Block>; 2] {
-    let mut all: Vec<NodeId> = decree.moment.node_ids().collect();
-    all.sort_by_key(|id| !decree.proposers.contains(*id));
-    let rest = if all.len() > CARDS_MAX { all.split_off(CARDS_MAX - 1) } else { Vec::new() };
-    let (main, others) = all.split_at(usize::from(decree.proposers.len()).min(2).min(all.len()));
-    let first_acceptor = others.iter().find(|id| decree.acceptors.contains(**id));
-    let form = |id| if is_wide && Some(id) != first_acceptor { Form::Stacked } else { Form::Small };
-    let others = others.iter().map(|id| nodes::card(decree, *id, form(id)));
-    let main = main.iter().map(|id| nodes::card(decree, *id, Form::Large)).collect();
-    [main, others.chain((!rest.is_empty()).then(|| nodes::summary(decree, &rest))).collect()]
+fn cards(decree: &Decree, is_wide: bool, has_boxes: bool) -> [Vec<Block>; 2] {
+    let main = main_proposers(decree);
+    let mut others: Vec<NodeId> = decree.moment.node_ids().filter(|id| !main.contains(id)).collect();
+    let most = if is_wide { WIDE_CARDS } else { NARROW_CARDS };
+    let rest = if others.len() > most { others.split_off(most - 1) } else { Vec::new() };
+    let others = others.iter().map(|id| nodes::card(decree, *id, Form::Small));
+    let main = main.iter().map(|id| nodes::card(decree, *id, Form::Large { is_wide, has_box: has_boxes }));
+    [main.collect(), others.chain((!rest.is_empty()).then(|| nodes::summary(decree, &rest))).collect()]
 }
 
-/// Proposers face each other across the acceptors, below their clients.
-fn wide(decree: &Decree) -> Block {
-    let clients = nodes::clients(decree);
-    let [main, others] = cards(decree, true);
-    let sides = main.len().max(1);
-    let mut columns: Vec<Block> = Vec::new();
-    for (side, card) in main.into_iter().enumerate() {
-        let mut own: Vec<Block> = clients.iter().skip(side).step_by(sides).cloned().collect();
-        own.resize(own.len().max(2), Text::new("").lines(3).block());
-        columns.push(Block::column(vec![Block::row(own).gaps(6, 0), card]).gaps(0, 56).width(280));
+/// The two rows, and room for the quorums' labels.
+fn stacked(decree: &Decree, upper: Block, lower: Block) -> Block {
+    let labels = decree.moment.part("quorums", Text::new("").block());
+    Block::column(vec![upper, Block::column(vec![lower, labels]).gaps(0, 4)]).gaps(0, 100)
+}
+
+/// Without a command box in its card, each proposer has its clients beside it.
+fn wide(decree: &Decree, has_boxes: bool) -> Block {
+    let [main, others] = cards(decree, true, has_boxes);
+    let width = PROPOSER_WIDTH + if has_boxes { BOX_WIDTH } else { 0 };
+    let mut upper: Vec<Block> = main.into_iter().map(|card| card.width(width)).collect();
+    if !has_boxes {
+        let (clients, sides) = (nodes::clients(decree), upper.len().max(1));
+        let beside = |side: usize| {
+            let own = clients.iter().skip(side).step_by(sides).take(2).filter(|_| side < sides);
+            Block::column(own.cloned().collect()).width(CLIENT_WIDTH)
+        };
+        upper.insert(0, beside(0));
+        upper.push(beside(1));
     }
-    // Messages between the proposers pass below the others.
-    let middle = others.into_iter().chain([Text::new("").lines(2).block().aside()]).collect();
-    columns.insert(columns.len().min(1), Block::column(middle).gaps(0, 10).width(240));
-    Block::row(columns).gaps(240, 0)
+    let gap = if others.len() <= CARDS_BESIDE_CLIENTS { 130 } else { 44 };
+    let lower = others.into_iter().map(|card| card.width(ACCEPTOR_WIDTH)).collect();
+    stacked(decree, Block::row(upper).gaps(110, 0), Block::row(lower).gaps(gap, 0))
 }
 
-fn narrow(decree: &Decree) -> Block {
-    let [main, others] = cards(decree, false);
+fn narrow(decree: &Decree, has_boxes: bool) -> Block {
+    let [main, others] = cards(decree, false, has_boxes);
     let mut clients = decree.moment.client_cards(2);
     clients.resize(2, Text::new("").lines(3).block());
     let clients = Block::column(clients).gaps(0, 8).width(44);
-    let others = Block::row(others).gaps(4, 0);
+    let (is_pair, has_room) = (main.len() == 2, others.len() <= CARDS_BESIDE_CLIENTS);
+    // Two proposers send each other messages only if they have other roles too.
+    let are_peers = main_proposers(decree).iter().any(|id| decree.acceptors.contains(*id));
+    let (upper, lower) =
+        (Block::row(main).gaps(if are_peers { 28 } else { 8 }, 0), Block::row(others).gaps(4, 0));
     // The clients join the row that has room.
-    let rows = match main.len() {
-        2 => vec![Block::row(main).gaps(36, 0), Block::row(vec![clients, others]).gaps(20, 0)],
-        _ => vec![Block::row([clients].into_iter().chain(main).collect()).gaps(80, 0), others],
-    };
-    Block::column(rows).gaps(0, 80)
+    match (has_boxes, is_pair) {
+        (false, false) => stacked(decree, Block::row(vec![clients, upper]).gaps(80, 0), lower),
+        (false, true) if has_room => stacked(decree, upper, Block::row(vec![clients, lower]).gaps(20, 0)),
+        _ => stacked(decree, upper, lower),
+    }
 }
 
 pub(super) fn gist(message: &Message, lang: Lang) -> String {

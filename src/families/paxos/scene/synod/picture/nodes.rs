@@ -2,13 +2,12 @@
 
 use lamplight_protocol::NodeId;
 use lamplight_scene::model::Tone;
-use lamplight_scene::picture::{Block, Card, CardStyle, Content, Fill, Label, Slot, Slots, Text, Tile};
+use lamplight_scene::picture::{Block, Card, CardStyle, Content, Fill, Label, Slots, Text, Tile};
 use lamplight_scene::{say, word};
 use lamplight_sim::client::Client;
 use lamplight_sim::{Address, Intervention, InterventionOf};
 
-use super::Decree;
-use crate::protocol::Ballot;
+use super::{Decree, proposer};
 use crate::protocol::synod::{Command, Phase, Proposal, Synod};
 use crate::scene::picture::{clipped, others_name, quoted};
 use crate::scene::synod::ballot_tone;
@@ -16,126 +15,56 @@ use crate::scene::synod::ballot_tone;
 /// On a narrower card, the promise is above the accepted proposal.
 const SLOT_WIDTH_MIN: u16 = 57;
 const SLOT_WIDTH: u16 = 130;
-const VOTE_WIDTH: u16 = 58;
 /// The most cards of clients, including the card that summarizes the others.
 const CLIENTS_MAX: usize = 4;
 
 #[derive(Clone, Copy, PartialEq)]
 pub(super) enum Form {
-    /// With the tallies of both phases.
-    Large,
+    /// With the tallies of both phases, and perhaps the reader's box.
+    Large { is_wide: bool, has_box: bool },
     /// With one tally at a time.
     Small,
-    /// Small, and below a card whose headers serve for it too.
-    Stacked,
 }
 
 pub(super) fn card(decree: &Decree, id: NodeId, form: Form) -> Block {
-    let lang = decree.lang;
-    let running = decree.moment.cluster.node(id);
-    let (status, tone) = running.map_or((Label::default(), Tone::Plain), |node| status(decree, id, node));
-    let mut card = Card::new([Address::Node(id)], id.to_string()).status(status, tone);
+    let (moment, lang) = (decree.moment, decree.lang);
+    let mut card = Card::new([Address::Node(id)], id.to_string());
+    let learners = moment.options().learners(moment.cluster.setup().nodes);
+    if decree.proposers.union(learners).contains(id) || moment.is_chosen("roles") {
+        let (status, tone) =
+            moment.cluster.node(id).map_or((Label::default(), Tone::Plain), |node| status(decree, id, node));
+        card = card.status(status, tone);
+    }
     if decree.acceptors.contains(id) {
         let slot = |part, tile, header: Label| {
-            let slot =
-                Slot { header: (form != Form::Stacked).then_some(header), content: Content::from(tile) };
-            decree.moment.part(part, Slots { is_tall: true, ..Slots::new(SLOT_WIDTH, [slot]) }.block())
+            let slots = Slots::new(SLOT_WIDTH, [Content::from(tile).under(header)]);
+            moment.part(part, Slots { is_tall: true, ..slots }.block())
         };
+        let header = Label::or(word!(lang, "promised", "已承诺"), word!(lang, "promise", "承诺"));
         let slots = vec![
-            slot(
-                "promised",
-                promised(decree, id),
-                Label::or(word!(lang, "promised", "已承诺"), word!(lang, "promise", "承诺")),
-            ),
+            slot("promised", promised(decree, id), header),
             slot("accepted", accepted(decree, id), word!(lang, "accepted", "已接受").into()),
         ];
         card = card.with(Block::wrap(SLOT_WIDTH_MIN, slots).gaps(4, 2));
     }
-    if !decree.proposers.contains(id) {
+    let Form::Large { is_wide, has_box } = form else {
+        card.body.extend(
+            proposer::tallies(decree, id, false, false).into_iter().filter(|_| decree.proposers.contains(id)),
+        );
         return card.block();
-    }
-    let round = running.and_then(|node| Round::of(decree, id, node));
-    // The winning promises stay until there is more to count than the proposer's own vote.
-    let has_votes = round.as_ref().and_then(|round| round.accepts) >= Some(decree.quorums.phase_2.min(2));
-    let tally = |part, title: &str, count: Option<u16>, needed: u16, report: Option<&Proposal>| {
-        let vote = |at: u16| {
-            let ballot = round.as_ref().filter(|_| Some(at) < count)?.ballot;
-            Some(match report.filter(|_| at == 0) {
-                Some(report) => Tile::new(&*report.value, Fill::Filled, ballot_tone(report.ballot)),
-                None => Tile::new("✓", Fill::Filled, ballot_tone(ballot)),
-            })
-        };
-        let votes = Slots::new(VOTE_WIDTH, (0..needed).map(|at| Content::from(vote(at)).into()));
-        // Only a tally in use is labeled.
-        let label = |text| if count.is_some() { text } else { "" };
-        let threshold = Some((needed, label(word!(lang, "quorum", "法定人数")).into()));
-        let block = Slots { threshold, ..votes }.titled(label(title)).block();
-        // A crashed node's card shows its disk, which has no tally.
-        decree.moment.part(part, Block { is_blank: running.is_none(), ..block })
     };
-    if form == Form::Large || !has_votes {
-        let report = round.as_ref().and_then(|round| round.report);
-        card = card.with(tally(
-            "promises",
-            word!(lang, "promises", "收到的承诺"),
-            round.as_ref().map(|round| round.promises),
-            decree.quorums.phase_1,
-            report,
-        ));
-    }
-    if form == Form::Large || has_votes {
-        card = card.with(tally(
-            "votes",
-            word!(lang, "votes", "收到的投票"),
-            round.as_ref().and_then(|round| round.accepts),
-            decree.quorums.phase_2,
-            None,
-        ));
+    let client = proposer::client(decree, id).filter(|_| has_box);
+    let command_box = client.map(|client| proposer::command_box(decree, client));
+    card.guest = client.map(Address::Client);
+    let tallies = proposer::tallies(decree, id, is_wide, is_wide || command_box.is_none());
+    match command_box {
+        Some(command_box) if is_wide => {
+            let tallies = Block::column(tallies).gaps(0, 4);
+            card.body.push(Block::row(vec![tallies, command_box.width(super::BOX_WIDTH)]));
+        }
+        _ => card.body.extend(command_box.into_iter().chain(tallies)),
     }
     card.block()
-}
-
-/// What a proposer knows of its ballot.
-struct Round<'a> {
-    ballot: Ballot,
-    promises: u16,
-    /// The highest proposal that the promises so far have reported.
-    report: Option<&'a Proposal>,
-    /// `None` in phase 1.
-    accepts: Option<u16>,
-}
-
-impl<'a> Round<'a> {
-    fn of(decree: &Decree<'a>, id: NodeId, node: &'a Synod) -> Option<Round<'a>> {
-        let in_phase_2 = |ballot, accepts| Round {
-            ballot,
-            promises: decree.quorums.phase_1,
-            report: None,
-            accepts: Some(accepts),
-        };
-        match &node.proposer().phase {
-            Phase::Preparing { ballot, promised_by, highest } => Some(Round {
-                ballot: *ballot,
-                promises: promised_by.len(),
-                report: highest.as_ref(),
-                accepts: None,
-            }),
-            Phase::Proposing { proposal, accepted_by } => {
-                // Phase 2 forgets the reports, but a value that the proposer did not want came from one.
-                let is_adopted = node.proposer().wish.as_deref() != Some(&*proposal.value);
-                let is_source =
-                    |it: &&Proposal| is_adopted && it.ballot < proposal.ballot && it.value == proposal.value;
-                let report = decree.votes().map(|(it, _)| it).filter(is_source).last();
-                Some(Round { report, ..in_phase_2(proposal.ballot, accepted_by.len()) })
-            }
-            // The winning tally stays.
-            Phase::Idle => node
-                .chosen()
-                .filter(|it| it.ballot.node == id)
-                .map(|it| in_phase_2(it.ballot, decree.quorums.phase_2)),
-            Phase::Recording { .. } | Phase::BackingOff => None,
-        }
-    }
 }
 
 fn status(decree: &Decree, id: NodeId, node: &Synod) -> (Label, Tone) {
@@ -145,6 +74,11 @@ fn status(decree: &Decree, id: NodeId, node: &Synod) -> (Label, Tone) {
     let wish = node.proposer().wish.as_deref();
     match (&node.proposer().phase, node.chosen()) {
         _ if node.is_out() => (word!(lang, "lost data", "数据丢失").into(), Tone::Bad),
+        (Phase::Proposing { proposal, .. }, _) if wish.is_some_and(|wish| *wish != *proposal.value) => {
+            let (wish, value) = (clipped(wish.unwrap_or_default()), clipped(&proposal.value));
+            let text = say!(lang, "wanted {wish}, proposes {value}", "本想要 {wish}，改提 {value}");
+            (Label::or(text, format!("{wish} → {value}")), Tone::Leader)
+        }
         (Phase::Proposing { proposal, .. }, _) => {
             (with_value(word!(lang, "proposes", "提议"), &proposal.value), Tone::Leader)
         }
@@ -195,7 +129,7 @@ fn accepted(decree: &Decree, id: NodeId) -> Option<Tile> {
     let held = decree.moment.state(id)?.acceptor().accepted.as_ref()?;
     let is = |chosen: Option<&Proposal>| chosen.is_some_and(|chosen| chosen.value == held.value);
     let (fill, tone) = match (is(decree.chosen), is(decree.also_chosen)) {
-        (true, _) => (Fill::Solid, Tone::Good),
+        (true, _) => (Fill::Solid, ballot_tone(held.ballot)),
         (_, true) => (Fill::Solid, Tone::Bad),
         _ => (Fill::Outlined, ballot_tone(held.ballot)),
     };

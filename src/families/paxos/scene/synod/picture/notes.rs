@@ -2,6 +2,7 @@
 
 use lamplight_protocol::{NodeId, NodeSet};
 use lamplight_scene::model::Tone;
+use lamplight_scene::names::sentence;
 use lamplight_scene::say;
 
 use super::Decree;
@@ -31,6 +32,28 @@ pub(super) fn headline(decree: &Decree) -> (String, Tone) {
             say!(lang, "Both {value} and {other} are chosen.", "{value}和{other}都被选定了。"),
             Tone::Bad,
         );
+    }
+    let adopter = decree.moment.node_ids().find_map(|id| {
+        let proposer = decree.moment.cluster.node(id)?.proposer();
+        let Phase::Proposing { proposal, .. } = &proposer.phase else { return None };
+        Some((
+            id,
+            proposer
+                .wish
+                .as_deref()
+                .filter(|wish| proposal.value == chosen.value && *wish != &*chosen.value)?,
+        ))
+    });
+    if let Some((id, wish)) = adopter {
+        let text = sentence(decree.moment.names(), &|names| {
+            let (id, wish) = (names.of(id), quoted(wish));
+            say!(
+                lang,
+                "{id} wanted {wish}, but must propose {value}.",
+                "{id} 想要{wish}，却必须提议{value}。"
+            )
+        });
+        return (text, Tone::Good);
     }
     let mut running = decree.moment.cluster.nodes().iter().flatten();
     let text = match running.any(|node| node.chosen().is_some_and(|learned| learned.value == chosen.value)) {

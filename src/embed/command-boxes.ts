@@ -1,0 +1,80 @@
+// The native inputs over a picture's command boxes. `src/ui/stage/command_box.rs` is the workbench's.
+
+import type { Control, DisplayList } from "./display-list.ts";
+import { html } from "./dom.ts";
+import { say } from "./words.js";
+
+export const COMMAND_BOX_STYLE = `
+.command-box { position: absolute; display: flex; box-sizing: border-box; overflow: hidden; border: 1.5px solid var(--lamplight-muted); border-radius: 9px; background: var(--lamplight-raised); direction: ltr; }
+.command-box:focus-within { border-color: var(--lamplight-focus); outline: 1px solid var(--lamplight-focus); }
+.command-box input { flex: 1; min-inline-size: 0; padding: 0 0 0 0.5rem; border: 0; outline: none; background: none; color: var(--lamplight-ink); font: 16px ui-monospace, monospace; }
+.command-box button { min-inline-size: 44px; padding: 0 0.4rem; border: 0; border-radius: 0; background: var(--lamplight-ink); color: var(--lamplight-paper); font-size: 13px; font-weight: 600; }
+@media print { .command-box { display: none; } }
+`;
+
+/** Sends a command, and resolves to whether it was accepted. `isOffered` if the reader has left the suggestion as it is. */
+type Send = (control: Control, command: string, isOffered: boolean) => Promise<boolean>;
+
+/** Shows the suggestion until the reader types. Their text stays until it is accepted. */
+class CommandBox {
+  readonly #input = html("input", { type: "text", name: "command", autocomplete: "off", autocapitalize: "off", spellcheck: false, enterKeyHint: "send" });
+  readonly #button = html("button", { type: "submit" });
+  readonly element = html("form", { className: "command-box" }, this.#input, this.#button);
+  #control: Control | undefined;
+  #isEdited = false;
+
+  constructor(send: Send) {
+    this.element.setAttribute("part", "command");
+    this.#input.oninput = () => (this.#isEdited = true);
+    // A press here must not start a partition line.
+    this.element.onpointerdown = (event) => {
+      event.stopPropagation();
+    };
+    this.element.onsubmit = async (event) => {
+      event.preventDefault();
+      if (!this.#control) return;
+      const { argument, suggestion } = this.#control;
+      const text = this.#input.value.trim();
+      const command = argument ? argument.before + text + argument.after : text;
+      this.#isEdited = !(await send(this.#control, command, text === suggestion));
+      if (!this.#isEdited) this.#input.value = this.#control.suggestion;
+    };
+  }
+
+  show(control: Control, unit: number, lang: string): void {
+    this.#control = control;
+    const { at, size, argument, suggestion } = control;
+    const pixels = (units: number) => `${String(units * unit)}px`;
+    Object.assign(this.element.style, { left: pixels(at[0]), top: pixels(at[1]), width: pixels(size[0]), height: pixels(size[1]) });
+    Object.assign(this.#input, { ariaLabel: argument?.label ?? say(lang, "command"), inputMode: argument?.is_number ? "numeric" : "text" });
+    this.#button.textContent = argument?.button ?? say(lang, "send");
+    if (!this.#isEdited && this.#input.value !== suggestion) this.#input.value = suggestion;
+  }
+}
+
+export class CommandBoxes {
+  readonly #container: HTMLElement;
+  readonly #send: Send;
+  /** By client. */
+  readonly #boxes = new Map<number, CommandBox>();
+
+  constructor(container: HTMLElement, send: Send) {
+    this.#container = container;
+    this.#send = send;
+  }
+
+  /** A box that stays keeps its element, and so the focus. */
+  show({ controls = [], width }: DisplayList, lang: string): void {
+    for (const [client, { element }] of this.#boxes) {
+      if (controls.some((control) => control.client === client)) continue;
+      element.remove();
+      this.#boxes.delete(client);
+    }
+    for (const control of controls) {
+      const box = this.#boxes.get(control.client) ?? new CommandBox(this.#send);
+      this.#boxes.set(control.client, box);
+      box.show(control, this.#container.offsetWidth / width, lang);
+      if (!box.element.parentNode) this.#container.append(box.element);
+    }
+  }
+}

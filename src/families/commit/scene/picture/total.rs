@@ -1,0 +1,108 @@
+//! The money in all accounts together, which a transfer must not change.
+
+use lamplight_scene::model::Tone;
+use lamplight_scene::moment::Moment;
+use lamplight_scene::picture::{Block, Content, Figure, Fill, Label, Slots, Tile};
+use lamplight_scene::{say, word};
+
+use super::focus::Focus;
+use super::verdict::Verdict;
+use crate::protocol::{Balance, Duty, Node, Outcome, TransactionId};
+use crate::scenario::Staged;
+
+/// With more accounts, the bar would be too fine to read.
+const ACCOUNTS_MAX: usize = 4;
+/// A share's least width, in percent, so that its label fits.
+const SHARE_MIN: i64 = 24;
+
+/// The listed accounts, as the bar shows them.
+pub(super) struct Money {
+    opening: i64,
+    total: i64,
+    shares: Vec<(Label, i64, Fill, Tone)>,
+}
+
+/// `None` unless the setup lists a few accounts, and only chosen commands change them.
+pub(super) fn count<V: Staged>(moment: &Moment<'_, Node<V>>, focus: Option<&Focus<'_>>) -> Option<Money> {
+    let accounts = &V::settings(moment.options()).resources.balances;
+    if !(2..=ACCOUNTS_MAX).contains(&accounts.len()) || moment.has_workload() {
+        return None;
+    }
+    let mut shares: Vec<(Label, i64, Fill, Tone)> = Vec::new();
+    for account in accounts {
+        let (now, due) = balance(moment, focus, account);
+        shares.extend(
+            (due > 0).then(|| (word!(moment.lang, "due", "待入账").into(), due, Fill::Outlined, Tone::Good)),
+        );
+        shares.push((account.at.key.to_string().into(), now + due.min(0), Fill::Solid, Tone::Plain));
+    }
+    let total = shares.iter().map(|(_, amount, ..)| amount).sum();
+    Some(Money { opening: accounts.iter().map(|account| account.balance).sum(), total, shares })
+}
+
+/// The headline of an author who points at the total, once that has changed.
+pub(super) fn verdict<V: Staged>(moment: &Moment<'_, Node<V>>, money: &Money) -> Option<Verdict> {
+    let Money { opening, total, .. } = money;
+    let text = say!(
+        moment.lang,
+        "The accounts hold {total} instead of {opening}.",
+        "账户总额从 {opening} 变成了 {total}。"
+    );
+    (total != opening && moment.is_chosen("total")).then(|| Verdict::new(text, Tone::Plain))
+}
+
+/// A changed total is harm only if the headline reports some.
+pub(super) fn block<V: Staged>(moment: &Moment<'_, Node<V>>, money: Money, headline: Tone) -> Block {
+    let (Money { opening, total, mut shares }, lang) = (money, moment.lang);
+    let tone = if total != opening && headline == Tone::Bad { Tone::Bad } else { Tone::Plain };
+    shares.extend(
+        (total < opening)
+            .then(|| (word!(lang, "gone", "少了").into(), opening - total, Fill::Outlined, tone)),
+    );
+    let share = |(name, amount, fill, tone): (Label, i64, Fill, Tone)| {
+        let percent = (amount.saturating_mul(100) / total.max(opening).max(1)).clamp(SHARE_MIN, 100);
+        let slot = Content::Tile(Tile::new(amount.to_string(), fill, tone)).under(name);
+        Slots::new(u16::MAX, [slot]).block().weight(percent as u8)
+    };
+    let unit = match total == opening {
+        true => Label::or(word!(lang, "in total", "总额"), word!(lang, "total", "总额")),
+        false => Label::or(
+            say!(lang, "in total, was {opening}", "总额，原为 {opening}"),
+            word!(lang, "total", "总额"),
+        ),
+    };
+    let bar = Block::row(shares.into_iter().map(share).collect()).gaps(2, 0);
+    let figure = Figure::new(total, unit, tone).block();
+    moment.part("total", Block::column(vec![figure, bar]).gaps(0, 2))
+}
+
+/// An account's committed balance, and the change that a committed transaction still owes it. A lost disk holds nothing.
+fn balance<V: Staged>(
+    moment: &Moment<'_, Node<V>>,
+    focus: Option<&Focus<'_>>,
+    account: &Balance,
+) -> (i64, i64) {
+    let (id, key) = (account.at.site, &account.at.key);
+    let node = moment.state(id).filter(|node| !matches!(node.duty(), Duty::Out(_)));
+    let Some(site) = node.and_then(Node::site) else { return (0, 0) };
+    let in_place = site.store().get(key).value;
+    let before = site
+        .branches()
+        .find_map(|(t, branch)| Some((t, branch.undo.iter().find(|(other, _)| other == key)?.1.value)));
+    match before {
+        Some((t, before)) if is_committed(moment, focus, t) => (before, in_place - before),
+        Some((_, before)) => (before, 0),
+        None => (in_place, 0),
+    }
+}
+
+fn is_committed<V: Staged>(
+    moment: &Moment<'_, Node<V>>,
+    focus: Option<&Focus<'_>>,
+    t: TransactionId,
+) -> bool {
+    let decisions =
+        moment.cluster.monitor().accounts().get(&t).into_iter().flat_map(|account| &account.decided);
+    focus.is_some_and(|focus| focus.t == t && !focus.committed.is_empty())
+        || decisions.into_iter().any(|(_, outcome)| *outcome == Outcome::Commit)
+}

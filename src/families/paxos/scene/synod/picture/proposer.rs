@@ -1,0 +1,93 @@
+//! What a proposer has counted in each phase, by name, and the reader's box that fires it.
+
+use lamplight_protocol::{ClientId, NodeId, NodeSet};
+use lamplight_scene::picture::{Argument, Block, CommandBox, Content, Fill, Part, Slots, Tile};
+use lamplight_scene::{say, word};
+use lamplight_sim::{Intervention, InterventionOf};
+
+use super::Decree;
+use crate::protocol::synod::{Command, Phase, Synod, Tally};
+use crate::scene::picture::{clipped, quorum_word};
+use crate::scene::synod::ballot_tone;
+
+const VOTE_WIDTH: u16 = 64;
+/// A larger cluster has boxes only up to the quorum.
+const BOXES_MAX: u16 = 7;
+/// What the first two clients offer unless the run has other values.
+const VALUES: [&str; 2] = ["tea", "coffee"];
+
+/// The tallies of both phases. If there is no room for both, the one that is in use.
+pub(super) fn tallies(decree: &Decree, id: NodeId, is_wide: bool, has_room: bool) -> Vec<Block> {
+    let (lang, running) = (decree.lang, decree.moment.cluster.node(id));
+    // A preempted proposer has abandoned what it had counted.
+    let counted = running
+        .map(Synod::proposer)
+        .filter(|it| it.phase != Phase::BackingOff)
+        .and_then(|it| it.tally.as_ref());
+    let row = |part, title: &str, needed: u16, tiles: Vec<Tile>| {
+        let count = decree.acceptors.len();
+        let boxes = if is_wide && count <= BOXES_MAX { count } else { needed };
+        let mut tiles = tiles.into_iter();
+        let slots = Slots::new(VOTE_WIDTH, (0..boxes).map(|_| Content::from(tiles.next()).into()));
+        let threshold = Some((needed, quorum_word(needed, count, lang).into()));
+        let block = Slots { threshold, ..slots }.titled(title).block();
+        // A crashed node's card shows its disk, which has no tally.
+        decree.moment.part(part, Block { is_blank: running.is_none(), ..block })
+    };
+    let promises = counted.map(|tally| promises(decree, tally)).unwrap_or_default();
+    let votes = counted.map(|tally| names(decree, tally, tally.accepted_by)).unwrap_or_default();
+    // The winning promises stay until there is more to count than the proposer's own vote.
+    let has_votes = votes.len() >= usize::from(decree.quorums.phase_2.min(2));
+    let promises = row("promises", word!(lang, "promises", "收到的承诺"), decree.quorums.phase_1, promises);
+    let votes = row("votes", word!(lang, "votes", "收到的投票"), decree.quorums.phase_2, votes);
+    match has_room {
+        true => vec![promises, votes],
+        false => vec![if has_votes { votes } else { promises }],
+    }
+}
+
+fn names(decree: &Decree, tally: &Tally, voters: NodeSet) -> Vec<Tile> {
+    let tile = |id| Tile::new(decree.moment.name(id).or_else(""), Fill::Solid, ballot_tone(tally.ballot));
+    voters.iter().map(tile).collect()
+}
+
+/// The promise with the highest report comes first, in the color of the ballot that it reports.
+fn promises(decree: &Decree, tally: &Tally) -> Vec<Tile> {
+    let Some((reporter, report)) = &tally.report else { return names(decree, tally, tally.promised_by) };
+    let value = clipped(&report.value);
+    let text =
+        decree.moment.label(|names| say!(decree.lang, "{}: {value}", "{}：{value}", names.of(*reporter)));
+    let first = Tile::new(text.or_else(&value), Fill::Filled, ballot_tone(report.ballot));
+    [vec![first], names(decree, tally, tally.promised_by.without(NodeSet::of(*reporter)))].concat()
+}
+
+/// The client that asks this proposer first, unless a workload keeps it busy.
+pub(super) fn client(decree: &Decree, id: NodeId) -> Option<ClientId> {
+    let moment = decree.moment;
+    (id.0 < moment.cluster.setup().clients && !moment.has_workload()).then_some(ClientId(id.0))
+}
+
+/// The reader types only the value.
+pub(super) fn command_box(decree: &Decree, client: ClientId) -> Block {
+    let (moment, lang) = (decree.moment, decree.lang);
+    let timed = moment.actions().find_map(|act: &InterventionOf<Synod>| match act {
+        Intervention::Command { client: sender, command } if *sender == client => Some(command),
+        _ => None,
+    });
+    let known = moment.next_command(client).or(moment.last_command(client)).or(timed);
+    let usual = VALUES.get(client.index() % VALUES.len()).copied().unwrap_or_default();
+    let argument = Argument {
+        before: "propose ".to_owned(),
+        after: String::new(),
+        label: say!(lang, "Value for {}", "{} 要提议的值", moment.name(NodeId(client.0)).text),
+        button: word!(lang, "Propose", "提议").to_owned(),
+        is_number: false,
+    };
+    Part::CommandBox(CommandBox {
+        suggestion: known.map_or(usual, |Command::Propose { value }| value).to_owned(),
+        argument: Some(argument),
+        shows_response: false,
+        ..moment.command_box(client, |_| String::new())
+    })
+    .into()
+}

@@ -1,0 +1,45 @@
+//! The acceptors behind the latest ballot, and those behind the earlier one that it must respect.
+
+use lamplight_protocol::NodeSet;
+use lamplight_scene::picture::{Label, Region};
+use lamplight_scene::say;
+use lamplight_sim::Address;
+
+use super::Decree;
+use crate::protocol::Ballot;
+use crate::scene::synod::ballot_tone;
+
+pub(super) fn regions(decree: &Decree) -> Vec<Region> {
+    let Some(latest) = decree.highest() else { return Vec::new() };
+    let voted =
+        decree.votes().filter(|(it, by)| it.ballot < latest && !by.is_empty()).map(|(it, _)| it.ballot);
+    let earlier =
+        decree.chosen.map(|chosen| chosen.ballot).filter(|chosen| *chosen < latest).or(voted.last());
+    let mut regions: Vec<Region> = earlier.map(|ballot| accepted(decree, ballot)).into_iter().collect();
+    regions.push(match voters(decree, latest).len() >= decree.quorums.phase_2 {
+        true => accepted(decree, latest),
+        false => promised(decree, latest),
+    });
+    regions.retain(|region| !region.members.is_empty());
+    regions
+}
+
+fn voters(decree: &Decree, ballot: Ballot) -> NodeSet {
+    decree.votes().filter(|(it, _)| it.ballot == ballot).last().map_or(NodeSet::EMPTY, |(_, by)| by)
+}
+
+fn accepted(decree: &Decree, ballot: Ballot) -> Region {
+    region(voters(decree, ballot), ballot, say!(decree.lang, "accepted {ballot}", "已接受 {ballot}"))
+}
+
+fn promised(decree: &Decree, ballot: Ballot) -> Region {
+    let has_promised =
+        |id: &_| decree.moment.state(*id).is_some_and(|it| it.acceptor().promised == Some(ballot));
+    let members = decree.acceptors.iter().filter(has_promised).collect();
+    region(members, ballot, say!(decree.lang, "promised {ballot}", "已承诺 {ballot}"))
+}
+
+fn region(members: NodeSet, ballot: Ballot, label: String) -> Region {
+    let members = members.iter().map(Address::Node).collect();
+    Region { members, label: Label::or(label, ballot.to_string()), tone: ballot_tone(ballot) }
+}

@@ -1,0 +1,60 @@
+//! What the pictures of replicated key-value stores share: commands in log cells, applied states, and the reader's card.
+
+use crate::key_value::is_quotable;
+use crate::model::Tone;
+use crate::moment::Moment;
+use crate::picture::{Block, Fill, Label, Tile};
+use crate::protocol::key_value::{Command, Store};
+use crate::{Portray, say, word};
+
+/// How many keys a state lists at most.
+const KEYS_MAX: usize = 3;
+
+/// What a log's cell says. It has a value only if a person has chosen that.
+pub fn command_label(command: &Command) -> Label {
+    match command {
+        Command::Put { key, value } if is_quotable(value) => {
+            Label::or(format!("{key}={value}"), format!("={value}"))
+        }
+        Command::Put { key, .. } => format!("put {key}").into(),
+        Command::Get { key } => format!("get {key}").into(),
+        Command::Delete { key } => Label::or(format!("delete {key}"), format!("del {key}")),
+        Command::CompareAndSet { key, .. } => format!("cas {key}").into(),
+    }
+}
+
+/// A server's state machine, or `None` after a crash. The key of the reader's last command comes first.
+pub fn state<P: Portray<Command = Command>>(moment: &Moment<'_, P>, store: Option<&Store>) -> Tile {
+    let lang = moment.lang;
+    let Some(store) = store.filter(|store| store.entries().len() > 0) else {
+        return Tile::new("–", Fill::Bare, Tone::Plain);
+    };
+    let own = moment.reader_command().and_then(|command| Some((command.key(), store.get(command.key())?)));
+    let others = store.entries().map(|(key, value)| (&**key, value.clone()));
+    let others = others.filter(|(key, _)| own.as_ref().is_none_or(|(own, _)| own != key));
+    let pairs = own.clone().into_iter().chain(others).take(KEYS_MAX).filter(|(_, value)| is_quotable(value));
+    let (pairs, values): (Vec<String>, Vec<String>) =
+        pairs.map(|(key, value)| (format!("{key}={value}"), format!("={value}"))).unzip();
+    let count = store.entries().len();
+    let listing = |shown: usize| {
+        pairs.get(..shown).unwrap_or_default().join(", ") + if shown < count { ", …" } else { "" }
+    };
+    let text = match pairs.len() {
+        0 => {
+            say!(lang, "{count} key{}", "{count} 个键{}", if count == 1 { "" } else { word!(lang, "s", "") })
+                .into()
+        }
+        shown => Label::of_forms((1..=shown).rev().map(listing).chain(values.into_iter().take(1)).collect()),
+    };
+    Tile::new(text, Fill::Filled, Tone::Plain)
+}
+
+/// The reader's card, if no other client has anything to do. Its suggestion never overwrites the reader's value.
+pub fn reader_card<P: Portray<Command = Command>>(moment: &Moment<'_, P>) -> Option<Block> {
+    let reader = moment.reader().filter(|reader| !moment.has_other_clients(*reader))?;
+    let suggest = |last: Option<&Command>| match last {
+        None => "put x hello".to_owned(),
+        Some(command) => format!("get {}", command.key()),
+    };
+    Some(moment.reader_card(moment.command_box(reader, suggest)).block())
+}

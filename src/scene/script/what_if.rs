@@ -1,0 +1,84 @@
+//! Tries a script's `whatif` block on a fork after each step that it covers.
+
+use std::ops::RangeInclusive;
+
+use lamplight_scenario::script::{Guide, Trial, VerdictId, WhatIf};
+
+use super::machine::Started;
+use crate::lang::Lang;
+use crate::workbench::Workbench;
+
+/// A block with the run that it forks.
+pub(crate) struct Forks {
+    pub(crate) block: WhatIf,
+    /// The cursor positions at which it forks.
+    pub(crate) cursors: RangeInclusive<u32>,
+    base: Started,
+    /// For each of those positions, the verdict of each row that has one.
+    verdicts: std::cell::OnceCell<Vec<Vec<VerdictId>>>,
+}
+
+/// What one way through the block has found in a row, and at which cursor position.
+#[derive(Clone, Copy)]
+struct Finding {
+    verdict: Option<VerdictId>,
+    cursor: u32,
+}
+
+impl Forks {
+    /// `None` if the run has not reached the block.
+    pub(super) fn new(block: WhatIf, guide: &Guide, run: &Started) -> Option<Forks> {
+        let (from, to) = (guide.stops.get(block.from_stop)?.step, guide.stops.get(block.to_stop)?.step);
+        Some(Forks { block, cursors: from + 1..=to, base: run.fork(to), verdicts: Default::default() })
+    }
+
+    /// They are computed when they are first needed, because only a tour shows them.
+    pub(crate) fn verdicts(&self) -> &[Vec<VerdictId>] {
+        self.verdicts.get_or_init(|| self.cursors.clone().map(|cursor| self.judge(cursor)).collect())
+    }
+
+    /// A row has a verdict only if every alternative has one there. An alternative that is impossible has none.
+    fn judge(&self, cursor: u32) -> Vec<VerdictId> {
+        let found: Vec<Vec<Option<Finding>>> =
+            self.block.trials(cursor).iter().map(|trial| self.attempt(cursor, trial).1).collect();
+        let of_row = |row: usize| {
+            let all: Vec<VerdictId> =
+                found.iter().map(|rows| (*rows.get(row)?)?.verdict).collect::<Option<_>>()?;
+            let first = *all.first()?;
+            if all.iter().all(|other| *other == first) {
+                return Some(first);
+            }
+            Some(VerdictId { row, place: self.block.rows.get(row)?.iter().position(|it| it.varies)? })
+        };
+        let mut verdicts: Vec<VerdictId> = (0..self.block.rows.len()).filter_map(of_row).collect();
+        // A later row adds nothing if it repeats the first.
+        verdicts.dedup_by_key(|id| self.block.verdict(*id).map(|verdict| verdict.label.get(Lang::En)));
+        verdicts
+    }
+
+    /// Runs a fork, and returns it with what it has found in each row that it has reached.
+    fn attempt(&self, cursor: u32, trial: &Trial) -> (Started, Vec<Option<Finding>>) {
+        let mut fork = self.base.fork(cursor);
+        let outcome = trial.plan.run(fork.as_mut(), None, Lang::En);
+        let mut rows: Vec<Option<Finding>> = vec![None; self.block.rows.len()];
+        for (statement, id) in &trial.checks {
+            let seen = outcome.observations.iter().find(|seen| seen.statement == *statement);
+            if let Some((seen, row)) = seen.zip(rows.get_mut(id.row)) {
+                let finding = row.get_or_insert(Finding { verdict: None, cursor: seen.step });
+                finding.verdict = finding.verdict.or(seen.is_met.then_some(*id));
+            }
+        }
+        (fork, rows)
+    }
+
+    /// The fork of the first alternative at one of the cells, and the cursor position of each verdict on it.
+    pub(crate) fn run(&self, cell: usize) -> Option<(Box<dyn Workbench>, Vec<(u32, VerdictId)>)> {
+        let cursor = self.cursors.clone().nth(cell)?;
+        let (fork, rows) = self.attempt(cursor, self.block.trials(cursor).first()?);
+        let place = |id: &VerdictId| Some(((*rows.get(id.row)?)?.cursor, *id));
+        let verdicts = self.verdicts().get(cell)?.iter().filter_map(place).collect();
+        let mut run = fork.finish(Vec::new(), None);
+        run.seek(cursor);
+        Some((run, verdicts))
+    }
+}

@@ -1,0 +1,71 @@
+//! The strip under a tour's track, with its question and its assumptions.
+
+use web_sys::HtmlInputElement;
+use yew::prelude::*;
+
+use super::tour_bar::still_picture;
+use crate::scene::Command;
+use crate::scene::draw::strip::Strip;
+use crate::scene::draw::track::MARGIN;
+use crate::scene::tour::{StripView, TRACK_END};
+use crate::ui::ask::{Ask, Ui};
+use crate::ui::dom;
+use crate::word;
+
+const ASSUMPTIONS_ID: &str = "what-if-assumptions";
+
+#[derive(Properties, PartialEq)]
+pub(super) struct Props {
+    pub ui: Ui,
+    pub strip: StripView,
+}
+
+/// As on the track, an invisible range input lies over the picture.
+#[component]
+pub(super) fn WhatIf(Props { ui, strip: view }: &Props) -> Html {
+    let (frame, lang) = (use_node_ref(), ui.lang);
+    let room = dom::use_room(frame.clone());
+    let width = (room.width / room.scale).max(80.0);
+    let (strip, length) = (Strip::new(view, width), width - 2.0 * MARGIN);
+    let oninput = {
+        let (ui, view) = (ui.clone(), view.clone());
+        Callback::from(move |event: InputEvent| {
+            let value = event.target_dyn_into::<HtmlInputElement>().map_or(0.0, |it| it.value_as_number());
+            let cell = Strip::new(&view, width).cell_at(MARGIN + length * value / f64::from(TRACK_END));
+            if Some(cell) != view.marker {
+                ui.ask(Ask::WhatIf(cell));
+            }
+        })
+    };
+    let onkeydown = {
+        let (ui, marker, last) = (ui.clone(), view.marker, view.cells.len().saturating_sub(1));
+        Callback::from(move |event: KeyboardEvent| {
+            let ask = match event.key().as_str() {
+                "ArrowRight" | "ArrowUp" => Ask::WhatIf(marker.map_or(0, |cell| last.min(cell + 1))),
+                "ArrowLeft" | "ArrowDown" => Ask::WhatIf(marker.unwrap_or(0).saturating_sub(1)),
+                " " => Ask::Player(Command::PlayPause),
+                _ => return,
+            };
+            event.prevent_default();
+            ui.ask(ask);
+        })
+    };
+    let value = ((strip.marker_x() - MARGIN) / length * f64::from(TRACK_END)).round();
+    html! {
+        <>
+            <p class="what-if-question" aria-hidden="true">{ view.question.clone() }</p>
+            <div class="what-if-strip" ref={frame}>
+                { still_picture(&strip.list()) }
+                <input type="range" min="0" max={TRACK_END.to_string()} value={value.to_string()} {oninput} {onkeydown}
+                    aria-label={view.question.clone()} aria-valuetext={view.result(lang)} />
+            </div>
+            <div class="what-if-notes">
+                <button type="button" class="quiet" popovertarget={ASSUMPTIONS_ID}>{ word!(lang, "Assumptions", "假设条件") }</button>
+                <div id={ASSUMPTIONS_ID} popover="auto" tabindex="0" role="note">
+                    for sentence in &view.assumptions { <p>{ sentence.clone() }</p> }
+                    <pre lang="en">{ view.actions.join("\n") }</pre>
+                </div>
+            </div>
+        </>
+    }
+}
