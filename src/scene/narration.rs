@@ -82,10 +82,13 @@ pub(crate) fn message<P: Portray>(message: &P::Message, names: &dyn Names) -> St
     named(P::named_message(message, names), names)
 }
 
-/// A final response may be a user's value.
+/// A final response may be a user's value, so it is treated like a command.
 pub(crate) fn answer<P: Portray>(answer: &P::Answer, names: &dyn Names) -> String {
     let text = P::named_answer(answer, names);
-    if P::disposition(answer) == crate::protocol::Disposition::Done { text } else { named(text, names) }
+    match P::disposition(answer) {
+        crate::protocol::Disposition::Done => with_given(text, names, |mention| mention.is_place),
+        _ => named(text, names),
+    }
 }
 
 pub(crate) fn headline<P: Portray>(headline: &P::Headline, names: &dyn Names) -> String {

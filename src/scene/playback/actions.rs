@@ -111,8 +111,13 @@ fn is_old(plan: &Plan, beat: Beat, pending: &[usize]) -> bool {
     let since = log.events.get(first..beat.first).unwrap_or_default();
     let is_slow = flights(log, pending).any(|flight| log.is_slow(flight));
     let is_sender = |event: &Event| flights(log, pending).all(|flight| Some(flight.from) == event.party);
+    // A receiver that has moved on, say to another ballot, only ignores them.
+    let is_receiver =
+        |event: &Event| flights(log, pending).all(|it| it.is_response && Some(it.to) == event.party);
     is_retold
-        || since.iter().any(|event| event.is_fault() || (event.is_stop && (is_slow || is_sender(event))))
+        || since.iter().any(|event| {
+            event.is_fault() || (event.is_stop && (is_slow || is_sender(event) || is_receiver(event)))
+        })
         || flights(log, pending).any(|flight| flight.start > 0 || flight.has_lost_sender)
 }
 

@@ -71,7 +71,7 @@ pub(crate) fn StageView(props: &StageProps) -> Html {
     view.composed = props.composed;
     view.has_controls = true;
     if let Some(tour) =
-        props.frame.annotations.tour.as_ref().filter(|tour| tour.fork.is_none() && props.composed)
+        props.frame.annotations.tour.as_ref().filter(|tour| !tour.caption.is_empty() && props.composed)
     {
         // The author's choice must be the only mark.
         view.acting = None;

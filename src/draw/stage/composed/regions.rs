@@ -18,7 +18,7 @@ pub(super) fn draw(sheet: &mut Sheet<'_>, regions: &[Region]) {
     drawn.retain(|(_, runs)| !runs.is_empty());
     let middle = |runs: &[Rect]| runs.iter().map(|run| run.center().0).sum::<f64>() / runs.len() as f64;
     let is_first_left = !matches!(drawn.as_slice(), [(_, one), (_, other)] if middle(one) > middle(other));
-    let mut taken: Option<Rect> = None;
+    let mut labels: Vec<Rect> = Vec::new();
     for (at, (region, runs)) in drawn.iter().enumerate() {
         let is_left = (at == 0) == is_first_left;
         // The second one is larger, so that both outlines show.
@@ -33,17 +33,20 @@ pub(super) fn draw(sheet: &mut Sheet<'_>, regions: &[Region]) {
             if labeled == Some(*run) {
                 area.height += LABEL_HEIGHT;
                 let room = Rect::new(run.x + 2.0, run.bottom() + 3.0, run.width - 4.0, LABEL_HEIGHT);
-                taken = label(sheet, region, room, is_left, taken);
+                labels.extend(label(sheet, region, room, is_left, labels.first().copied()));
             }
             let (shape, tone) = (area.item(12.0).class("region"), region.tone);
             sheet.zones.push(shape.clone().fill(Paint::soft(tone)).opacity(0.7));
             sheet.zones.push(shape.stroke(Paint::line(tone), 1.3));
         }
     }
-    if let [(one, _), (other, _)] = drawn.as_slice() {
+    // The sides of a partition have tags in the same places.
+    if let [(one, _), (other, _)] = drawn.as_slice()
+        && !sheet.sides.exist()
+    {
         let shared = one.members.iter().filter(|member| other.members.contains(member));
         let areas: Vec<Area> = shared.filter_map(|member| own_area(sheet, *member)).collect();
-        areas.into_iter().for_each(|area| mark_shared(sheet, area));
+        areas.into_iter().for_each(|area| mark_shared(sheet, area, &labels));
     }
 }
 
@@ -94,17 +97,14 @@ fn label(
     Some(place)
 }
 
-fn mark_shared(sheet: &mut Sheet<'_>, card: Area) {
+/// The tag is left out where it would cover a label.
+fn mark_shared(sheet: &mut Sheet<'_>, card: Area, labels: &[Rect]) {
     let text = word!(sheet.view.lang, "in both", "重叠");
     let (card, width) = (Rect::of(card), BOLD.width(text) + 10.0);
-    // In the corner, it is clear of the name, of messages and of the labels below.
-    let has_corner = card.width >= 3.0 * width;
-    let center = if has_corner {
-        (card.right() - width / 2.0 - 8.0, card.y)
-    } else {
-        (card.center().0, card.bottom() + 3.0)
-    };
-    let place = Rect::around(center, width, 15.0);
+    let corner = (card.width >= 2.0 * width).then(|| (card.right() - width / 2.0 - 8.0, card.y - 2.0));
+    let is_free = |place: &Rect| labels.iter().all(|label| label.area(0.0).gap(place.area(0.0)) >= 0.0);
+    let centers = corner.into_iter().chain([(card.center().0, card.bottom() + 3.0)]);
+    let Some(place) = centers.map(|center| Rect::around(center, width, 15.0)).find(is_free) else { return };
     let words = line(place.center(), text, BOLD, Anchor::Middle).fill(Paint::Paper);
     sheet.push(Item::group(vec![place.item(7.5).fill(Paint::Ink), words]).class("shared"));
 }

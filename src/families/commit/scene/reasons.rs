@@ -287,6 +287,11 @@ pub(super) fn text(why: &Reason, id: NodeId, names: &dyn Names) -> String {
             "{node} recognizes {t} as a retry of a request that already committed as {earlier}.",
             "{node} 发现 {t} 是重试，该请求此前已提交（{earlier}）。"
         ),
+        R::ForcesInitiation { participants: 0, .. } => say!(
+            lang,
+            "{node} force-writes a begin record for {t}. It lists no participant, because they all only read.",
+            "{node} 先为 {t} 强制写入开始记录。各参与者都是只读的，因此记录中没有列出任何一个。"
+        ),
         R::ForcesInitiation { participants, .. } => {
             let s = plural(participants);
             say!(

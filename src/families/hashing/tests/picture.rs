@@ -24,7 +24,7 @@ fn a_note_appears_only_in_the_scenario_that_it_describes() {
         ("broken-handover", "join", "still lacks"),
         ("hot-key", "hot-key-bounded", "is a hot spot"),
         ("modulo", "ring", "95 of 120 keys moved; 24 would be enough."),
-        ("join", "modulo", "Only 17 of 120 keys moved, all to n5."),
+        ("join", "modulo", "Only 17 of 120 keys moved: those that now map to n5."),
         ("join", "leave", "10 to n5"),
         ("siblings", "replica-down", "or milk"),
         ("weights", "one-point", "With weight 4, n1 owns 187 of 400 keys."),

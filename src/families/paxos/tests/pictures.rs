@@ -51,7 +51,7 @@ fn a_new_leader_is_shown_to_fill_a_gap_and_keep_a_reported_value() {
         "Slot 3: no promise reported a value",
         "Slot 4: a promise reported d=4",
         "in place of c=3",
-        "n2 takes over and fills slot 3 with a no-op.",
+        "No promise reports a command for slot 3, so n2 fills it with a no-op.",
         "learned",
     ];
     assert_shows::<MultiPaxos>("multi-paxos/gap", &facts);
@@ -90,22 +90,22 @@ fn a_node_that_hears_the_leader_is_not_called_cut_off() {
 #[test]
 fn a_new_leader_keeps_its_promises_and_does_not_count_a_vote_that_it_is_saving() {
     let picture = picture_when(lamplight_paxos::PROTOCOLS, "scenario multi-paxos/gap", "n2 leads");
-    let count = |title| {
-        let (_, rest) = picture.split_once(title).unwrap();
-        rest.split_once("threshold").unwrap().0.matches('✓').count()
-    };
     assert!(picture.contains("accepted in ballot 1.n2"), "{picture}");
-    assert_eq!(["n2: promises", "slot 3: votes"].map(count), [3, 0]);
+    let names = |title| voters(picture.split_once(title).unwrap().1);
+    assert_eq!(["n2: promises", "slot 3: votes"].map(names), ["n2 n3 n4", ""]);
+}
+
+/// The texts of the tiles of the tally that a piece of a picture starts with.
+fn voters(rest: &str) -> String {
+    let tiles = rest.split_once("threshold").unwrap().0.split("Tile { text: Label { text: \"").skip(1);
+    Vec::from_iter(tiles.map(|tile| tile.split_once('"').unwrap().0)).join(" ")
 }
 
 #[test]
-fn the_winning_promises_and_their_report_stay_in_both_layouts() {
+fn the_winning_promises_and_their_report_stay_in_every_layout() {
     let picture = picture_when(lamplight_paxos::PROTOCOLS, "scenario paxos/survivor", "step >= 51");
-    let count = |rest: &str| {
-        let (tally, _) = rest.split_once("threshold").unwrap();
-        (tally.contains("tea"), tally.matches('✓').count())
-    };
-    assert_eq!(picture.split("\"promises\"").skip(1).map(count).collect::<Vec<_>>(), [(true, 2); 2]);
+    let tallies = picture.split("\"promises\"").skip(1).map(voters).filter(|names| !names.is_empty());
+    assert_eq!(Vec::from_iter(tallies), ["n2: tea n3 n4"; 4]);
 }
 
 #[test]

@@ -83,8 +83,32 @@ fn every_rule_has_one_topic() {
 #[test]
 fn a_timer_that_is_fired_at_the_start_is_not_told_as_silence() {
     let script = "protocol raft\nfire election timer of n2";
-    let mut run = lamplight_scene::registry::run_script(lamplight_raft::PROTOCOLS, script, None, Lang::En).run.unwrap();
+    let mut run =
+        lamplight_scene::registry::run_script(lamplight_raft::PROTOCOLS, script, None, Lang::En).run.unwrap();
     let last = run.cursor();
     let text = run.sentence(last, Lang::En).unwrap().text;
     assert!(run.now_us() == 0 && text.contains("timer is fired") && !text.contains(" ms"), "{text}");
+}
+
+#[test]
+fn a_contested_election_of_nine_counts_only_the_nodes_that_refuse() {
+    use lamplight_scene::playback::{Advance, Goal, Manner, Playback};
+    let fires = (1..=3).map(|node| format!("fire election timer of n{node}\n")).collect::<String>();
+    let script = format!("protocol raft\nnodes 9\nset options.pre_vote = off\n{fires}wait 20ms");
+    let mut run = lamplight_scene::registry::run_script(lamplight_raft::PROTOCOLS, &script, None, Lang::En)
+        .run
+        .unwrap();
+    let (mut playback, mut captions) = (Playback::default(), String::new());
+    playback.set_manner(Manner {
+        goal: Some(Goal::End { from: 9, to: run.cursor() }),
+        is_still: true,
+        ..Manner::default()
+    });
+    run.seek(9);
+    while playback.next_beat(run.as_mut()) != Advance::Over
+        && let Some(shot) = playback.shot()
+    {
+        captions += &format!("{} {}\n", shot.caption.action, shot.caption.outcome);
+    }
+    assert!(captions.contains("vote") && !captions.contains("9 nodes already voted"), "{captions}");
 }

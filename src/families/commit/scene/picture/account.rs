@@ -89,5 +89,12 @@ pub(crate) fn block<P: Portray>(moment: &Moment<'_, P>, [balance, change, lock, 
         moment.part("balances", Slots::new(64, [balance, change]).block()),
         moment.part("locks", Slots::new(48, [lock, waiter]).block()),
     ];
-    Block::wrap(70, halves).gaps(4, 0)
+    // Two banks have room for one line even on a phone, if the balance gets more of it.
+    match moment.cluster.setup().nodes {
+        ..=3 => {
+            Block::row(halves.into_iter().zip([3, 2]).map(|(half, weight)| half.weight(weight)).collect())
+        }
+        _ => Block::wrap(76, halves),
+    }
+    .gaps(4, 0)
 }

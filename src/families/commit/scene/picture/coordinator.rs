@@ -61,6 +61,7 @@ fn phases<V: Staged>(moment: &Moment<'_, Node<V>>, focus: Option<&Focus<'_>>, is
             say!(lang, "Phase {number}: {name}", "阶段 {number}：{name}"),
             format!("{number} {name}"),
             say!(lang, "Phase {number}", "阶段 {number}"),
+            number.to_string(),
         ]);
         let tone = if is_current { Tone::Leader } else { Tone::Plain };
         Card { tone, ..Card::new([], title) }.style(CardStyle::Panel).with(body).block()

@@ -117,7 +117,12 @@ fn moves(moment: &Moment<'_, Dynamo>, placed: &Placed) -> (String, Tone) {
             "{} 自己的键已到齐，还在拉取其他键的副本。",
             names.of(id)
         ),
-        (Some(id), _) => say!(lang, "{only}{count}, all to {}.", "{count}，全部迁往 {}。", names.of(id)),
+        (Some(id), _) => say!(
+            lang,
+            "{only}{count}: those that now map to {}.",
+            "{count}，即如今映射到 {} 的那些。",
+            names.of(id)
+        ),
         (_, Some(id)) => say!(lang, "{only}{count}, all from {}.", "{count}，全部来自 {}。", names.of(id)),
         _ => say!(lang, "{only}{count}.", "{count}。"),
     };

@@ -152,11 +152,18 @@ fn with_leader(log: &Log, leader: &Leading) -> (String, Tone) {
     let text = if let Some(slot) =
         log.window().find(|slot| is_new && inherited(log, *slot) == Some(&Value::NoOp))
     {
-        say!(
-            lang,
-            "{name} takes over and fills slot {slot} with a no-op.",
-            "{name} 接任，用空操作填补槽位 {slot}。"
-        )
+        match names.broken_rules().iter().next() {
+            None => say!(
+                lang,
+                "No promise reports a command for slot {slot}, so {name} fills it with a no-op.",
+                "没有承诺报告槽位 {slot} 的命令，因此 {name} 用空操作填补。"
+            ),
+            Some(_) => say!(
+                lang,
+                "{name} takes over and fills slot {slot} with a no-op.",
+                "{name} 接任，用空操作填补槽位 {slot}。"
+            ),
+        }
     } else if is_recovering {
         say!(lang, "{name} takes over and finishes the open slots.", "{name} 接任，正在补全未完成的槽位。")
     } else if !deaf.is_empty() {

@@ -162,7 +162,7 @@ pub(super) fn clients(decree: &Decree) -> Vec<Block> {
         let status = match &client.outstanding {
             Some(outstanding) => {
                 let Command::Propose { value } = &outstanding.command;
-                Label::or(quoted(value), word!(lang, "waiting", "等待中"))
+                Label::or(quoted(value), word!(lang, "waits", "等待"))
             }
             None => Label::default(),
         };

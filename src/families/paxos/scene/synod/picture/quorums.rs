@@ -10,7 +10,9 @@ use crate::protocol::Ballot;
 use crate::scene::synod::ballot_tone;
 
 pub(super) fn regions(decree: &Decree) -> Vec<Region> {
-    let Some(latest) = decree.highest() else { return Vec::new() };
+    let promises = decree.acceptors.iter().filter_map(|id| decree.moment.state(id)?.acceptor().promised);
+    let votes = decree.votes().filter(|(_, by)| !by.is_empty()).map(|(proposal, _)| proposal.ballot);
+    let Some(latest) = promises.chain(votes).max() else { return Vec::new() };
     let voted =
         decree.votes().filter(|(it, by)| it.ballot < latest && !by.is_empty()).map(|(it, _)| it.ballot);
     let earlier =
