@@ -31,7 +31,7 @@ async function drag(slider, durationMs) {
 }
 
 /**
- * Chooses a tour, and returns the time until its strip is painted. That includes fetching and running the script.
+ * Chooses a tour, and returns the time until its strip is drawn. That includes fetching and running the script.
  * @param {Element} picker
  * @param {string} protocol
  */
@@ -56,6 +56,9 @@ try {
     await page.locator(".stage .party").first().waitFor();
     const openMs = await page.locator(".scenario select").evaluate(open, protocol);
     const track = await page.locator(".tour-track input").evaluate(drag, DRAG_MS);
+    // The strip is offered from the middle of each tour.
+    await page.locator(".tour-track input").fill("600");
+    await page.locator(".has-strip").waitFor();
     const marker = await page.locator(".what-if-strip input").evaluate(drag, DRAG_MS);
     console.log(`  ${protocol.padEnd(18)} strip ${openMs.toFixed(0)} ms, track ${track.toFixed(0)} fps, marker ${marker.toFixed(0)} fps`);
     await page.close();

@@ -14,7 +14,7 @@ const TOP: f64 = 4.0;
 const BAND_HEIGHT: f64 = 36.0;
 const MARKER_RADIUS: f64 = 9.0;
 /// The room before the bands in which the marker waits.
-const REST_WIDTH: f64 = 30.0;
+const REST_WIDTH: f64 = 42.0;
 /// A track that is at least this wide stays in view above the strip.
 const ALIGNED_MIN: f64 = 480.0;
 const TEXT: Font = Font::regular(12.0);
@@ -128,14 +128,25 @@ impl<'a> Strip<'a> {
         match self.view.marker {
             // The labels stay legible.
             Some(_) => {
-                items.push(Item::line((x, 0.0), (x, TOP + 6.0)).stroke(Paint::Bad, 3.0));
-                items.push(Item::line((x, TOP), (x, HEIGHT)).stroke(Paint::Bad, 2.0).opacity(0.6));
+                items.push(Item::line((x, 0.0), (x, TOP + 3.0)).stroke(Paint::Bad, 3.0));
                 items.push(
-                    Item::path(Path::through([(x - 7.0, HEIGHT), (x, HEIGHT - 9.0), (x + 7.0, HEIGHT)]))
+                    Item::path(Path::through([(x - 7.0, HEIGHT), (x, HEIGHT - 7.0), (x + 7.0, HEIGHT)]))
                         .fill(Paint::Bad),
                 );
             }
-            None => items.push(marker((x, TOP + BAND_HEIGHT / 2.0))),
+            // The arrows tell it from a button that closes something.
+            None => {
+                let y = TOP + BAND_HEIGHT / 2.0;
+                let arrow = |side: f64| {
+                    Path::through([
+                        (x + 13.0 * side, y - 4.0),
+                        (x + 17.0 * side, y),
+                        (x + 13.0 * side, y + 4.0),
+                    ])
+                };
+                items.extend([-1.0, 1.0].map(|side| Item::path(arrow(side)).stroke(Paint::Bad, 1.5).round()));
+                items.push(marker((x, y)));
+            }
         }
         let mut list = DisplayList::new(self.width, HEIGHT, "");
         list.layers.push(Layer::new("strip", items));

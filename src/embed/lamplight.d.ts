@@ -196,7 +196,7 @@ export class Cluster {
   until(condition: string, stepsMax?: number): Promise<number | undefined>;
   holds(condition: string): Promise<boolean>;
   facts(): Promise<Facts>;
-  /** Sentences that say where the run differs from the link or file that it was opened from. Empty for an exact replay. A script's failed expectations are listed too. */
+  /** Sentences that say where the run differs from the link or file that it was opened from. Empty for an exact replay. A script's failed expectations are listed too, and so is an intervention that discards its later lines. */
   notices(): Promise<string[]>;
   /** Runs a script for this run's protocol, and leaves the open run unchanged. A mistake in the script is part of the result. */
   runScript(text: string): Promise<ScriptReport>;

@@ -41,6 +41,9 @@ pub(crate) fn marks<P: Portray>(
         Intervention::Command { command, .. } => {
             ForkMark { text: narration::command::<P>(command, names), is_command: true }
         }
+        _ if act.event().is_some() => {
+            ForkMark { text: telling::event_act::<P>(act, None, names), is_command: false }
+        }
         _ => ForkMark { text: telling::named_act::<P>(act, names), is_command: false },
     };
     let mut marks: Vec<ForkMark> = interventions.rev().take(MARKS_MAX).map(mark).collect();

@@ -195,11 +195,23 @@ impl Host {
     }
 
     /// Where the run differs from the link or file that it was opened from: see [`crate::scene::Workbench::notices`].
+    /// It also says if the run has left its script.
     ///
     /// # Errors
     /// If no run is open.
     pub fn notices(&mut self, lang: Lang) -> Result<Vec<String>, Why> {
-        Ok(self.player().map_err(|wrong| wrong.to_string())?.bench().notices(lang))
+        let bench = self.bench().map_err(|wrong| wrong.to_string())?;
+        let mut notices = bench.notices(lang);
+        // An intervention in a script's past opens a branch without the script's later actions.
+        let fork = bench.branches().into_iter().find(|branch| branch.current && branch.parent.is_some());
+        notices.extend(fork.filter(|_| self.script.is_some()).map(|_| {
+            crate::scene::say!(
+                lang,
+                "An intervention has left the script. The rest of it will not run.",
+                "一次干预已使运行偏离脚本，脚本的后续内容不再执行。"
+            )
+        }));
+        Ok(notices)
     }
 
     /// Terms, leaders and marks of what is recorded, as JSON.

@@ -41,7 +41,7 @@ pub(super) fn view(
     let method = say!(
         lang,
         "Lamplight ran the protocol again from each of these {count} steps, with the same seed and the actions below. It left out the tour's later actions, except for timed ones.",
-        "Lamplight 从这 {count} 个步骤分别重新运行了协议，使用相同的种子和下列操作。导览中后续的操作不再执行，定时操作除外。"
+        "Lamplight 从这 {count} 个步骤分别重新运行了协议，使用相同的种子和下列操作。导览中后续的操作不再执行，但按固定时刻安排的操作仍会执行。"
     );
     StripView {
         question: block.question.get(lang).to_owned(),
@@ -50,6 +50,7 @@ pub(super) fn view(
         cells: forks.verdicts().iter().map(|ids| ids.iter().enumerate().filter_map(band).collect()).collect(),
         edges,
         marker: marker.map(|marker| marker.cell),
+        is_relevant: false,
         is_introduced: false,
     }
 }

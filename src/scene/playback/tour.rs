@@ -281,6 +281,9 @@ impl Tour {
         let edges = forks.cursors.clone().map(on_track).chain([position(last)]);
         let view =
             strip::view(forks, edges.map(|it| it as TrackPosition).collect(), self.marker.as_ref(), lang);
-        Some(StripView { is_introduced: self.index == first + forks.block.own_stop, ..view })
+        let is_reached =
+            self.index >= first + forks.block.from_stop && self.run() == self.guide.stops.get(last)?.run;
+        let is_relevant = self.marker.is_some() || (is_reached && self.fork.is_none());
+        Some(StripView { is_relevant, is_introduced: self.index == first + forks.block.own_stop, ..view })
     }
 }

@@ -14,6 +14,8 @@ const MILESTONE_CHAIN_MAX: usize = 3;
 const GOAL_CHAIN_MAX: usize = 4;
 /// Under load, this many waves show the way of a request, however long the run is.
 const FIRST_REQUEST_WAVES: usize = 4;
+/// A reader's client that keeps being turned away is followed for this many messages.
+const READER_MESSAGES_MAX: usize = 3;
 /// Timers that fire further apart start separate waves.
 const TIMER_SPREAD_US: u64 = 25_000;
 
@@ -139,15 +141,19 @@ impl Waves {
         }
     }
 
-    /// The reader waits for their command, so each attempt is told, and so is every wave that leads to its response.
+    /// The reader waits for their command, so its first attempts are told, and so is every wave that leads to its response.
     fn rank_requests(&mut self, log: &Log) {
         let command = log.events.first().filter(|event| event.kind == EventKind::Command);
         let Some(reader) = command.and_then(|event| event.party) else { return };
+        let mut told = 0;
         for (at, event) in log.events.iter().enumerate() {
             if event.party == Some(reader) && event.is_served {
                 return self.rank_chain(log, at, Rank::LeadsToGoal);
             }
-            if log.flight_of(event).is_some_and(|flight| flight.from == reader || flight.to == reader) {
+            if told < READER_MESSAGES_MAX
+                && log.flight_of(event).is_some_and(|flight| flight.from == reader || flight.to == reader)
+            {
+                told += 1;
                 self.raise_wave(log, at, Rank::Milestone);
             }
         }

@@ -35,6 +35,7 @@ pub(crate) fn TourBar(TourBarProps { ui, tour, is_playing }: &TourBarProps) -> H
         (Icon::Play, word!(lang, "Play", "播放"))
     };
     let strip = tour.strip.as_ref();
+    let shown = strip.filter(|strip| strip.is_relevant);
     let is_at_start = tour.fork.is_none() && tour.stop == 0;
     // A `disabled` button would lose the keyboard's focus.
     let step = |forward: bool, is_disabled: bool| {
@@ -57,7 +58,7 @@ pub(crate) fn TourBar(TourBarProps { ui, tour, is_playing }: &TourBarProps) -> H
         event
     });
     html! {
-        <section class={classes!("tour-bar", strip.map(|_| "has-strip"), strip.filter(|it| it.marker.is_some() || (it.is_introduced && tour.fork.is_none())).map(|_| "is-asking"))} aria-label={word!(lang, "Tour controls", "导览控制")}>
+        <section class={classes!("tour-bar", shown.map(|_| "has-strip"), shown.filter(|it| it.is_introduced).map(|_| "is-asking"))} aria-label={word!(lang, "Tour controls", "导览控制")}>
             <div class="tour-buttons" onclick={Callback::from(|event: MouseEvent| dom::let_go(&event))}>
                 { step(false, is_at_start) }
                 <button type="button" class="play" aria-label={play_label} title={play_label} onclick={ui.on_play(Command::PlayPause)}>{ icon(play) }</button>

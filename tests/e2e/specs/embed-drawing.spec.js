@@ -20,6 +20,19 @@ const test = base.extend({
   },
 });
 
+test("a figure with faults takes the reader's own command", async ({ embed }) => {
+  const widget = await embed('scenario="two-phase-commit/commit" start="150" controls="faults" drawing="picture"');
+  const amount = widget.getByRole("textbox", { name: "Amount that Alice pays Bob" });
+  await amount.fill("lots");
+  await amount.press("Enter");
+  await expect(widget.locator(".sentence")).toContainText("Enter a transfer");
+  await expect(amount).toHaveValue("lots");
+  await amount.fill("7");
+  await widget.getByRole("button", { name: "Pay", exact: true }).click();
+  await expect(widget.locator(".scroller")).toContainText("pay 7");
+  await expectNoAxeViolations(widget.page());
+});
+
 /** Delays every engine until the returned function is called. */
 async function holdEngines(page) {
   let release;

@@ -128,6 +128,24 @@ test("a script without stops also offers the way back, and a scenario needs none
   await expect(figure.getByRole("alert")).toHaveCount(0);
 });
 
+test("the offered command continues the story, and another one leaves it with a notice", async ({ page }) => {
+  const script = 'protocol raft\nnodes 3\nwait until n1.commit_index = 1\nsay "Write."\nc1 put x hi\nwait until c1 was answered\nsay "Stored."';
+  const figure = await open(page, 'controls="faults" drawing="picture"', script);
+  const box = page.getByRole("textbox", { name: "Your command" });
+  const notices = () => figure.evaluate((it) => it.cluster.notices());
+  await page.emulateMedia({ reducedMotion: "reduce" });
+  await expect(box).toHaveValue("put x hi");
+  await box.press("Enter");
+  await expect(page.locator(".captions > :last-child")).toHaveText("Stored.");
+  expect(await notices()).toEqual([]);
+  await button(page, "Previous").click();
+  await expect(box).toHaveValue("put x hi");
+  await box.fill("put y 2");
+  await box.press("Enter");
+  await expect(button(page, "Back to the story")).toBeVisible();
+  expect(await notices()).toEqual(["An intervention has left the script. The rest of it will not run."]);
+});
+
 test("reveal.js goes through the stops in the order of the slide's fragments, and then moves on", async ({ page }) => {
   await page.route("**/reveal.{mjs,css}", (route) => route.fulfill({ path: hostFile(`node_modules/reveal.js/dist/${route.request().url().split("/").at(-1)}`) }));
   await openMarkup(page, `${LOADER}<link rel="stylesheet" href="reveal.css"><div class="reveal"><div class="slides">

@@ -28,20 +28,20 @@ async function goUntil(page, text) {
 test("the tour opens from the picker, and the keyboard follows it to its end", { tag: "@journey" }, async ({ page }) => {
   await openPage(page, "./#raft/calm");
   await page.locator(".scenario select").selectOption({ label: "Five-minute tour" });
-  await expect(place(page)).toHaveText("1 of 25");
+  await expect(place(page)).toHaveText("1 of 26");
   await expect(page.locator(".caption strong")).toContainText("elect one leader");
   await expectNoAxeViolations(page);
 
   const track = page.getByRole("slider", { name: "Position in the tour" });
   for (let stop = 2; stop <= 5; stop += 1) {
     await track.press("ArrowRight");
-    await expect(place(page)).toHaveText(`${stop} of 25`);
+    await expect(place(page)).toHaveText(`${stop} of 26`);
   }
   await expect(page.getByRole("textbox", { name: "Your command" })).toHaveValue("put x hello");
   await send(page);
-  await expect(track).toHaveAttribute("aria-valuetext", "Write 6 of 25");
+  await expect(track).toHaveAttribute("aria-valuetext", "Write 6 of 26");
   await track.press("End");
-  await expect(place(page)).toHaveText("25 of 25");
+  await expect(place(page)).toHaveText("26 of 26");
   await expect(button(page, "Next")).toHaveAttribute("aria-disabled", "true");
 });
 
@@ -50,7 +50,7 @@ test("a reader's own value survives a crash of the leader, and a link keeps that
   await send(page, "pot y");
   await expect(page.locator(".toast")).toContainText("put a 1");
   await expect(page.locator(".command-box input")).toHaveValue("pot y");
-  await expect(place(page)).toHaveText("5 of 25");
+  await expect(place(page)).toHaveText("5 of 26");
 
   await send(page, "put y <b>tea");
   await goUntil(page, "✓ done");
@@ -67,7 +67,7 @@ test("a reader's own value survives a crash of the leader, and a link keeps that
   await expect(stage(page)).toContainText("✓ <b>tea");
   await button(page, "Back to the tour").press("Enter");
   await expect(button(page, "Next")).toBeFocused();
-  await expect(place(page)).toHaveText("5 of 25");
+  await expect(place(page)).toHaveText("5 of 26");
   await expect(stage(page)).not.toContainText("tea");
 });
 
@@ -78,33 +78,33 @@ test("dragging the track moves through the tour, and another scenario ends it", 
   await page.mouse.down();
   await page.mouse.move(x + width / 2, y + height / 2, { steps: 12 });
   await page.mouse.up();
-  await expect(page.getByRole("slider")).toHaveAttribute("aria-valuetext", "Read 10 of 25");
+  await expect(page.getByRole("slider", { name: "Position in the tour" })).toHaveAttribute("aria-valuetext", "Read 10 of 26");
   await expect(page).toHaveURL(/tour=raft&stop=10/);
 
   await page.locator(".scenario select").selectOption("raft/calm");
   await expect(page.locator(".tour-bar")).toHaveCount(0);
   await expect(page).not.toHaveURL(/tour=/);
   await page.goBack();
-  await expect(place(page)).toHaveText("10 of 25");
+  await expect(place(page)).toHaveText("10 of 26");
 });
 
 test("a link with a damaged fork says so, and opens the tour", async ({ page }) => {
   await openPage(page, "./?tour=raft&stop=5&fork=42#run=3.damaged");
   await expect(page.locator(".toast")).toContainText("could not be read");
-  await expect(place(page)).toHaveText("1 of 25");
+  await expect(place(page)).toHaveText("1 of 26");
 });
 
 test("the track and the command box work in Firefox", async ({ firefox, site }) => {
   const problems = [];
   const page = await openInFirefox(firefox, new URL("?tour=raft", site.url).href, problems, { width: 1366, height: 650 });
   const text = (selector) => page.evaluate((selector) => document.querySelector(selector)?.textContent ?? "", selector);
-  await expect.poll(() => text(".tour-place")).toBe("1 of 25");
+  await expect.poll(() => text(".tour-place")).toBe("1 of 26");
   const { x, y, width, height } = await (await page.$(".tour-track")).boundingBox();
   await page.mouse.move(x + 12, y + height / 2);
   await page.mouse.down();
   await page.mouse.move(x + width / 2, y + height / 2, { steps: 12 });
   await page.mouse.up();
-  await expect.poll(() => text(".tour-place")).toBe("10 of 25");
+  await expect.poll(() => text(".tour-place")).toBe("10 of 26");
   await page.$eval(".command-box input", (input) => (input.focus(), input.select()));
   await page.keyboard.type("put x tea\n");
   await expect.poll(() => text(".stage")).toContain("x=tea");
@@ -112,7 +112,7 @@ test("the track and the command box work in Firefox", async ({ firefox, site }) 
   expect(problems).toEqual([]);
 });
 
-for (const [protocol, stops, headline] of [["paxos", 10, "“tea” is chosen."], ["two-phase-commit", 14, "no money moves"]]) {
+for (const [protocol, stops, headline] of [["paxos", 18, "“coffee” is chosen."], ["two-phase-commit", 16, "Transaction 2 aborts"]]) {
   test(`Next follows the tour of ${protocol} to its end`, async ({ page }) => {
     await openPage(page, `./?tour=${protocol}`);
     for (let stop = 2; stop <= stops; stop += 1) {
@@ -124,6 +124,72 @@ for (const [protocol, stops, headline] of [["paxos", 10, "“tea” is chosen."]
   });
 }
 
+test("the reader fires both proposers, and their own value stays text", async ({ page }) => {
+  await openPage(page, "./?tour=paxos&stop=9");
+  const box = page.getByRole("textbox", { name: "Value for Quinn" });
+  await box.fill("green tea");
+  await box.press("Enter");
+  expect(await box.evaluate((input) => input.validity.patternMismatch)).toBe(true);
+  await expect(place(page)).toHaveText("9 of 18");
+  await box.fill("<i>cola");
+  await box.press("Enter");
+  await goUntil(page, "wanted <i>cola, proposes tea");
+  await expect(stage(page)).toContainText("in both");
+  await button(page, "Back to the tour").click();
+  await button(page, "Propose").last().click();
+  await expect(place(page)).toHaveText("10 of 18");
+});
+
+test("the strip's marker opens a fork by pointer and by keyboard, and a link keeps it", { tag: "@journey" }, async ({ page }) => {
+  await openPage(page, "./?tour=two-phase-commit&stop=4");
+  await expect(page.locator(".what-if-strip")).toBeHidden();
+  await button(page, "Pay").click();
+  await expect(page.locator(".what-if-strip")).toBeVisible();
+  await expect(page.locator(".what-if-strip text")).toHaveText(["aborts", "blocked until it returns", "then aborts", "then commits", "commits"]);
+  const marker = page.getByRole("slider", { name: "What if the coordinator crashes here?" });
+  const { x, y, width, height } = await page.locator(".what-if-strip text", { hasText: "then commits" }).boundingBox();
+  await page.mouse.click(x + width / 2, y + height / 2);
+  await expect(marker).toHaveAttribute("aria-valuetext", /blocked until it returns, then commits/);
+  await expect(page.locator(".caption")).toContainText("so each must keep its lock");
+  await expectNoAxeViolations(page);
+
+  await addressWritten(page);
+  await page.reload();
+  await expect(page.locator(".headline")).toContainText("is blocked");
+  await expect(async () => {
+    await marker.press("ArrowRight");
+    await expect(marker).toHaveAttribute("aria-valuetext", /: commits$/, { timeout: 500 });
+  }).toPass({ intervals: [0] });
+  await expect(stage(page)).toContainText("130");
+  await button(page, "Assumptions").click();
+  await expect(page.getByRole("note")).toContainText("crash coordinator unsynced=lost");
+  await page.keyboard.press("Escape");
+  await button(page, "Back to the tour").click();
+  await expect(place(page)).toHaveText("12 of 16");
+  await expect(marker).toHaveAttribute("aria-valuetext", "No fault yet");
+});
+
+test("the strip and a proposer's box work in Firefox", async ({ firefox, site }) => {
+  const problems = [];
+  const page = await openInFirefox(firefox, new URL("?tour=paxos&stop=4", site.url).href, problems, { width: 1366, height: 650 });
+  const text = (selector) => page.evaluate((selector) => document.querySelector(selector)?.textContent ?? "", selector);
+  await expect.poll(() => text(".tour-place")).toBe("4 of 18");
+  await page.click(".command-box button");
+  await expect.poll(() => text(".tour-place")).toBe("5 of 18");
+  await page.focus(".what-if-strip input");
+  await page.keyboard.press("ArrowRight");
+  await expect.poll(() => page.$eval(".what-if-strip input", (input) => input.ariaValueText)).toContain("coffee wins");
+  const { x, y, width, height } = await (await page.$(".what-if-strip .band:last-of-type")).boundingBox();
+  await page.mouse.click(x + width / 2, y + height / 2);
+  await expect.poll(() => page.$eval(".what-if-strip input", (input) => input.ariaValueText)).toContain("tea wins");
+  expect(problems).toEqual([]);
+});
+
+test("a link to a tour that does not exist says so", async ({ page }) => {
+  await openPage(page, "./?tour=chess#raft/calm");
+  await expect(page.locator(".toast")).toContainText("There is no tour of “chess”.");
+});
+
 test.describe("on a phone", () => {
   test.use({ viewport: { width: 375, height: 667 }, hasTouch: true, locale: "zh-CN", colorScheme: "dark" });
 
@@ -131,9 +197,19 @@ test.describe("on a phone", () => {
     await openPage(page, "./?tour=raft&stop=5");
     await expect(page.locator(".caption")).toContainText("你是客户端");
     await button(page, "发送").tap();
-    await expect(place(page)).toHaveText("6 / 25");
+    await expect(place(page)).toHaveText("6 / 26");
     await expect(stage(page)).toContainText("x=hello");
     await expect(button(page, "下一步")).toBeInViewport({ ratio: 1 });
+    await expectNoAxeViolations(page);
+  });
+
+  test("the strip takes the track's place at the stop that points to it", async ({ page }) => {
+    await openPage(page, "./?tour=two-phase-commit&stop=11");
+    await expect(page.locator(".what-if-strip")).toBeHidden();
+    await button(page, "下一步").tap();
+    await expect(page.locator(".tour-track")).toBeHidden();
+    await page.locator(".what-if-strip").tap();
+    await expect(page.locator(".headline")).toContainText("被阻塞");
     await expectNoAxeViolations(page);
   });
 });

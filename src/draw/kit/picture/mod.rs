@@ -256,6 +256,9 @@ pub enum Shown {
     /// From 900 px.
     Wide,
     Narrow,
+    /// From 660 by 340 px, and on a smaller stage.
+    Roomy,
+    Cramped,
     /// Where the host has controls, and where it has none.
     Interactive,
     Passive,
@@ -351,8 +354,17 @@ impl Block {
     /// One arrangement for a host with controls, and another for one without.
     #[doc(hidden)]
     pub fn with_controls_or(self, passive: Block) -> Block {
-        let only = |block, shown| Block::column(vec![block]).only(shown);
-        Block::column(vec![only(self, Shown::Interactive), only(passive, Shown::Passive)])
+        Block::alternatives([(self, Shown::Interactive), (passive, Shown::Passive)])
+    }
+
+    /// One arrangement for a figure in a page, and another for a phone or a low stage.
+    #[doc(hidden)]
+    pub fn roomy_or(self, cramped: Block) -> Block {
+        Block::alternatives([(self, Shown::Roomy), (cramped, Shown::Cramped)])
+    }
+
+    fn alternatives(blocks: [(Block, Shown); 2]) -> Block {
+        Block::column(blocks.map(|(block, shown)| Block::column(vec![block]).only(shown)).into())
     }
 
     #[doc(hidden)]

@@ -48,10 +48,6 @@ pub struct Card {
     #[serde(default)]
     #[doc(hidden)]
     pub shows_timer: bool,
-    /// A client that has no card of its own, because its command box is in this one.
-    #[serde(default)]
-    #[doc(hidden)]
-    pub guest: Option<Address>,
 }
 
 /// What a card shows while one of its machines is selected.
@@ -77,7 +73,6 @@ impl Card {
             body: Vec::new(),
             group: None,
             shows_timer: false,
-            guest: None,
         }
     }
 

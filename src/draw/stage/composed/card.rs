@@ -2,7 +2,7 @@
 
 use super::machine::{self, CORNER, CROSS, Look, crash_mark, fault, sole_party, timer};
 use super::rect::{Extent, Rect};
-use super::sheet::{LINE, Machine, Sheet, TEXT, TITLE, TITLE_LINE, fit, line, note_font};
+use super::sheet::{LINE, Sheet, TEXT, TITLE, TITLE_LINE, fit, line, note_font};
 use super::{containers, group};
 use crate::kit::picture::{Card, CardStyle, Label};
 use crate::list::Anchor;
@@ -85,9 +85,6 @@ pub(super) fn draw(sheet: &mut Sheet<'_>, card: &Card, rect: Rect) {
         Some(group) => group::draw_folded(sheet, card, group, rect, look, contents),
         None => machine::draw(sheet, &card.addresses, rect.area(CORNER), look, contents),
     }
-    sheet
-        .machines
-        .extend(card.guest.map(|guest| Machine { addresses: vec![guest], area: rect.area(CORNER) }));
 }
 
 /// A machine's name and status.

@@ -4,9 +4,14 @@ use super::rect::{Extent, Rect};
 use super::sheet::{LINE, Sheet};
 use super::{card, command_box, lanes, peers, plot, replicas, ring, slots, small_parts, spacetime, timeline};
 use crate::kit::picture::{Block, Part, Shown};
+use crate::path::Point;
+
+const ROOMY_MIN: Point = (660.0, 340.0);
 
 pub(super) fn shown<'a>(sheet: &Sheet<'_>, blocks: &'a [Block]) -> Vec<&'a Block> {
+    let is_roomy = sheet.view.width >= ROOMY_MIN.0 && sheet.view.height >= ROOMY_MIN.1;
     let hidden = [
+        if is_roomy { Shown::Cramped } else { Shown::Roomy },
         if sheet.is_wide { Shown::Narrow } else { Shown::Wide },
         if sheet.view.has_controls { Shown::Passive } else { Shown::Interactive },
     ];

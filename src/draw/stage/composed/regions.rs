@@ -18,6 +18,8 @@ pub(super) fn draw(sheet: &mut Sheet<'_>, regions: &[Region]) {
     drawn.retain(|(_, runs)| !runs.is_empty());
     let middle = |runs: &[Rect]| runs.iter().map(|run| run.center().0).sum::<f64>() / runs.len() as f64;
     let is_first_left = !matches!(drawn.as_slice(), [(_, one), (_, other)] if middle(one) > middle(other));
+    let lowest: Vec<f64> =
+        drawn.iter().map(|(_, runs)| runs.iter().map(|run| run.bottom()).fold(0.0, f64::max)).collect();
     let mut labels: Vec<Rect> = Vec::new();
     for (at, (region, runs)) in drawn.iter().enumerate() {
         let is_left = (at == 0) == is_first_left;
@@ -30,8 +32,11 @@ pub(super) fn draw(sheet: &mut Sheet<'_>, regions: &[Region]) {
             runs.iter().copied().reduce(|best, run| if order(&run) > order(&best) { run } else { best });
         for run in runs {
             let mut area = run.inset(-across, -down);
-            if labeled == Some(*run) {
+            // An outline must not cross the other region's label.
+            if lowest.contains(&run.bottom()) {
                 area.height += LABEL_HEIGHT;
+            }
+            if labeled == Some(*run) {
                 let room = Rect::new(run.x + 2.0, run.bottom() + 3.0, run.width - 4.0, LABEL_HEIGHT);
                 labels.extend(label(sheet, region, room, is_left, labels.first().copied()));
             }

@@ -97,7 +97,7 @@ fn the_readers_value_survives_their_crash_of_the_leader() {
 }
 
 #[test]
-fn every_attempt_of_the_readers_read_is_told_with_the_round_that_confirms_it() {
+fn the_readers_read_is_told_with_its_retry_and_the_round_that_confirms_it() {
     let mut player = player_at(FIRST_TURN + 4);
     let crash = Intervention::Crash { node: NodeId(2), unsynced: Default::default(), unsent: 0 };
     player.apply(Command::Act(crash), Lang::En).ok().unwrap();

@@ -29,12 +29,19 @@ pub(super) fn count<V: Staged>(moment: &Moment<'_, Node<V>>, focus: Option<&Focu
         return None;
     }
     let mut shares: Vec<(Label, i64, Fill, Tone)> = Vec::new();
-    for account in accounts {
-        let (now, due) = balance(moment, focus, account);
-        shares.extend(
-            (due > 0).then(|| (word!(moment.lang, "due", "待入账").into(), due, Fill::Outlined, Tone::Good)),
-        );
-        shares.push((account.at.key.to_string().into(), now + due.min(0), Fill::Solid, Tone::Plain));
+    let balances: Vec<(i64, i64)> = accounts.iter().map(|account| balance(moment, focus, account)).collect();
+    // What is due cancels out until one of the banks has committed.
+    let mut owed: i64 = balances.iter().map(|(_, due)| due).sum();
+    for (account, (now, due)) in accounts.iter().zip(balances) {
+        if owed != 0 && due.signum() == owed.signum() {
+            shares.push((
+                word!(moment.lang, "due", "待结算").into(),
+                std::mem::take(&mut owed),
+                Fill::Outlined,
+                Tone::Good,
+            ));
+        }
+        shares.push((account.at.key.to_string().into(), now, Fill::Solid, Tone::Plain));
     }
     let total = shares.iter().map(|(_, amount, ..)| amount).sum();
     Some(Money { opening: accounts.iter().map(|account| account.balance).sum(), total, shares })
@@ -61,7 +68,7 @@ pub(super) fn block<V: Staged>(moment: &Moment<'_, Node<V>>, money: Money, headl
     );
     let share = |(name, amount, fill, tone): (Label, i64, Fill, Tone)| {
         let percent = (amount.saturating_mul(100) / total.max(opening).max(1)).clamp(SHARE_MIN, 100);
-        let slot = Content::Tile(Tile::new(amount.to_string(), fill, tone)).under(name);
+        let slot = Content::Tile(Tile::new(amount.to_string().replace('-', "−"), fill, tone)).under(name);
         Slots::new(u16::MAX, [slot]).block().weight(percent as u8)
     };
     let unit = match total == opening {

@@ -7,10 +7,11 @@ use lamplight_scene::model::Tone;
 use lamplight_scene::names::{Names, sentence};
 use lamplight_scene::{Lang, say, word};
 use lamplight_sim::Cluster;
+use lamplight_sim::step::{Body, Envelope, Event};
 
 use super::focus::{Focus, latest_aborts};
 use crate::protocol::deadlock::WaitForGraph;
-use crate::protocol::{AbortCause, COORDINATOR, Duty, Node, Phase, TransactionId, Variant};
+use crate::protocol::{AbortCause, COORDINATOR, Duty, Message, Node, Phase, TransactionId, Variant};
 use crate::scene::beats::transaction_name;
 use crate::scene::{causes, roles};
 
@@ -93,6 +94,10 @@ pub(super) fn of<V: Variant>(cluster: &Cluster<Node<V>>, focus: &Focus<'_>, name
             Verdict::new(text, Tone::Good)
         }
         (false, true) => {
+            // A decision that only the crashed coordinator's disk has helps no bank.
+            if let Some(blocked) = blocked(cluster, focus, names) {
+                return blocked;
+            }
             let mut unaware =
                 focus.account.participants.iter().filter(|site| !focus.committed.contains(**site));
             let is_one_down = unaware.any(|site| cluster.node(*site).is_none());
@@ -186,10 +191,19 @@ fn stuck<V: Variant>(cluster: &Cluster<Node<V>>, focus: &Focus<'_>, names: &dyn 
             detail: cycle.join(word!(lang, " waits for ", " 等待 ")),
         });
     }
+    blocked(cluster, focus, names)
+}
+
+fn blocked<V: Variant>(cluster: &Cluster<Node<V>>, focus: &Focus<'_>, names: &dyn Names) -> Option<Verdict> {
+    let (lang, t) = (names.lang(), focus.t);
     let all_in_doubt = focus.account.participants.iter().all(|site| focus.in_doubt.contains(*site));
     let has_backup = V::settings(&cluster.setup().options).asks_outcomes;
     let (t, coordinator) = (transaction_name(t, lang), roles::coordinator(names));
-    (all_in_doubt && !has_backup && !is_coordinating(cluster)).then(|| Verdict {
+    let is_announced = cluster.queue().iter().any(|entry| {
+        let Event::Message(Envelope { body: Body::Peer(message), .. }) = &entry.event else { return false };
+        matches!(message, Message::Decision { .. }) && message.transaction() == focus.t
+    });
+    (all_in_doubt && !is_announced && !has_backup && !is_coordinating(cluster)).then(|| Verdict {
         text: say!(
             lang,
             "{t} is blocked until {coordinator} replies.",

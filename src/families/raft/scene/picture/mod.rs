@@ -46,9 +46,13 @@ pub(super) fn of(moment: &Moment<'_, Server>) -> Picture {
         }
         false => Block::row(vec![ring(clients), table(true)]).gaps(24, 8),
     };
-    let narrow =
-        || Block::wrap(NARROW_COLUMN_WIDTH, vec![ring(clients(now).width(48)), table(false)]).gaps(16, 4);
-    let mut root = Block::either(wide(clients(now).width(CLIENT_WIDTH)), narrow());
+    let mut narrow =
+        Block::wrap(NARROW_COLUMN_WIDTH, vec![ring(clients(now).width(48)), table(false)]).gaps(16, 4);
+    if has_lanes(NARROW_LANES_MAX) {
+        let servers = Block::column(vec![tallies(), logs::lanes(now, true)]).gaps(0, 2);
+        narrow = Block::row(vec![clients(now).width(48), servers]).gaps(8, 8).roomy_or(narrow);
+    }
+    let mut root = Block::either(wide(clients(now).width(CLIENT_WIDTH)), narrow);
     if let Some(reader) = replicas::reader_card(moment).filter(|_| moment.shows("clients")) {
         let servers = match has_lanes(NARROW_LANES_MAX) {
             true => vec![logs::lanes(now, false), tallies()],

@@ -138,8 +138,13 @@ pub(super) fn picture(moment: &Moment<'_, MultiPaxos>) -> Picture {
     let mut clients = moment.client_cards(2);
     clients.resize(2, Text::new("").lines(3).block());
     // At the top and the bottom, their messages pass the nodes.
-    let with_clients = Block::row(vec![Block::column(clients).gaps(0, 220).width(48), ring()]).gaps(4, 8);
-    let narrow = Block::wrap(NARROW_COLUMN_WIDTH, vec![with_clients, table().gaps(0, 6)]).gaps(16, 4);
+    let clients = Block::column(clients).gaps(0, 220).width(48);
+    let with_clients = Block::row(vec![clients.clone(), ring()]).gaps(4, 8);
+    let mut narrow = Block::wrap(NARROW_COLUMN_WIDTH, vec![with_clients, table().gaps(0, 6)]).gaps(16, 4);
+    if has_lanes(LANES_MAX) {
+        let servers = Block::column(vec![tallies::both(log), nodes::lanes(log)]).gaps(0, 2);
+        narrow = Block::row(vec![clients, servers]).gaps(8, 8).roomy_or(narrow);
+    }
     let mut root = Block::either(wide(Block::column(moment.client_cards(4)).gaps(0, 28).width(56)), narrow);
     if let Some(reader) = replicas::reader_card(moment) {
         let servers = match has_lanes(LANES_MAX) {

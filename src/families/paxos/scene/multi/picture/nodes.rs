@@ -74,7 +74,7 @@ pub(super) fn table(log: &Log) -> Lanes {
 /// Each node's disc, slots and state in a lane.
 pub(super) fn lanes(log: &Log) -> Block {
     let (moment, lang) = (log.moment, log.lang);
-    let mut logs = Lanes { name_width: 0, tile_width: 72, ..table(log) };
+    let mut logs = Lanes { name_width: 0, ..table(log) };
     for row in &mut logs.rows {
         row.is_tall = row.address.is_some();
     }

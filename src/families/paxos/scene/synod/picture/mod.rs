@@ -12,7 +12,7 @@ use lamplight_scene::picture::{Block, Fill, Picture, Symbol, Text};
 use lamplight_scene::{Lang, say, word};
 
 use self::nodes::Form;
-use super::held_by_quorum;
+use super::{ballot_tone, held_by_quorum};
 use crate::protocol::synod::{Message, Proposal, Synod};
 use crate::protocol::{Ballot, Quorums};
 use crate::scene::picture::quoted;
@@ -112,9 +112,11 @@ pub(super) fn picture(moment: &Moment<'_, Synod>) -> Picture {
         picture.regions = quorums::regions(&decree);
     }
     if moment.shows("accepted") {
+        let latest = decree.votes().filter(|(_, by)| !by.is_empty()).last();
+        let tone = latest.map_or(Tone::Member, |(proposal, _)| ballot_tone(proposal.ballot));
         picture = picture
-            .explain(Symbol::Tile(Fill::Solid, Tone::Plain), word!(lang, "chosen", "已选定"))
-            .explain(Symbol::Tile(Fill::Outlined, Tone::Plain), word!(lang, "not chosen", "未选定"));
+            .explain(Symbol::Tile(Fill::Solid, tone), word!(lang, "chosen", "已选定"))
+            .explain(Symbol::Tile(Fill::Outlined, tone), word!(lang, "not chosen", "未选定"));
     }
     match moment.shows("promised") || moment.shows("accepted") {
         true => picture.explain(Symbol::Sample("1.n1".to_owned()), word!(lang, "ballot", "编号")),

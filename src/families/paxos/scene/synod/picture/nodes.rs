@@ -53,9 +53,8 @@ pub(super) fn card(decree: &Decree, id: NodeId, form: Form) -> Block {
         );
         return card.block();
     };
-    let client = proposer::client(decree, id).filter(|_| has_box);
-    let command_box = client.map(|client| proposer::command_box(decree, client));
-    card.guest = client.map(Address::Client);
+    let command_box =
+        proposer::client(decree, id).filter(|_| has_box).map(|client| proposer::command_box(decree, client));
     let tallies = proposer::tallies(decree, id, is_wide, is_wide || command_box.is_none());
     match command_box {
         Some(command_box) if is_wide => {

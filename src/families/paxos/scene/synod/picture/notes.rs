@@ -58,6 +58,9 @@ pub(super) fn headline(decree: &Decree) -> (String, Tone) {
     let mut running = decree.moment.cluster.nodes().iter().flatten();
     let text = match running.any(|node| node.chosen().is_some_and(|learned| learned.value == chosen.value)) {
         true => say!(lang, "{value} is chosen.", "{value}已被选定。"),
+        false if decree.moment.cluster.nodes().iter().all(Option::is_some) => {
+            say!(lang, "{value} is chosen, but no node knows it yet.", "{value}已被选定，但还没有节点知道。")
+        }
         false => say!(
             lang,
             "{value} is chosen, but no running node knows it.",
