@@ -1,6 +1,7 @@
 // @ts-check
 // Measures each tour of a built site in headless Chromium: how soon its strip is complete, and the frame rate of a drag.
 //   node benches/web/bench-tour.mjs [FOLDER]
+/* global document, requestAnimationFrame -- `drag` and `open` run in the page. */
 
 import { readdirSync } from "node:fs";
 import { createRequire } from "node:module";

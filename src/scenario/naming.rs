@@ -61,12 +61,22 @@ pub struct RunNames {
     broken_rules: RuleSet,
     /// Which form of a given name is used. The first is the whole name.
     brevity: usize,
+    is_for_picture: bool,
 }
 
 impl RunNames {
     /// The same names for a run that breaks these rules.
     pub fn with_broken_rules(&self, broken_rules: RuleSet) -> RunNames {
         RunNames { broken_rules, ..self.clone() }
+    }
+
+    /// The same names for a picture's headline, which calls things what the picture does and not what the trace does.
+    pub fn for_picture(&self) -> RunNames {
+        RunNames { is_for_picture: true, ..self.clone() }
+    }
+
+    pub fn is_for_picture(&self) -> bool {
+        self.is_for_picture
     }
 
     /// These names, and then ever shorter ones.
@@ -207,7 +217,13 @@ impl Naming {
 
     /// The names for text in one language.
     pub fn names(&self, lang: Lang) -> RunNames {
-        RunNames { naming: self.clone(), lang, broken_rules: RuleSet::default(), brevity: 0 }
+        RunNames {
+            naming: self.clone(),
+            lang,
+            broken_rules: RuleSet::default(),
+            brevity: 0,
+            is_for_picture: false,
+        }
     }
 
     /// The node with this name in either language, ignoring case and word separators: `broker 2`, `Broker2`, `broker-2`.

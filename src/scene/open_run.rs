@@ -271,7 +271,7 @@ impl<P: Portray> Position<'_, P> {
         let broken =
             self.recording.and_then(|recording| recording.violations().find(|(step, _)| *step < cursor));
         if let Some((_, violation)) = broken {
-            stage.headline = telling::named_violation::<P>(violation, names);
+            stage.headline = telling::named_violation::<P>(violation, &names.for_picture());
         }
         stage
     }

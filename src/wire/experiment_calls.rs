@@ -64,7 +64,7 @@ impl Host {
     pub(super) fn serve_experiment(&mut self, call: ExperimentCall) -> Result<Vec<u8>, Wrong> {
         let log = || self.bench()?.log().ok_or(Wrong::NoRun);
         Ok(match call {
-            ExperimentCall::Script => self.reply(&self.script),
+            ExperimentCall::Script => self.reply(&self.script.as_ref().map(|(text, _)| text)),
             ExperimentCall::OpenScript { script, timed, seed, cursor, lang } => {
                 let typed = |(path, text)| Override { path, value: Given::Text(text) };
                 let changes = Vec::from_iter(script.settings.into_iter().map(typed));

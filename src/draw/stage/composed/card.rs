@@ -69,7 +69,12 @@ pub(super) fn draw(sheet: &mut Sheet<'_>, card: &Card, rect: Rect) {
             _ => (Paint::Paper, Paint::Hairline),
         };
         sheet.push(rect.item(CORNER - 2.0).class("panel").fill(fill).stroke(border, 1.0));
+        let first = sheet.items.len();
         heading.draw(sheet, head);
+        // A panel may be inside a machine's card, whose name its title is not.
+        if let Some(title) = sheet.items.get_mut(first) {
+            title.class = "title".into();
+        }
         return containers::column(sheet, &card.body, BODY_GAP, inner);
     }
     if let Some(address) = card.addresses.first().filter(|_| card.shows_timer) {

@@ -26,9 +26,9 @@ pub(super) fn transaction_name(t: TransactionId, lang: Lang) -> String {
     as_name(&say!(lang, "transaction {}", "事务 {}", number(t)))
 }
 
-/// A transaction in a violation, which is a reader's headline. Traces and check reports have its ID.
+/// A transaction in a violation. The narration, traces and check reports have its ID.
 pub(super) fn violated_transaction(t: TransactionId, names: &dyn Names) -> String {
-    if names.of_run().is_some() { transaction_tag(t) } else { t.to_string() }
+    if names.of_run().is_some_and(|run| run.is_for_picture()) { transaction_tag(t) } else { t.to_string() }
 }
 
 /// `T2`, where a card has no room for the name.

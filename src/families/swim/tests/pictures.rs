@@ -31,7 +31,7 @@ fn a_false_alarm_is_shown_with_its_cause() {
         "swim/slow-node",
         &[
             "3 healthy nodes are wrongly marked dead",
-            r#"name: "n1", role: Label { text: "slow""#,
+            r#"short: Some("1"), shorter: [] }, role: Label { text: "slow""#,
             r#"tone: Bad, hint: "n1 lists n2 as dead"#,
             r#"tone: Bad, hint: "n1 lists n3 as dead"#,
             r#"tone: Bad, hint: "n1 lists n5 as dead"#,

@@ -22,6 +22,8 @@ const NARROW_ROWS_MAX: usize = 5;
 const COMMAND_WIDTH_MIN: u16 = 52;
 const COMMAND_WIDTH_MAX: u16 = 100;
 const COLUMNS: u64 = 8;
+/// Commands that an author points at get wider cells.
+const COMMAND_COLUMNS: u64 = 6;
 /// Larger clusters have room for the logs of the paper's Figure 7.
 const LARGE_CLUSTER_COLUMNS: u64 = 12;
 
@@ -31,8 +33,11 @@ fn window(now: &Situation<'_>, shown: &[NodeId]) -> Window {
     let longest = ends.clone().max().unwrap_or(0);
     // The subject's last entry stays in view even if another log is much longer.
     let focus = now.subject.map_or(longest, |node| node.log().last_index());
-    let columns =
-        if now.moment.node_ids().count() > NARROW_ROWS_MAX { LARGE_CLUSTER_COLUMNS } else { COLUMNS };
+    let columns = match now.moment.node_ids().count() {
+        ..=NARROW_ROWS_MAX if now.moment.is_chosen("commands") => COMMAND_COLUMNS,
+        ..=NARROW_ROWS_MAX => COLUMNS,
+        _ => LARGE_CLUSTER_COLUMNS,
+    };
     let last = longest.min(focus + columns / 2).max(columns);
     Window::ending_at(last, columns, ends.filter(|end| *end > 0).min())
 }
