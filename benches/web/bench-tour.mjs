@@ -40,7 +40,7 @@ async function open(picker, protocol) {
   const start = performance.now();
   /** @type {HTMLSelectElement} */ (picker).value = protocol;
   picker.dispatchEvent(new Event("change", { bubbles: true }));
-  while (!document.querySelector(".what-if-strip .band")) await new Promise(requestAnimationFrame);
+  while (!document.querySelector(".what-if-strip text")) await new Promise(requestAnimationFrame);
   return performance.now() - start;
 }
 

@@ -122,7 +122,7 @@ impl Label<'_> {
             () if self.size * list.scale < TEXT_PIXELS_MIN => "is too small",
             () if !viewport.contains(self.bounds) => "is outside the viewport",
             () if self.container.is_some_and(|shape| !shape.contains(self.bounds)) => "is outside its box",
-            () if matches!(&*self.class, "name" | "title") && self.text.ends_with('…') => {
+            () if matches!(self.class, "name" | "title") && self.text.ends_with('…') => {
                 "is a truncated name"
             }
             () => return None,

@@ -8,6 +8,9 @@ use super::machine::Started;
 use crate::lang::Lang;
 use crate::workbench::Workbench;
 
+/// A verdict, and the cursor position on a fork at which it is found.
+pub(crate) type PlacedVerdict = (u32, VerdictId);
+
 /// A block with the run that it forks.
 pub(crate) struct Forks {
     pub(crate) block: WhatIf,
@@ -71,8 +74,8 @@ impl Forks {
         (fork, rows)
     }
 
-    /// The fork of the first alternative at one of the cells, and the cursor position of each verdict on it.
-    pub(crate) fn run(&self, cell: usize) -> Option<(Box<dyn Workbench>, Vec<(u32, VerdictId)>)> {
+    /// The fork of the first alternative at one of the cells, and its verdicts.
+    pub(crate) fn run(&self, cell: usize) -> Option<(Box<dyn Workbench>, Vec<PlacedVerdict>)> {
         let cursor = self.cursors.clone().nth(cell)?;
         let (fork, rows) = self.attempt(cursor, self.block.trials(cursor).first()?);
         let place = |id: &VerdictId| Some(((*rows.get(id.row)?)?.cursor, *id));

@@ -82,6 +82,10 @@ fn key(event: &KeyboardEvent) -> Option<Ask> {
     if (event.ctrl_key() || event.alt_key()) && !(makes && keys::may_need_alt(&key)) {
         return None;
     }
+    // The browser closes a popover only if the key's default action is not prevented.
+    if key == "Escape" && dom::find(":popover-open").is_some() {
+        return None;
+    }
     if let Some(target) = event.target().and_then(|target| target.dyn_into::<Element>().ok()) {
         let is_in = |selector: &str| matches!(target.closest(selector), Ok(Some(_)));
         if is_in("input, select, textarea, dialog, [role=menu], [contenteditable]") {

@@ -17,11 +17,13 @@ pub(super) struct Props {
     pub control: Control,
     /// CSS pixels per unit of the control.
     pub scale: f64,
+    /// Whether the reader has left a tour. On their return, the box offers the tour's command again.
+    pub is_on_fork: bool,
 }
 
 /// It shows the suggestion until the reader types. Their text stays until a command is accepted, which changes the suggestion.
 #[component]
-pub(super) fn CommandBox(Props { ui, control, scale }: &Props) -> Html {
+pub(super) fn CommandBox(Props { ui, control, scale, is_on_fork }: &Props) -> Html {
     let (form, input) = (use_node_ref(), use_node_ref());
     // The text that the reader has not sent yet.
     let is_edited = use_mut_ref(|| false);
@@ -31,9 +33,9 @@ pub(super) fn CommandBox(Props { ui, control, scale }: &Props) -> Html {
             dom::set_property(&form, name, &format!("{}px", units * scale));
         }
     });
-    use_effect_with((input.clone(), control.suggestion.clone()), {
+    use_effect_with((input.clone(), control.suggestion.clone(), *is_on_fork), {
         let is_edited = is_edited.clone();
-        move |(input, suggestion)| {
+        move |(input, suggestion, _)| {
             if let Some(input) = input.cast::<HtmlInputElement>().filter(|_| !*is_edited.borrow()) {
                 input.set_value(suggestion);
             }

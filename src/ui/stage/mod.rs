@@ -106,6 +106,7 @@ pub(crate) fn StageView(props: &StageProps) -> Html {
         placed.flatten().into_iter().for_each(|placed| set_controls.set(placed));
     });
 
+    let is_on_fork = props.frame.annotations.tour.as_ref().is_some_and(|tour| tour.fork.is_some());
     let class = classes!("stage", hovered_key.is_some().then_some("is-over-key"));
     let (ui, motion, selection) = (props.ui.clone(), props.motion.clone(), props.selection);
     let input = Rc::new(Input {
@@ -132,7 +133,7 @@ pub(crate) fn StageView(props: &StageProps) -> Html {
                 onpointerup={on(&input, Input::pointer_up)} onpointerleave={on(&input, Input::pointer_leave)}
                 onclick={on(&input, Input::click)} oncontextmenu={on(&input, Input::context_menu)} />
             for control in &controls.0 {
-                <CommandBox key={control.client.0} ui={props.ui.clone()} control={control.clone()} scale={controls.1} />
+                <CommandBox key={control.client.0} ui={props.ui.clone()} control={control.clone()} scale={controls.1} {is_on_fork} />
             }
         </div>
     }

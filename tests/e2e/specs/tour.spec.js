@@ -136,6 +136,8 @@ test("the reader fires both proposers, and their own value stays text", async ({
   await goUntil(page, "wanted <i>cola, proposes tea");
   await expect(stage(page)).toContainText("in both");
   await button(page, "Back to the tour").click();
+  await expect(place(page)).toHaveText("9 of 18");
+  await expect(box).toHaveValue("coffee");
   await button(page, "Propose").last().click();
   await expect(place(page)).toHaveText("10 of 18");
 });
@@ -179,7 +181,7 @@ test("the strip and a proposer's box work in Firefox", async ({ firefox, site })
   await page.focus(".what-if-strip input");
   await page.keyboard.press("ArrowRight");
   await expect.poll(() => page.$eval(".what-if-strip input", (input) => input.ariaValueText)).toContain("coffee wins");
-  const { x, y, width, height } = await (await page.$(".what-if-strip .band:last-of-type")).boundingBox();
+  const { x, y, width, height } = await (await page.$(".what-if-strip text:last-of-type")).boundingBox();
   await page.mouse.click(x + width / 2, y + height / 2);
   await expect.poll(() => page.$eval(".what-if-strip input", (input) => input.ariaValueText)).toContain("tea wins");
   expect(problems).toEqual([]);

@@ -77,7 +77,7 @@ pub(super) fn picture<V: Staged>(moment: &Moment<'_, Node<V>>) -> Picture {
         let beside = Block::column([reader.clone()].into_iter().chain(others).collect());
         let total = total.clone().map(|total| total.width(NARROW_TOTAL_WIDTH));
         let first = Block::row([reader].into_iter().chain(total).collect()).gaps(8, 0);
-        let narrow = above_banks(Block::column(vec![first, coordinator(false)]).gaps(0, 100));
+        let narrow = above_banks(Block::column(vec![first, coordinator(false)]).gaps(0, 20));
         root = Block::either(wide(beside), narrow).with_controls_or(root);
     }
     Picture::new(root)
