@@ -119,7 +119,13 @@ test("ring arcs have the colours of their nodes, and survive steps and resizing"
 test("a paused node is marked, and a crashed node shows its durable log", async ({ embed }) => {
   const widget = await embed('scenario="raft/calm" start="n3.commit_index >= 1"');
   await widget.evaluate((element) => element.intervene({ pause: { node: 1 } }));
-  await expect(party(widget, "n2").getByText("paused", { exact: true })).toBeVisible();
+  await expect(party(widget, "n2")).toHaveClass(/is-paused/);
+  // The word is in the node's lane, beside its disc.
+  const word = widget.locator(".stage").getByText("paused", { exact: true });
+  await expect(word).toBeVisible();
+  const [disc, { y }] = [await party(widget, "n2").boundingBox(), await word.boundingBox()];
+  expect(y).toBeGreaterThan(disc.y);
+  expect(y).toBeLessThan(disc.y + disc.height);
   await widget.evaluate((element) => element.intervene({ resume: { node: 1 } }));
   await expect(widget.locator(".party.is-paused")).toHaveCount(0);
   await expect(party(widget, "n2").locator(".body")).toHaveCSS("stroke-dasharray", "none");
