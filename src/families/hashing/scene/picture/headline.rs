@@ -120,7 +120,7 @@ fn moves(moment: &Moment<'_, Dynamo>, placed: &Placed) -> (String, Tone) {
         (Some(id), _) => say!(
             lang,
             "{only}{count}: those that now map to {}.",
-            "{count}，即如今映射到 {} 的那些。",
+            "{count}，它们现在映射到 {}。",
             names.of(id)
         ),
         (_, Some(id)) => say!(lang, "{only}{count}, all from {}.", "{count}，全部来自 {}。", names.of(id)),

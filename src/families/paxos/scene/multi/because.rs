@@ -46,7 +46,7 @@ pub(super) fn of(decision: &Decision<'_, MultiPaxos>) -> Option<Because> {
         R::Refused { promised, .. } => because::higher_promise(who, promised, lang),
         R::AskedAgain { .. } => because::no_response(lang),
         R::TakenOver { .. } => because::may_be_chosen(lang),
-        R::GapFilled { .. } => Fact(say!(lang, "No promise reports a value", "没有承诺报告已接受的值")),
+        R::GapFilled { .. } => Fact(say!(lang, "No promise reports a value", "收到的承诺中都没有已接受的值")),
         R::Accepted { .. } => because::no_higher_promise(who, broken, lang)?,
         R::Chosen { .. } => because::quorum_accepted(lang),
         R::SnapshotInstalled { .. } => {

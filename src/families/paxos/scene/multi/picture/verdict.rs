@@ -156,7 +156,7 @@ fn with_leader(log: &Log, leader: &Leading) -> (String, Tone) {
             None => say!(
                 lang,
                 "No promise reports a command for slot {slot}, so {name} fills it with a no-op.",
-                "没有承诺报告槽位 {slot} 的命令，因此 {name} 用空操作填补。"
+                "收到的承诺中都没有槽位 {slot} 的命令，因此 {name} 用空操作填补。"
             ),
             Some(_) => say!(
                 lang,
@@ -225,7 +225,7 @@ fn inheritance(log: &Log, slot: Slot) -> Option<String> {
     Some(say!(
         lang,
         "Slot {slot}: no promise reported a value, so {node} proposes a no-op (an empty command){}.",
-        "槽位 {slot}：没有承诺报告值，因此 {node} 提议空操作（不做任何事的命令）{}。",
+        "槽位 {slot}：收到的承诺中都没有值，因此 {node} 提议空操作（不做任何事的命令）{}。",
         lost.unwrap_or_default()
     ))
 }
