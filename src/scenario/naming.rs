@@ -70,7 +70,7 @@ impl RunNames {
         RunNames { broken_rules, ..self.clone() }
     }
 
-    /// The same names for a picture's headline, which calls things what the picture does and not what the trace does.
+    /// The same names for a headline or a caption, which uses the picture's terms instead of the trace's IDs.
     pub fn for_picture(&self) -> RunNames {
         RunNames { is_for_picture: true, ..self.clone() }
     }

@@ -44,7 +44,10 @@ pub fn state<P: Portray<Command = Command>>(moment: &Moment<'_, P>, store: Optio
             say!(lang, "{count} key{}", "{count} 个键{}", if count == 1 { "" } else { word!(lang, "s", "") })
                 .into()
         }
-        shown => Label::of_forms((1..=shown).rev().map(listing).chain(values.into_iter().take(1)).collect()),
+        shown => {
+            let first = pairs.iter().take(1).chain(values.iter().take(1)).cloned();
+            Label::of_forms((1..=shown).rev().map(listing).chain(first).collect())
+        }
     };
     Tile::new(text, Fill::Filled, Tone::Plain)
 }

@@ -280,6 +280,13 @@ impl Playback {
         self.begin(bench, Start { event, positions, is_late, earlier, ..Start::default() })
     }
 
+    /// Shows this text until the current beat has a caption of its own.
+    pub(crate) fn open_with(&mut self, text: String) {
+        if let Some(schedule) = &mut self.schedule {
+            schedule.earlier = Caption { action: text, outcome: String::new() };
+        }
+    }
+
     /// What the reader sees now: the caption of a beat, or else the narration of the step at the cursor.
     fn caption(&self, bench: &mut dyn Workbench) -> Caption {
         let lang = self.manner.lang;

@@ -36,7 +36,8 @@ pub(super) struct Note<P: Portray> {
 
 impl<P: Portray> Words<P> {
     fn names(&self, lang: Lang) -> RunNames {
-        self.naming.names(lang).with_broken_rules(P::broken_rules(&self.recording.head().setup().options))
+        let broken_rules = P::broken_rules(&self.recording.head().setup().options);
+        self.naming.names(lang).with_broken_rules(broken_rules).for_picture()
     }
 
     fn cue(&self, body: &Body<P>, from: &Parties, to: &Parties, lang: Lang) -> Option<String> {
@@ -72,7 +73,7 @@ impl<P: Portray> Words<P> {
         self.notes.get(event)?.grounds.as_ref()?.because(why, from, names)
     }
 
-    /// The node that a client has asked in vain, if this message repeats that request.
+    /// If this message is a client's retry, the node that did not respond to the previous attempt.
     fn unanswered_receiver(&self, flight: usize) -> Option<Address> {
         let retry = &self.messages.get(flight)?.envelope;
         let Body::Request { request, .. } = retry.body else { return None };

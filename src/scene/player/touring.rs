@@ -44,6 +44,10 @@ impl Player {
         if plays {
             self.motion = Motion::Playing;
             change.merge(self.tick_beats(0));
+            // The reader has not seen the step before the fork, so its narration would come out of nowhere.
+            if let Some(strip) = self.tour_view(self.beats.unwrap_or_default()).and_then(|view| view.strip) {
+                self.playback.open_with(strip.question);
+            }
         } else {
             change.merge(self.go_to(verdict.unwrap_or(self.bench.cursor() + 1)));
         }

@@ -26,8 +26,8 @@ pub(super) fn transaction_name(t: TransactionId, lang: Lang) -> String {
     as_name(&say!(lang, "transaction {}", "事务 {}", number(t)))
 }
 
-/// A transaction in a violation. The narration, traces and check reports have its ID.
-pub(super) fn violated_transaction(t: TransactionId, names: &dyn Names) -> String {
+/// A transaction in a reason or a violation: `T2` beside the picture, and its ID in the narration, traces and check reports.
+pub(super) fn transaction_text(t: TransactionId, names: &dyn Names) -> String {
     if names.of_run().is_some_and(|run| run.is_for_picture()) { transaction_tag(t) } else { t.to_string() }
 }
 

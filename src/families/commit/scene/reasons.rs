@@ -8,6 +8,7 @@ use lamplight_scene::telling::leading_effect;
 use lamplight_scene::{Portray, say};
 use lamplight_sim::{Happening, InputKind};
 
+use super::beats::transaction_text;
 use super::causes::{abort_text, gave_up_text, no_vote_text, outcome_text, refusal_text, state_text};
 use super::roles;
 use crate::protocol::{COORDINATOR, Outcome, Reason};
@@ -95,7 +96,7 @@ pub(super) fn weight(why: &Reason) -> u8 {
 pub(super) fn text(why: &Reason, id: NodeId, names: &dyn Names) -> String {
     use Reason as R;
     let (lang, node) = (names.lang(), names.of(id));
-    let t = why.transaction().unwrap_or_default();
+    let t = transaction_text(why.transaction().unwrap_or_default(), names);
     match *why {
         R::Starts { incarnation } => say!(
             lang,

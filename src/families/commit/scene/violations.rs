@@ -4,7 +4,7 @@ use lamplight_scene::Lang;
 use lamplight_scene::names::Names;
 use lamplight_scene::{say, word};
 
-use super::beats::violated_transaction;
+use super::beats::transaction_text;
 use super::causes::outcome_text;
 use crate::protocol::{COORDINATOR, CommitViolation, TransactionId};
 
@@ -12,7 +12,7 @@ use crate::protocol::{COORDINATOR, CommitViolation, TransactionId};
 pub(super) fn text(violation: &CommitViolation, names: &dyn Names) -> (String, String) {
     use CommitViolation as V;
     let lang = names.lang();
-    let tag = |t: &TransactionId| violated_transaction(*t, names);
+    let tag = |t: &TransactionId| transaction_text(*t, names);
     let facts = match violation {
         V::SplitDecision { transaction: t, first, decided, second } => {
             let t = tag(t);

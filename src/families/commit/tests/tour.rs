@@ -59,6 +59,22 @@ fn an_intervention_turns_the_markers_fork_into_the_readers_own() {
 }
 
 #[test]
+fn no_caption_on_a_fork_of_the_strip_shows_a_transactions_id() {
+    let mut captions = std::collections::BTreeSet::new();
+    for (_, cell) in TOUR.results() {
+        let mut player = TOUR.player_in_cell(cell);
+        while player.is_moving() {
+            player.tick(100_000);
+            let frame = player.frame(lamplight_scene::workbench::Layouts::Picture, Lang::En);
+            let shot = frame.annotations.traffic.shot.as_ref();
+            captions.extend(shot.map(|it| format!("{} {}", it.caption.action, it.caption.outcome)));
+        }
+    }
+    assert!(captions.iter().any(|caption| caption.contains("in doubt")), "{captions:#?}");
+    assert!(captions.iter().all(|caption| !caption.contains("t1.")), "{captions:#?}");
+}
+
+#[test]
 fn the_strip_follows_the_protocol_and_not_its_labels() {
     let text = TOUR.text.replace("set script = []", "set script = []\nbreak abort_when_all_are_in_doubt");
     let results = Script { text: text.leak(), ..TOUR }.results();

@@ -7,7 +7,7 @@ use lamplight_scene::property::Property;
 use lamplight_scene::{Lang, say, word};
 
 use crate::protocol::paxos_commit::Violation;
-use crate::scene::beats::violated_transaction;
+use crate::scene::beats::transaction_text;
 use crate::scene::causes::outcome_text;
 
 /// In the order of [`Violation`]'s variants.
@@ -69,7 +69,7 @@ pub(super) fn violation_text(violation: &Violation, names: &dyn Names) -> (Strin
     let [consistency, validity, agreement, durability, isolation] = invariants(lang);
     let (property, facts) = match *violation {
         Violation::Consistency { t, first, outcome, second } => {
-            let t = violated_transaction(t, names);
+            let t = transaction_text(t, names);
             let first = names.of(first);
             let second = names.of(second);
             let (one, other) = (outcome_text(outcome, lang), outcome_text(outcome.opposite(), lang));
@@ -83,7 +83,7 @@ pub(super) fn violation_text(violation: &Violation, names: &dyn Names) -> (Strin
             )
         }
         Violation::Validity { t, by, site } => {
-            let t = violated_transaction(t, names);
+            let t = transaction_text(t, names);
             let by = names.of(by);
             let site = names.of(site);
             (
@@ -96,7 +96,7 @@ pub(super) fn violation_text(violation: &Violation, names: &dyn Names) -> (Strin
             )
         }
         Violation::Agreement { t, site, prepared, aborted } => {
-            let t = violated_transaction(t, names);
+            let t = transaction_text(t, names);
             let site = names.of(site);
             (
                 agreement,
@@ -108,7 +108,7 @@ pub(super) fn violation_text(violation: &Violation, names: &dyn Names) -> (Strin
             )
         }
         Violation::Durability { t, site } => {
-            let t = violated_transaction(t, names);
+            let t = transaction_text(t, names);
             let site = names.of(site);
             (
                 durability,
@@ -120,7 +120,7 @@ pub(super) fn violation_text(violation: &Violation, names: &dyn Names) -> (Strin
             )
         }
         Violation::Isolation { t, site } => {
-            let t = violated_transaction(t, names);
+            let t = transaction_text(t, names);
             let site = names.of(site);
             (
                 isolation,
