@@ -43,8 +43,8 @@ pub(super) struct RenderArgs {
 
 pub(super) fn run(args: &RenderArgs, output: &mut dyn Write) -> Result<Ending, CliError> {
     let (mut bench, report) = args.input.open(Lang::En)?;
-    let report = report.unwrap_or_default();
-    let has_stops = !report.guide.stops.is_empty();
+    let mut report = report.unwrap_or_default();
+    let has_stops = report.tour.is_some();
     if args.animate && report.expectations.iter().any(|expectation| !expectation.holds) {
         notice("an `expect` line failed; nothing was written");
         return Ok(Ending::Never);
@@ -78,7 +78,7 @@ pub(super) fn run(args: &RenderArgs, output: &mut dyn Write) -> Result<Ending, C
             steps,
             lang,
         };
-        animation::animate(bench.as_mut(), &report.guide, &request).map_err(CliError::Input)?.svg
+        report.animate(bench.as_mut(), &request).map_err(CliError::Input)?.svg
     } else if args.poster {
         poster::in_both_themes(&svg::render_poster(&*bench, lang))
     } else {

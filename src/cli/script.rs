@@ -30,7 +30,7 @@ pub(super) fn run(
     let variation = Variation { seed, changes, on_step: Some(&on_step), ..Variation::default() };
     let mut report = run_script_with(PROTOCOLS, text, variation, lang);
     drop(progress);
-    warn_all(&report.hints);
+    warn_all(&report.all_hints(lang));
     match (report.run.take(), report.error.take()) {
         (Some(bench), None) => Ok((bench, report)),
         (_, error) => {

@@ -95,11 +95,11 @@ palette! {
 
     // Terms and ballots.
     Era0 = "era0", "#dbe7f2", "#24354a";
-    Era0Line = "era0-line", "#5c86b0", "#8fb7de";
+    Era0Line = "era0-line", "#42709f", "#8fb7de";
     Era1 = "era1", "#f7e3bf", "#4a3818";
     Era1Line = "era1-line", "#bd7d10", "#e3b25b";
     Era2 = "era2", "#d8ebdf", "#1f3d30";
-    Era2Line = "era2-line", "#2f8769", "#6fcaa7";
+    Era2Line = "era2-line", "#277a5e", "#6fcaa7";
     Era3 = "era3", "#f3dcec", "#47283f";
     Era3Line = "era3-line", "#a8458a", "#e796cb";
     Era4 = "era4", "#dbe6e7", "#29393d";

@@ -81,6 +81,11 @@ impl<'a> Strip<'a> {
         self.stretches().iter().filter(|it| it.cells.contains(&result.start)).map(share).fold(4.0, f64::max)
     }
 
+    /// Where each cell starts, and where the last one ends.
+    pub fn edges(&self) -> &[f64] {
+        &self.edges
+    }
+
     /// The cell at a distance from the left side, or else the nearest one.
     pub fn cell_at(&self, x: f64) -> usize {
         self.edges

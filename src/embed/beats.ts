@@ -9,8 +9,8 @@ const LAG_US = 100_000;
 interface Shot {
   beat: number;
   is_fast_forward: boolean;
-  /** Whether its caption says that the run only repeats itself. An engine of an earlier release does not tell. */
-  repeats?: boolean;
+  /** Whether its caption says that the run only repeats itself. */
+  repeats: boolean;
   has_unrecorded_loss: boolean;
   caption: { action: string; outcome: string };
   from: { screen_us: number };
@@ -32,8 +32,15 @@ export interface Manner {
 /** A symbol keeps the method out of the public API of `Cluster`. */
 const ADVANCE = Symbol.for("lamplight.advance");
 
-interface Engine {
-  [ADVANCE](request: { manner: Manner; is_fresh: boolean; elapsed_us: number }): Promise<Shot | null>;
+/** `place` is the reader's place among a script's stops, if the request has a `tour`. */
+interface Reply<Place> {
+  shot: Shot | null;
+  is_another_run: boolean;
+  place: Place | null;
+}
+
+export interface Engine {
+  [ADVANCE]<Place>(request: object): Promise<Reply<Place>>;
 }
 
 export class Beats {
@@ -43,6 +50,8 @@ export class Beats {
   /** Whether the shot is the first of its beat to say that the run only repeats itself. */
   startsToRepeat = false;
   #frameMs: number | undefined;
+  /** The screen time that has passed without a shot since the last request. */
+  #heldUs = 0;
 
   /** Whether the engine has something new to show. */
   get isDue(): boolean {
@@ -54,23 +63,32 @@ export class Beats {
     return Boolean(this.shot?.is_fast_forward && !this.shot.repeats);
   }
 
-  /** Moves the clock to an animation frame, and returns the screen time that has passed. */
-  tick(nowMs: number, speed: number): number {
+  /** Moves the clock to an animation frame. */
+  tick(nowMs: number, speed: number): void {
     const elapsedUs = 1_000 * speed * Math.min(FRAME_MS_MAX, nowMs - (this.#frameMs ?? nowMs));
     this.#frameMs = nowMs;
     if (this.shot) this.screenUs = Math.min(this.screenUs + elapsedUs, this.shot.is_fast_forward ? Infinity : this.shot.to.screen_us + LAG_US);
-    return elapsedUs;
+    else this.#heldUs += elapsedUs;
   }
 
   /** Gets the next shot, and returns whether there is one. */
   async advance(engine: Engine, manner: Manner): Promise<boolean> {
+    this.#heldUs = 0;
+    return (await this.exchange(engine, { manner })).shot !== null;
+  }
+
+  /** Sends a request with the time that has passed, and takes over the shot of the reply. */
+  async exchange<Place>(engine: Engine, request: object): Promise<Reply<Place>> {
     const before = this.shot;
     const askedUs = this.screenUs;
-    const elapsedUs = before ? Math.max(0, Math.ceil(askedUs - before.from.screen_us)) : 0;
-    this.shot = (await engine[ADVANCE]({ manner, is_fresh: !before, elapsed_us: elapsedUs })) ?? undefined;
-    if (this.shot) this.screenUs += this.shot.from.screen_us - askedUs;
+    const elapsedUs = Math.max(0, Math.ceil(before ? askedUs - before.from.screen_us : this.#heldUs));
+    this.#heldUs = 0;
+    const reply = await engine[ADVANCE]<Place>({ ...request, is_fresh: !before, elapsed_us: elapsedUs });
+    this.shot = reply.shot ?? undefined;
+    // A reply to a mere question has the same shot, whose clock must not be set back.
+    if (this.shot && this.shot.from.screen_us !== before?.from.screen_us) this.screenUs += this.shot.from.screen_us - askedUs;
     this.startsToRepeat = Boolean(this.shot?.repeats) && !(before?.repeats && before.beat === this.shot?.beat);
-    return this.shot !== undefined;
+    return reply;
   }
 
   /** Call this when anything else has moved the cursor or changed the run. */

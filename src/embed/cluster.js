@@ -245,11 +245,11 @@ export class Cluster {
     return this.#ask("draw", JSON.stringify(request), this.#lang);
   }
 
-  /** @internal Plays beats, and returns the current shot. `src/wire/playback.rs` defines the request. */
+  /** @internal Plays beats, or moves among stops. `src/wire/playback.rs` defines the request. */
   async [Symbol.for("lamplight.advance")](request) {
-    const { step, shot } = JSON.parse(await this.#ask("advance", JSON.stringify(request), this.#lang));
-    if (step !== this.#figure.place.step) await this.#changed();
-    return shot;
+    const reply = JSON.parse(await this.#ask("advance", JSON.stringify(request), this.#lang));
+    if (reply.is_another_run || reply.step !== this.#figure.place.step) await this.#changed();
+    return reply;
   }
 
   /** The exact run, as the fragment of a link. */

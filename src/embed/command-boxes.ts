@@ -12,8 +12,8 @@ export const COMMAND_BOX_STYLE = `
 @media print { .command-box { display: none; } }
 `;
 
-/** Sends a command, and resolves to whether it was accepted. `isOffered` if the reader has left the suggestion as it is. */
-type Send = (control: Control, command: string, isOffered: boolean) => Promise<boolean>;
+/** Sends a command, and resolves to whether it was accepted. */
+type Send = (control: Control, command: string) => Promise<boolean>;
 
 /** Shows the suggestion until the reader types. Their text stays until it is accepted. */
 class CommandBox {
@@ -33,10 +33,10 @@ class CommandBox {
     this.element.onsubmit = async (event) => {
       event.preventDefault();
       if (!this.#control) return;
-      const { argument, suggestion } = this.#control;
+      const { argument } = this.#control;
       const text = this.#input.value.trim();
       const command = argument ? argument.before + text + argument.after : text;
-      this.#isEdited = !(await send(this.#control, command, text === suggestion));
+      this.#isEdited = !(await send(this.#control, command));
       if (!this.#isEdited) this.#input.value = this.#control.suggestion;
     };
   }

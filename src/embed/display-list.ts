@@ -18,7 +18,7 @@ export interface Control {
   size: [number, number];
   client: number;
   suggestion: string;
-  scripted_step: number | null;
+  stops_load: boolean;
   argument: { before: string; after: string; label: string; button: string; is_number: boolean } | null;
 }
 

@@ -122,10 +122,10 @@ export class Drawing {
   #cache = new Map<string, { revision: number; group: Item }>();
   #size = { width: 640, height: 460 };
 
-  constructor(container: HTMLElement, role: "group" | "img", handlers: Handlers) {
+  constructor(container: HTMLElement, role: "group" | "img" | "none", handlers: Handlers) {
     this.#container = container;
     this.#handlers = handlers;
-    this.#root.write({ class: "palette", fill: "none", role });
+    this.#root.write({ class: "palette", fill: "none", role, "aria-hidden": role === "none" || undefined });
     this.#root.element.addEventListener("keydown", (event) => {
       if (event.key !== "Enter" && event.key !== " ") return;
       event.preventDefault();
@@ -140,7 +140,7 @@ export class Drawing {
   }
 
   /** Asks `layout` for a list of the current size, and draws it. */
-  async show(label: string, layout: (view: { width: number; height: number; revisions: number[] }) => Promise<DisplayList>): Promise<void> {
+  async show(label: string | undefined, layout: (view: { width: number; height: number; revisions: number[] }) => Promise<DisplayList>): Promise<void> {
     // Another call may replace the cache while this one waits.
     const known = this.#cache;
     const size = this.#size;

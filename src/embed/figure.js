@@ -58,7 +58,7 @@ export class Figure {
   #asked;
   #stage;
   #scroller = new StageScroller();
-  #commandBoxes = new CommandBoxes(this.#scroller.element, (control, command, isOffered) => this.#send(control, command, isOffered));
+  #commandBoxes = new CommandBoxes(this.#scroller.element, (control, command) => this.#send(control, command));
   #isPicture = true;
   /** The size of the element for which `#isPicture` was decided. */
   #decidedFor;
@@ -98,6 +98,8 @@ export class Figure {
   #picked;
   /** Counts what has asked the figure to stop, so that a replay notices. */
   #pauses = 0;
+  /** The same, without what the guide has asked for. */
+  #interruptions = 0;
   #unwatchLine;
   #controls = {};
   #controlsLang;
@@ -108,7 +110,8 @@ export class Figure {
   /** Whether the stage that is drawn moves by the clock of the beats. */
   #isBeatDrawn = false;
   #isAsking = false;
-  #endStep;
+  /** The step of the `end` attribute, until the reader changes the run. */
+  #askedEnd;
   /** The steps of a story that is being played. */
   #storySpan;
   #startStep = 0;
@@ -128,12 +131,13 @@ export class Figure {
     figure.#asked = asked;
     figure.#guide = new Guide(host, parts.sentence, {
       isPlaying: () => figure.#isPlaying,
-      showsMotion: () => figure.#isInView && !document.hidden && !prefersStill(),
-      play: () => figure.play(),
-      pause: () => figure.pause(),
+      showsMotion: () => figure.#showsMotion,
+      exchange: (action, reach) => figure.#exchange(action, reach),
+      perform: (act) => figure.#perform(act),
       enqueue: (command) => figure.#wish(command),
-      moveTo: (step) => figure.#moveTo(step),
-      advance: (manner) => figure.#advance(manner),
+      moveTo: (step = figure.cluster.state().place.step) => figure.#moveTo(step),
+      draw: (request) => figure.cluster.draw(request),
+      redraw: () => figure.#redraw(),
       reopen: () => figure.#reopen(),
       tell: (name, detail) => figure.#tell(name, detail),
     });
@@ -158,6 +162,15 @@ export class Figure {
 
   get #isInLesson() {
     return Symbol.for("lamplight.parts") in this.#host;
+  }
+
+  get #showsMotion() {
+    return this.#isInView && !document.hidden && !prefersStill();
+  }
+
+  /** The step at which the figure ends, if it does. */
+  get #endStep() {
+    return this.#guide.view?.fork ? undefined : (this.#askedEnd ?? this.#guide.lastStep);
   }
 
   get #lang() {
@@ -207,17 +220,18 @@ export class Figure {
       if (isAnotherRun) await this.#place();
       else {
         if (isAnotherChallenge) this.pause();
-        if (isAnotherEnd) this.#endStep = this.#guide.endAt(await this.#find(asked.end));
+        if (isAnotherEnd) await this.#endAt(await this.#find(asked.end));
         if (isAnotherChallenge) await this.#challenge();
       }
     } catch (error) {
       // The figure goes on without its conditions, so the next change checks them again.
       this.#asked = { ...asked, start: isAnotherRun ? undefined : asked.start, end: undefined, challenge: undefined };
-      this.#endStep = this.#guide.endAt(undefined);
+      await this.#endAt(undefined);
       if (isAnotherRun) this.#startStep = step;
       await this.cluster.seek(step);
       throw error;
     } finally {
+      await this.#guide.follow();
       this.#build();
       await this.#writeNotices();
       await this.#show();
@@ -248,15 +262,20 @@ export class Figure {
     this.#story?.invalidate();
     this.#hasSliders = (await slidersOf(this.cluster)).length > 0;
     const { start, end } = this.#asked;
-    const firstStop = await this.#guide.read(this.cluster, this.#asked.run.file);
+    const firstStop = await this.#guide.read(this.#asked.run.file);
     await this.#goTo(start ?? { step: firstStop ?? this.cluster.state().place.step });
     const begun = this.cluster.state().place.step;
     this.#startStep = begun;
-    this.#endStep = this.#guide.endAt(end && (await this.#goTo(end)));
+    await this.#endAt(end && (await this.#goTo(end)));
     if (this.#endStep === undefined) await this.cluster.seek(begun + AHEAD_STEPS);
     await this.cluster.seek(begun);
     this.#horizon = this.cluster.state().place.recorded;
     await this.#challenge();
+  }
+
+  async #endAt(step) {
+    this.#askedEnd = step;
+    await this.#guide.endAt(step);
   }
 
   /** Begins to look for the condition of the challenge, which is refused here where it is none. */
@@ -288,7 +307,11 @@ export class Figure {
 
   /** Plays to the end. */
   play() {
-    this.#guide.player?.playThrough();
+    this.#guide.playThrough();
+    this.#start();
+  }
+
+  #start() {
     if (this.#isPlaying) return;
     this.#pauses += 1;
     this.#isPlaying = true;
@@ -299,6 +322,11 @@ export class Figure {
 
   /** Stops playing. The messages stay where they are. */
   pause() {
+    this.#interruptions += 1;
+    this.#halt();
+  }
+
+  #halt() {
     this.#pauses += 1;
     if (!this.#isPlaying) return;
     this.#isPlaying = false;
@@ -314,20 +342,21 @@ export class Figure {
 
   /** The stop whose caption shows, from 0. Undefined without stops, and while the reader has left the story. */
   get stop() {
-    const { player } = this.#guide;
-    return player && { index: player.index, count: player.stops.length };
+    const { view } = this.#guide;
+    return view && { index: view.stop, count: view.stops };
   }
 
   /** Plays to the next stop, and resolves to the step at which playback pauses. Without stops, it takes one step. */
   async next() {
-    await (this.#guide.player?.next() ?? this.step(1));
+    await (this.#guide.view ? this.#guide.next() : this.step(1));
     await this.#wishes;
     return this.cluster.state().place.step;
   }
 
   /** Returns to the previous stop. Without stops, it takes one step back. */
-  previous() {
-    return this.#guide.player?.previous() ?? this.step(-1);
+  async previous() {
+    await (this.#guide.view ? this.#guide.act("previous") : this.step(-1));
+    return this.cluster.state().place.step;
   }
 
   /** To a step, or to the first one at which a condition holds. */
@@ -410,10 +439,12 @@ export class Figure {
   }
 
   /** What a command box asks for. The script's own next command continues the story. */
-  async #send({ client, scripted_step: step }, command, isOffered) {
-    if (isOffered && step !== null && this.#guide.player?.playPast(step)) return true;
+  async #send({ client, stops_load: stopsLoad }, command) {
     try {
-      await this.#intervene(() => [{ command: { client, command } }]);
+      if (this.#guide.view && (await this.#guide.act({ command: { client, command } }))) return true;
+      // An invalid command must not end the workload.
+      if (stopsLoad) await this.cluster.draw({ picture: "command", key: command });
+      await this.#intervene(() => [...(stopsLoad ? [{ workload: { workload: null } }] : []), { command: { client, command } }]);
     } catch (error) {
       this.#parts.sentence.replaceChildren(error.message);
       return false;
@@ -455,7 +486,7 @@ export class Figure {
     if (this.#reached > step) [this.#reached, this.#isTold] = [undefined, false];
     this.#lookedTo = Math.min(this.#lookedTo, step);
     // Where the author's run ends says nothing of this one.
-    this.#endStep = undefined;
+    this.#askedEnd = undefined;
   }
 
   /** Returns to just before the last change. Runs are deterministic, so it opens the run again and repeats the earlier ones. */
@@ -541,8 +572,7 @@ export class Figure {
   }
 
   #move(now) {
-    const elapsedUs = this.#beats.tick(now, this.#asked.speed);
-    this.#guide.player?.tick(elapsedUs);
+    this.#beats.tick(now, this.#asked.speed);
     if (this.#isBeatDrawn) this.#stage?.move(this.#beats.screenUs);
   }
 
@@ -554,6 +584,40 @@ export class Figure {
     await this.#lookForChallenge();
     await this.#show(goesOn || manner.goal ? undefined : "at_rest");
     return goesOn;
+  }
+
+  /** Sends one of the guide's actions to the engine, and resolves to the reader's place. */
+  async #exchange(action, reach) {
+    const { step } = this.cluster.state().place;
+    const setting = { reach, glides: this.#showsMotion, loops: Boolean(this.#asked.loop) };
+    const reply = await this.#beats.exchange(this.cluster, { tour: { action, setting } });
+    if (action === "tick" && reply.place?.is_changed) this.#skippedFrom = step;
+    if (reply.is_another_run) {
+      this.#shown = this.#chosen = this.#skippedFrom = undefined;
+      this.#areFiltersOld = true;
+      this.#story?.invalidate();
+      await this.#readNames();
+    }
+    return reply.place;
+  }
+
+  /** Runs one of the guide's actions after the earlier commands. It does not start playback that was paused meanwhile. */
+  #perform(act) {
+    const interruptions = this.#interruptions;
+    this.#storySpan = undefined;
+    const done = this.#wishes.then(async () => this.#showPlace(await act(), this.#interruptions === interruptions));
+    this.#wishes = done.catch(() => {});
+    return done;
+  }
+
+  async #showPlace(place, mayStart) {
+    if (!place?.is_done) return;
+    if (mayStart && place.reach !== "paused") this.#start();
+    if (place.is_changed) {
+      await this.#lookForChallenge();
+      await this.#present();
+    }
+    if (place.reach === "paused") this.#halt();
   }
 
   /** Asks for the next shot, while the present one stays in view. */
@@ -574,7 +638,7 @@ export class Figure {
     });
     this.#isAsking = true;
     try {
-      if (this.#guide.player && !this.#storySpan) return await inTurn(() => this.#guide.player?.advance(this.#asked.loop));
+      if (this.#guide.view && !this.#storySpan) return await inTurn(async () => this.#showPlace(await this.#guide.tick(), false));
       const goesOn = await inTurn(() => this.#advance(manner()));
       if (this.#pauses !== pauses) return;
       if (goesOn) return this.#beats.startsToRepeat && !manner().goal ? this.pause() : undefined;
@@ -603,15 +667,21 @@ export class Figure {
 
   /** Shows the moment at which the run stands, and the `obstacle` that has kept it there, if any. */
   async #show(obstacle) {
+    // A story's beats are not the guide's.
+    if (!this.#storySpan) await this.#guide.follow();
+    await this.#present(obstacle);
+  }
+
+  /** The same, once the guide has found its stop. */
+  async #present(obstacle) {
     this.#obstacle = obstacle;
-    const { place, sentence } = this.cluster.state();
+    const { place } = this.cluster.state();
     const isNew = this.#shown !== place.step;
     this.#shown = place.step;
     this.shownUs = place.now_us;
     this.#horizon = Math.max(this.#horizon, place.step);
-    this.#guide.player?.follow(place.step, this.#beats.shot !== undefined);
     await this.#draw();
-    if (!this.#guide.player) this.#parts.sentence.replaceChildren(...(await this.#caption(sentence)));
+    await this.#writeCaption();
     this.#parts.sentence.lang = this.#lang;
     this.#writeControls();
     const { sentence: line } = this.#parts;
@@ -627,14 +697,20 @@ export class Figure {
     await this.#notice(place);
   }
 
-  async #caption(sentence) {
-    if (this.#obstacle) return [html("strong", {}, say(this.#lang, this.#obstacle)), " ", sentence?.text ?? ""];
+  async #writeCaption() {
+    const { view } = this.#guide;
+    const narration = view?.caption.length ? [] : await this.#caption();
+    if (view) await this.#guide.show(narration);
+    else this.#parts.sentence.replaceChildren(...narration);
+  }
+
+  async #caption() {
     const { shot, skips } = this.#beats;
+    const sentence = shot && !this.#obstacle ? undefined : JSON.parse(await this.cluster.draw({ picture: "caption" }));
+    if (this.#obstacle) return [html("strong", {}, say(this.#lang, this.#obstacle)), " ", sentence?.text ?? ""];
     // The site's first page has words of its own for the time between beats.
     const own = shot && !skips ? undefined : await this.#host[Symbol.for("lamplight.caption")]?.(this.cluster);
     if (own) return [own];
-    // A user's engine that was built with an earlier release has shots without a caption. The previous one stays.
-    if (shot && !shot.caption.action && !shot.caption.outcome) return [...this.#parts.sentence.childNodes];
     if (shot) return [skips ? "» " : "", shot.caption.action, " ", html("strong", { textContent: shot.caption.outcome })];
     const source = sentence?.source ? [" ", html("span", { className: "source", part: "source", textContent: sentence.source })] : [];
     return [sentence?.text ?? say(this.#lang, "start"), ...source];
@@ -669,7 +745,7 @@ export class Figure {
   }
 
   get #pointed() {
-    return [...this.#asked.point, ...(this.#guide.player?.stop.highlighted.map(nameOf) ?? [])];
+    return [...this.#asked.point, ...(this.#guide.view?.highlighted.map(nameOf) ?? [])];
   }
 
   /** Draws the stage and the diagram from the engine's display lists. */
@@ -685,8 +761,8 @@ export class Figure {
     }
     this.#chooseDrawing();
     const [{ filter }, composed] = [this.#filters, this.#isPicture];
-    // A stop or a lesson chooses the picture's optional parts.
-    const parts = this.#guide.player?.stop.parts ?? this.#host[Symbol.for("lamplight.parts")];
+    // A lesson chooses the picture's optional parts. The engine knows those of a stop.
+    const parts = this.#host[Symbol.for("lamplight.parts")];
     const inBeat = this.#beats.shot !== undefined;
     // A lesson decides for itself what its reader may do.
     const hasControls = this.#asked.controls === "faults" && !this.#isInLesson;
@@ -723,6 +799,7 @@ export class Figure {
     const draw = async () => {
       this.#isRedrawQueued = false;
       await this.#draw();
+      if (this.#guide.view) await this.#writeCaption();
       await this.#showMore();
     };
     this.#wishes = this.#wishes.then(draw).catch(() => {});
@@ -952,7 +1029,7 @@ export class Figure {
 
   /** Plays, from the start where the figure stands at its end. */
   #again() {
-    if (this.#guide.player) return this.#guide.player.resume();
+    if (this.#guide.view) return void this.#guide.act("play");
     const { step } = this.cluster.state().place;
     if (step >= this.#endStep || this.#obstacle === "at_rest") {
       this.#wishes = this.#wishes.then(() => this.#moveTo(this.#startStep));
@@ -1010,8 +1087,8 @@ export class Figure {
     if (!play) return;
     writeIcon(play, this.#isPlaying ? "pause" : "play", this.#lang);
     // Narration changes too fast to be read aloud, but playback waits for an author's caption.
-    this.#parts.sentence.setAttribute("aria-live", this.#isPlaying && !this.#guide.player ? "off" : "polite");
-    this.#guide.write(place.step);
+    this.#parts.sentence.setAttribute("aria-live", this.#isPlaying && !this.#guide.view ? "off" : "polite");
+    if (!this.#isPlaying) this.#guide.paused();
     const isAtEnd = place.step >= this.#endStep || this.#obstacle === "at_rest";
     const isAtStart = place.step === this.#startStep && !this.isChanged;
     // A button that has the focus is not taken away from its reader.

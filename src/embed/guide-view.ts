@@ -1,14 +1,15 @@
 // The caption and the controls of a guided figure.
 
 import { html } from "./dom.ts";
-import type { GuidePlayer } from "./guide-player.ts";
 import { iconButton } from "./icon-button.ts";
+import { TRACK_END, type TourView } from "./tour-place.ts";
+import { Strip, TRACK_STYLE, Track, type TrackHandlers } from "./tour-track.ts";
 import { say } from "./words.js";
 
 const THUMB = "appearance: none; box-sizing: border-box; inline-size: 16px; block-size: 16px; border: 3px solid var(--lamplight-accent); border-radius: 50%; background: var(--lamplight-raised);";
 
 // All captions lie in one grid cell, so the longest one sets the height. The minimum heights are those of a figure that is loading.
-export const GUIDE_STYLE = `
+export const GUIDE_STYLE = `${TRACK_STYLE}
 .sentence.guided { block-size: auto; min-block-size: 4.2em; }
 .sentence.guided.on-slide { min-block-size: 2.9em; }
 .captions { display: grid; font-size: 1.07em; overflow-wrap: anywhere; }
@@ -28,6 +29,8 @@ export const GUIDE_STYLE = `
 .dots > * { flex: 0 1 8px; box-sizing: border-box; block-size: 8px; border: 1px solid var(--lamplight-muted); border-radius: 50%; background: var(--lamplight-paper); }
 .dots > .is-passed { border-color: var(--lamplight-accent); background: var(--lamplight-accent); }
 .where.count { min-inline-size: 3.6em; text-align: center; white-space: nowrap; direction: ltr; }
+.track ~ .open { margin-inline-start: auto; }
+.bar > .return { border-color: var(--lamplight-accent); }
 .detour { display: flex; gap: 0.6rem; align-items: center; justify-content: space-between; }
 .detour button { flex: none; border-color: var(--lamplight-accent); }
 @container (inline-size < calc(-2px + 30rem)) {
@@ -35,62 +38,105 @@ export const GUIDE_STYLE = `
   .previous, .previous ~ button { min-inline-size: 44px; min-block-size: 44px; }
   .next { flex: 1 1 calc(100% - 8rem); }
   .stops { flex-basis: 60%; }
+  .next:has(~ .track) { flex: 1 1 0; min-inline-size: 4em; }
   .previous ~ .open { flex-basis: 100%; min-block-size: 1.75rem; }
 }
 @media print { .detour button { display: none; } }
 `;
 
+export interface GuideHandlers extends TrackHandlers {
+  jumpTo(stop: number): void;
+}
+
+export function returnButton(lang: string, onclick: () => void): HTMLButtonElement {
+  const button = html("button", { type: "button", className: "return", onclick }, say(lang, "return"));
+  button.setAttribute("part", "button return");
+  return button;
+}
+
+/** One evenly spaced dot for each stop, because stops may share a step or lie thousands of steps apart. */
+class Dots {
+  readonly element: HTMLElement;
+  readonly #dots: HTMLElement;
+  readonly #scrubber: HTMLInputElement;
+
+  constructor(stops: number, handlers: GuideHandlers, lang: string) {
+    this.#dots = html("span", { className: "dots" }, ...Array.from({ length: stops }, () => html("span")));
+    this.#scrubber = html("input", { type: "range", min: "1", max: String(stops), ariaLabel: say(lang, "position") });
+    this.#scrubber.setAttribute("part", "scrubber");
+    this.#scrubber.oninput = () => handlers.jumpTo(this.#scrubber.valueAsNumber - 1);
+    this.element = html("span", { className: "stops" }, this.#dots, this.#scrubber);
+  }
+
+  show({ stop, position }: TourView, count: string): void {
+    this.#scrubber.valueAsNumber = stop + 1;
+    this.#scrubber.setAttribute("aria-valuetext", count);
+    this.#dots.style.setProperty("--_played", `${String((100 * position) / TRACK_END)}%`);
+    for (const [at, dot] of [...this.#dots.children].entries()) dot.classList.toggle("is-passed", at < stop);
+  }
+}
+
 export class GuideView {
-  readonly #player: GuidePlayer;
   readonly #lang: string;
   readonly #text = html("span", { dir: "auto" });
-  readonly #dots: HTMLElement;
   readonly #count = html("span", { className: "where count" });
   readonly #previous: HTMLButtonElement;
   readonly #next: HTMLButtonElement;
-  readonly #scrubber: HTMLInputElement;
+  /** Leads back from a fork of the strip. It is in the bar, so that the strip stays under the pointer. */
+  readonly #return: HTMLButtonElement;
+  readonly #position: Track | Dots;
+  readonly #strip: Strip | undefined;
+  #stop = 0;
   readonly caption: HTMLElement;
 
-  constructor(player: GuidePlayer, lang: string) {
-    this.#player = player;
+  constructor(view: TourView, captions: string[], handlers: GuideHandlers, lang: string) {
     this.#lang = lang;
-    const { stops } = player;
-    const spacers = stops.map(({ text }) => {
+    const spacers = captions.map((text) => {
       const spacer = html("span");
       spacer.dataset.text = text;
       return spacer;
     });
     this.caption = html("span", { className: "captions" }, ...spacers, this.#text);
-    // The dots are evenly spaced, because stops may share a step or lie thousands of steps apart.
-    this.#dots = html("span", { className: "dots" }, ...stops.map(() => html("span")));
-    this.#previous = iconButton("previous", lang, () => void player.previous());
-    this.#next = html("button", { type: "button", className: "next", onclick: () => void player.next() }, say(lang, "next"));
+    this.#previous = iconButton("previous", lang, () => handlers.step(false));
+    this.#next = html("button", { type: "button", className: "next", onclick: () => handlers.step(true) }, say(lang, "next"));
     this.#next.setAttribute("part", "button next");
     // keys.ts finds the buttons by these.
     this.#previous.setAttribute("aria-keyshortcuts", "ArrowLeft");
     this.#next.setAttribute("aria-keyshortcuts", "ArrowRight");
-    this.#scrubber = html("input", { type: "range", min: "1", max: String(stops.length), ariaLabel: say(lang, "position") });
-    this.#scrubber.setAttribute("part", "scrubber");
-    this.#scrubber.oninput = () => void player.jumpTo(this.#scrubber.valueAsNumber - 1);
+    this.#return = returnButton(lang, () => {
+      this.#next.focus({ preventScroll: true });
+      handlers.jumpTo(this.#stop);
+    });
+    const hasTrack = view.strip !== null || view.chapters.some(([title]) => title);
+    this.#position = hasTrack ? new Track(handlers, lang) : new Dots(view.stops, handlers, lang);
+    this.#strip = view.strip ? new Strip(handlers, view.strip, lang) : undefined;
   }
 
   /** The content of the bar, with two of the figure's ordinary controls. */
   controls(play: HTMLElement, open: HTMLElement): HTMLElement[] {
-    return [this.#previous, play, this.#next, html("span", { className: "stops" }, this.#dots, this.#scrubber), this.#count, open];
+    return [this.#previous, play, this.#next, this.#position.element, ...(this.#strip ? [this.#strip.element] : []), this.#count, open];
   }
 
-  write(step: number): void {
-    const { stops, stop, index, isAhead, isAtEnd, leg } = this.#player;
+  /** `narration` is shown where the author has no sentence. */
+  async show(view: TourView, narration: (Node | string)[]): Promise<void> {
+    const { stop, stops, is_ahead: isAhead, fork, strip } = view;
+    this.#stop = stop;
+    const spans = view.caption.map(({ text, is_strong: isStrong }) => (isStrong ? html("strong", {}, text) : text));
+    const text = html("span", {}, ...(spans.length ? spans : narration));
     // A screen reader would repeat a text that is written again.
-    if (this.#text.textContent !== stop.text) this.#text.textContent = stop.text;
+    if (this.#text.textContent !== text.textContent) this.#text.replaceChildren(...text.childNodes);
     this.#text.classList.toggle("is-ahead", isAhead);
-    this.#previous.setAttribute("aria-disabled", String(index === 0));
-    this.#next.setAttribute("aria-disabled", String(isAtEnd));
-    this.#count.textContent = [index + 1, stops.length].join(" / ");
-    this.#scrubber.valueAsNumber = index + 1;
-    this.#scrubber.setAttribute("aria-valuetext", say(this.#lang, "stop_of", index + 1, stops.length));
-    const remaining = isAhead ? (leg.to - step) / Math.max(1, leg.to - leg.from) : 0;
-    this.#dots.style.setProperty("--_played", `${String((100 * (index - remaining)) / Math.max(1, stops.length - 1))}%`);
-    for (const [at, dot] of [...this.#dots.children].entries()) dot.classList.toggle("is-passed", at < index);
+    this.#previous.setAttribute("aria-disabled", String(!fork && stop === 0));
+    this.#next.setAttribute("aria-disabled", String(!fork && !isAhead && stop === stops - 1));
+    this.#count.textContent = [stop + 1, stops].join(" / ");
+    if (fork) this.#count.replaceWith(this.#return);
+    else this.#return.replaceWith(this.#count);
+    await this.#position.show(view, say(this.#lang, "stop_of", stop + 1, stops));
+    if (strip) await this.#strip?.show(strip);
+  }
+
+  close(): void {
+    if (this.#position instanceof Track) this.#position.close();
+    this.#strip?.close();
   }
 }

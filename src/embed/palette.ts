@@ -34,11 +34,11 @@ export const PALETTE = `
   --on-good: light-dark(#ffffff,#06241a);
   --on-bad: light-dark(#ffffff,#33110b);
   --era0: light-dark(#dbe7f2,#24354a);
-  --era0-line: light-dark(#5c86b0,#8fb7de);
+  --era0-line: light-dark(#42709f,#8fb7de);
   --era1: light-dark(#f7e3bf,#4a3818);
   --era1-line: light-dark(#bd7d10,#e3b25b);
   --era2: light-dark(#d8ebdf,#1f3d30);
-  --era2-line: light-dark(#2f8769,#6fcaa7);
+  --era2-line: light-dark(#277a5e,#6fcaa7);
   --era3: light-dark(#f3dcec,#47283f);
   --era3-line: light-dark(#a8458a,#e796cb);
   --era4: light-dark(#dbe6e7,#29393d);

@@ -101,6 +101,12 @@ pub trait Names {
     }
 }
 
+/// Whether the text stands beside a picture, whose reader must see no generated ID.
+#[doc(hidden)]
+pub fn is_for_picture(names: &dyn Names) -> bool {
+    names.of_run().is_some_and(RunNames::is_for_picture)
+}
+
 fn given(address: Address, names: Option<&RunNames>) -> Option<&str> {
     names?.given(address)
 }

@@ -58,11 +58,15 @@ pub struct Animation {
     pub stills_ms: Vec<Range<i64>>,
 }
 
-/// Leaves the cursor where it was.
+/// `runs` has the runs of a script in their order, or else one run. Their cursors stay where they are.
 ///
 /// # Errors
 /// A sentence, if the size is invalid or the image would be too large.
-pub fn animate(bench: &mut dyn Workbench, guide: &Guide, request: &Request) -> Result<Animation, String> {
+pub fn animate(
+    runs: &mut [&mut dyn Workbench],
+    tour: Option<&Tour>,
+    request: &Request,
+) -> Result<Animation, String> {
     let Request { width, lang, .. } = *request;
     let height = request.height.unwrap_or(if width < 560 { 480 } else { 420 });
     if !WIDTHS.contains(&width) || !WIDTHS.contains(&height) {
@@ -77,10 +81,10 @@ pub fn animate(bench: &mut dyn Workbench, guide: &Guide, request: &Request) -> R
     let mut view = View::new(width.into(), height.into(), lang);
     view.composed = true;
     view.draws_headline = true;
-    let (cursor, guide) = (bench.cursor(), &guide.in_language(lang));
+    view.keeps_machines_clear = tour.is_some();
+    let cursors = Vec::from_iter(runs.iter().map(|run| run.cursor()));
     let animation = PACES.into_iter().find_map(|pace| {
         let recorder = Recorder {
-            bench: &mut *bench,
             view: view.clone(),
             pace,
             layout: StageLayout::default(),
@@ -88,12 +92,14 @@ pub fn animate(bench: &mut dyn Workbench, guide: &Guide, request: &Request) -> R
             frames: 0,
             stills_ms: Vec::new(),
         };
-        match Tour::new(guide) {
-            Some(tour) => recorder.guided(tour, guide),
-            None => recorder.narrated(&request.steps),
+        match tour {
+            Some(tour) => recorder.guided(runs, tour.clone()),
+            None => recorder.narrated(*runs.first_mut()?, &request.steps),
         }
     });
-    bench.seek(cursor);
+    for (run, cursor) in runs.iter_mut().zip(cursors) {
+        run.seek(cursor);
+    }
     animation.ok_or_else(|| {
         say!(
             lang,
@@ -105,8 +111,7 @@ pub fn animate(bench: &mut dyn Workbench, guide: &Guide, request: &Request) -> R
 }
 
 /// One attempt. Its methods return `None` once the image is too large.
-struct Recorder<'a> {
-    bench: &'a mut dyn Workbench,
+struct Recorder {
     view: View,
     pace: Pace,
     layout: StageLayout,
@@ -115,44 +120,51 @@ struct Recorder<'a> {
     stills_ms: Vec<Range<i64>>,
 }
 
-impl Recorder<'_> {
+impl Recorder {
     /// Like the live figure, it opens at the first stop.
-    fn guided(mut self, mut tour: Tour, Guide { stops, .. }: &Guide) -> Option<Animation> {
-        self.bench.seek(stops.first()?.step);
+    fn guided(mut self, runs: &mut [&mut dyn Workbench], mut tour: Tour) -> Option<Animation> {
+        let Guide { stops, .. } = tour.guide().in_language(self.view.lang);
         for (index, stop) in stops.iter().enumerate() {
             let caption =
                 Caption { text: stop.text.clone(), is_ahead: true, stop: index, stops: stops.len() };
             let parts = Parts::of_stop(stop);
             self.view.highlighted.clone_from(&stop.highlighted);
             tour.select(index, true);
-            let played_us = self.play(tour.goal(), parts.as_ref(), Some(&caption))?;
+            let bench = &mut **runs.get_mut(stop.run)?;
+            bench.seek(tour.leg().start);
+            let played_us = self.play(bench, tour.goal(), parts.as_ref(), Some(&caption))?;
             tour.pass(played_us);
             tour.arrive();
-            self.bench.seek(stop.step);
+            bench.seek(stop.step);
             let unread_us = tour.unread_us(self.view.lang);
-            let pause_us = if index + 1 == stops.len() { STOP_US } else { 0 };
-            self.hold(parts.as_ref(), unread_us + pause_us, Caption { is_ahead: false, ..caption });
+            self.hold(bench, parts.as_ref(), unread_us, Caption { is_ahead: false, ..caption });
         }
         self.finish(Vec::from_iter(stops.iter().map(|stop| stop.text.as_str())).join(" "))
     }
 
-    fn narrated(mut self, steps: &Range<u32>) -> Option<Animation> {
-        self.bench.seek(steps.start);
-        self.play(Goal::End { from: steps.start, to: steps.end }, None, None)?;
-        self.bench.seek(steps.end);
-        let text = self.bench.frame(self.view.lang).stage.headline.clone();
-        self.hold(None, 2 * STOP_US, self.animator.last_caption());
+    fn narrated(mut self, bench: &mut dyn Workbench, steps: &Range<u32>) -> Option<Animation> {
+        bench.seek(steps.start);
+        self.play(bench, Goal::End { from: steps.start, to: steps.end }, None, None)?;
+        bench.seek(steps.end);
+        let text = bench.frame(self.view.lang).stage.headline.clone();
+        self.hold(bench, None, 2 * STOP_US, self.animator.last_caption());
         self.finish(text)
     }
 
     /// Returns how long it took. Without a caption, each beat has its own.
-    fn play(&mut self, goal: Goal, parts: Option<&Parts>, caption: Option<&Caption>) -> Option<u64> {
+    fn play(
+        &mut self,
+        bench: &mut dyn Workbench,
+        goal: Goal,
+        parts: Option<&Parts>,
+        caption: Option<&Caption>,
+    ) -> Option<u64> {
         let mut playback = Playback::default();
         playback.set_manner(Manner { goal: Some(goal), lang: self.view.lang, ..Manner::default() });
         let mut drawn_us = 0;
         let mut shown: Option<(DisplayList, Caption)> = None;
         let mut elapsed_us = 0;
-        while playback.advance(self.bench, elapsed_us) != Advance::Over
+        while playback.advance(bench, elapsed_us) != Advance::Over
             && let Some(shot) = playback.shot()
         {
             elapsed_us = shot.to.screen_us - shot.from.screen_us;
@@ -166,7 +178,8 @@ impl Recorder<'_> {
                 let text = format!("{} {}", shot.caption.action, shot.caption.outcome).trim().to_owned();
                 Caption { text, ..Caption::default() }
             });
-            if let Some((list, caption)) = shown.replace((self.draw(parts, Some(&playback)), caption)) {
+            if let Some((list, caption)) = shown.replace((self.draw(bench, parts, Some(&playback)), caption))
+            {
                 self.animator.play(&list, shot.from.screen_us, caption);
             }
             self.frames += 1;
@@ -180,21 +193,25 @@ impl Recorder<'_> {
         Some(playback.screen_us())
     }
 
-    fn hold(&mut self, parts: Option<&Parts>, duration_us: u64, caption: Caption) {
+    fn hold(&mut self, bench: &dyn Workbench, parts: Option<&Parts>, duration_us: u64, caption: Caption) {
         let start = self.animator.duration_ms();
-        let list = self.draw(parts, None);
+        let list = self.draw(bench, parts, None);
         self.animator.hold(&list, duration_us, caption);
         self.stills_ms.push(start..self.animator.duration_ms());
     }
 
-    fn draw(&mut self, parts: Option<&Parts>, playback: Option<&Playback>) -> DisplayList {
+    fn draw(
+        &mut self,
+        bench: &dyn Workbench,
+        parts: Option<&Parts>,
+        playback: Option<&Playback>,
+    ) -> DisplayList {
         let lang = self.view.lang;
-        let mut frame =
-            parts.map_or_else(|| self.bench.frame(lang), |parts| self.bench.frame_with(parts, lang));
+        let mut frame = parts.map_or_else(|| bench.frame(lang), |parts| bench.frame_with(parts, lang));
         if let Some(playback) = playback {
-            playback.animate(&mut frame, self.bench.cursor());
+            playback.animate(&mut frame, bench.cursor());
         }
-        self.layout.redraw(&frame, self.bench.circle().as_deref(), &self.view)
+        self.layout.redraw(&frame, bench.circle().as_deref(), &self.view)
     }
 
     fn finish(self, description: String) -> Option<Animation> {

@@ -3,6 +3,7 @@
 use super::Lang;
 use super::model::Prompt;
 use super::model::{Cell, Row, Table, Tone};
+use super::names::{Names, is_for_picture};
 use super::playback::Parties;
 use crate::protocol::NodeId;
 use crate::protocol::key_value::{Command, Outcome, Store, TEXT_BYTES_MAX};
@@ -81,19 +82,53 @@ pub fn outcome_text(outcome: &Outcome, lang: Lang) -> String {
 /// A longer value is left to its token.
 const QUOTE_CHARS_MAX: usize = 24;
 
-/// Whether a caption can quote a value. A workload's values, such as `c1.1203`, mean nothing to a reader.
+/// Whether a caption can quote a value.
 #[doc(hidden)]
 pub fn is_quotable(value: &str) -> bool {
+    !is_generated(value) && value.chars().count() <= QUOTE_CHARS_MAX
+}
+
+/// A workload's values, such as `c1.1203`, mean nothing to a reader.
+#[doc(hidden)]
+pub fn is_generated(value: &str) -> bool {
     let numbers = value.strip_prefix('c').and_then(|rest| rest.split_once('.'));
-    let is_generated =
-        numbers.is_some_and(|(client, nonce)| [client, nonce].iter().all(|it| it.parse::<u32>().is_ok()));
-    !is_generated && value.chars().count() <= QUOTE_CHARS_MAX
+    numbers.is_some_and(|(client, nonce)| [client, nonce].iter().all(|it| it.parse::<u32>().is_ok()))
 }
 
 /// A command as a caption mentions it: `“put a 1”`, or `a write of key a`.
 #[doc(hidden)]
 pub fn command_phrase(command: &Command, lang: Lang) -> String {
     paraphrase(command, lang).unwrap_or_else(|| format!("“{}”", command_text(command)))
+}
+
+/// A command in the narration. Beside a picture, it has no generated value, like its cell in a log.
+#[doc(hidden)]
+pub fn named_command(command: &Command, names: &dyn Names) -> String {
+    let is_hidden = |value: &str| is_for_picture(names) && is_generated(value);
+    match command {
+        Command::Put { key, value } if is_hidden(value) => format!("put {key}"),
+        Command::CompareAndSet { key, value, .. } if is_hidden(value) => format!("cas {key}"),
+        _ => command_text(command),
+    }
+}
+
+/// The same for a value.
+#[doc(hidden)]
+pub fn named_value<'a>(value: &'a str, names: &dyn Names) -> &'a str {
+    if is_for_picture(names) && is_generated(value) {
+        word!(names.lang(), "a value", "一个值")
+    } else {
+        value
+    }
+}
+
+/// The same for an outcome.
+#[doc(hidden)]
+pub fn named_outcome(outcome: &Outcome, names: &dyn Names) -> String {
+    match outcome {
+        Outcome::Value(Some(value)) => named_value(value, names).to_owned(),
+        _ => outcome_text(outcome, names.lang()),
+    }
 }
 
 /// `None` if the command can be quoted.

@@ -76,6 +76,10 @@ impl<P: Portray> Moment<'_, P> {
         self.names
     }
 
+    pub(crate) fn picture_names(&self) -> RunNames {
+        self.names.for_picture()
+    }
+
     /// A label that mentions machines. Where it does not fit, it gets their shorter names.
     #[doc(hidden)]
     pub fn label<L: Into<Label>>(&self, write: impl Fn(&dyn Names) -> L) -> Label {
@@ -201,8 +205,11 @@ pub(crate) fn picture<P: Portray>(
 ) -> Option<Picture> {
     let lang = names.lang();
     let recovered = (0..cluster.setup().nodes).map(|_| OnceCell::new()).collect();
-    let mut picture =
-        P::picture(&Moment { cluster, recording, circle, lang, recovered, cache, parts, names })?;
+    let moment = Moment { cluster, recording, circle, lang, recovered, cache, parts, names };
+    let mut picture = P::picture(&moment)?;
+    if picture.command_row.is_none() && !picture.root.has_controls() {
+        picture.command_row = moment.command_row(|last| moment.prompt_after(last));
+    }
     picture.omits_absent_marks = parts.is_some();
     if !P::RULES.is_empty() {
         let broken = broken_rules(P::RULES, &value_of(&cluster.setup().options));

@@ -1,7 +1,8 @@
 //! A protocol's names for its nodes: by role (`broker 2`) if they have one, and otherwise by address (`n2`).
 
 pub use lamplight_scenario::names::{
-    Form, Names, Role, WithArticles, around, around_both, as_name, phrase, sentence, with_article,
+    Form, Names, Role, WithArticles, around, around_both, as_name, is_for_picture, phrase, sentence,
+    with_article,
 };
 pub use lamplight_scenario::naming::{MachineName, Naming, RunNames};
 

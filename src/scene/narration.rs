@@ -63,7 +63,7 @@ pub(crate) fn named(text: String, names: &dyn Names) -> String {
 
 /// Keys and values stay text, so a node counts only after `@`, as it does when a command is read.
 pub(crate) fn command<P: Portray>(command: &P::Command, names: &dyn Names) -> String {
-    with_given(P::command_text(command), names, |mention| mention.is_place)
+    with_given(P::named_command(command, names), names, |mention| mention.is_place)
 }
 
 pub(crate) fn operation<P: Portray>(operation: &P::Operation, names: &dyn Names) -> String {

@@ -87,10 +87,17 @@ pub struct OpenRun<P: Portray> {
 /// that is run again.
 #[derive(Debug, Default)]
 struct Told {
-    /// The branch and the language that they are of.
-    of: Option<(usize, Lang)>,
+    /// Their branch, language and wording.
+    of: Option<(usize, (Lang, Wording))>,
     /// By their step, with the lines that ran.
     sentences: SortedMap<u32, (Sentence, Vec<SourceSpot>)>,
+}
+
+#[derive(Clone, Copy, PartialEq, Debug)]
+enum Wording {
+    /// As in Inspect and in traces.
+    Narration,
+    Caption,
 }
 
 impl<P: Portray> OpenRun<P> {
@@ -193,6 +200,57 @@ impl<P: Portray> OpenRun<P> {
         let found = cursor.checked_sub(1).zip(self.history.recording());
         let detail = found.and_then(|(index, recording)| Detail::of(recording, index));
         self.detail = detail.map(|detail| (branch, cursor, detail));
+    }
+
+    fn parse(&self, action: Action, lang: Lang) -> Result<crate::sim::InterventionOf<P>, Refusal> {
+        let parse = |action: Action| {
+            action.try_map(
+                |command| super::typed::read(&command, lang, P::parse_command).map_err(Refusal::Text),
+                |operation| super::typed::read(&operation, lang, P::parse_operation).map_err(Refusal::Text),
+            )
+        };
+        self.naming.parse(action, &parse)
+    }
+
+    fn worded(&self, detail: &Detail<P>, (lang, wording): (Lang, Wording)) -> Sentence {
+        match (wording, self.history.recording()) {
+            (Wording::Caption, Some(recording)) => {
+                playback::words::caption(recording, detail, &self.names(lang))
+            }
+            _ => telling::named_sentence(detail, &self.names(lang)),
+        }
+    }
+
+    fn worded_step(&mut self, cursor: u32, style: (Lang, Wording)) -> Option<Sentence> {
+        if cursor == self.history.cursor() {
+            self.refresh_detail();
+        }
+        Some(self.worded(&self.detail_of(cursor)?, style))
+    }
+
+    fn worded_causes(&mut self, cursor: u32, style: (Lang, Wording), steps_max: usize) -> Option<Vec<Cause>> {
+        let Some(recording) = self.history.recording() else { return Some(Vec::new()) };
+        let mut told = std::mem::take(&mut self.told);
+        let of = Some((self.history.current(), style));
+        if told.of != of || told.sentences.len() > TOLD_MAX {
+            told = Told { of, sentences: SortedMap::new() };
+        }
+        // What is not recorded (in this branch) has no causes, however often one asks.
+        let last = cursor.checked_sub(1).filter(|index| *index < recording.steps());
+        let chain = cone::chain(recording, last, CAUSES_MAX);
+        let unknown = chain.iter().rev().map(|(index, _)| *index);
+        let unknown = unknown.filter(|index| !told.sentences.contains_key(index));
+        let unknown: Vec<u32> = unknown.take(steps_max).collect();
+        for detail in Detail::of_all(recording, &unknown) {
+            let sentence = self.worded(&detail, style);
+            told.sentences.insert(detail.index, (sentence, telling::source_spots(&detail)));
+        }
+        let cause = |(index, earlier): &(u32, u32)| {
+            Some(Cause { sentence: told.sentences.get(index)?.0.clone(), earlier: *earlier })
+        };
+        let all = chain.iter().map(cause).collect();
+        self.told = told;
+        all
     }
 
     /// The step before a cursor position in full.
@@ -306,7 +364,8 @@ impl<P: Portray> Position<'_, P> {
             {
                 picture.faults = faults.labels(recording, self.branch, cluster.steps(), names);
             }
-            annotations.traffic = Arc::new(playback::still::traffic(cluster, self.recording, names));
+            annotations.traffic =
+                Arc::new(playback::still::traffic(cluster, self.recording, &names.for_picture()));
             annotations.picture = picture.map(Arc::new);
         }
         if layouts != Layouts::Picture || annotations.picture.is_none() {
@@ -483,16 +542,15 @@ impl<P: Portray> Workbench for OpenRun<P> {
     }
 
     fn act(&mut self, action: Action, lang: Lang) -> Result<(), Refusal> {
-        let parse = |action: Action| {
-            action.try_map(
-                |command| super::typed::read(&command, lang, P::parse_command).map_err(Refusal::Text),
-                |operation| super::typed::read(&operation, lang, P::parse_operation).map_err(Refusal::Text),
-            )
-        };
-        let act = self.naming.parse(action, &parse)?;
+        let act = self.parse(action, lang)?;
         self.trial = None;
         self.history.act(act)?;
         Ok(())
+    }
+
+    fn check_command(&self, text: &str, lang: Lang) -> Result<(), Refusal> {
+        self.parse(Action::Command { client: crate::protocol::ClientId(0), command: text.to_owned() }, lang)
+            .map(drop)
     }
 
     fn conditions(&self) -> Conditions {
@@ -577,11 +635,11 @@ impl<P: Portray> Workbench for OpenRun<P> {
     }
 
     fn sentence(&mut self, cursor: u32, lang: Lang) -> Option<Sentence> {
-        if cursor == self.history.cursor() {
-            self.refresh_detail();
-        }
-        let detail = self.detail_of(cursor)?;
-        Some(telling::named_sentence(&detail, &self.names(lang)))
+        self.worded_step(cursor, (lang, Wording::Narration))
+    }
+
+    fn caption(&mut self, cursor: u32, lang: Lang) -> Option<Sentence> {
+        self.worded_step(cursor, (lang, Wording::Caption))
     }
 
     fn sentences(&self, from: u32, to: u32, lang: Lang) -> Vec<Sentence> {
@@ -602,28 +660,11 @@ impl<P: Portray> Workbench for OpenRun<P> {
     }
 
     fn causes_within(&mut self, cursor: u32, lang: Lang, steps_max: usize) -> Option<Vec<Cause>> {
-        let Some(recording) = self.history.recording() else { return Some(Vec::new()) };
-        let mut told = std::mem::take(&mut self.told);
-        let of = Some((self.history.current(), lang));
-        if told.of != of || told.sentences.len() > TOLD_MAX {
-            told = Told { of, sentences: SortedMap::new() };
-        }
-        // What is not recorded (in this branch) has no causes, however often one asks.
-        let last = cursor.checked_sub(1).filter(|index| *index < recording.steps());
-        let chain = cone::chain(recording, last, CAUSES_MAX);
-        let unknown = chain.iter().rev().map(|(index, _)| *index);
-        let unknown = unknown.filter(|index| !told.sentences.contains_key(index));
-        let unknown: Vec<u32> = unknown.take(steps_max).collect();
-        for detail in Detail::of_all(recording, &unknown) {
-            let sentence = telling::named_sentence(&detail, &self.names(lang));
-            told.sentences.insert(detail.index, (sentence, telling::source_spots(&detail)));
-        }
-        let cause = |(index, earlier): &(u32, u32)| {
-            Some(Cause { sentence: told.sentences.get(index)?.0.clone(), earlier: *earlier })
-        };
-        let all = chain.iter().map(cause).collect();
-        self.told = told;
-        all
+        self.worded_causes(cursor, (lang, Wording::Narration), steps_max)
+    }
+
+    fn captioned_causes(&mut self, cursor: u32, lang: Lang, steps_max: usize) -> Option<Vec<Cause>> {
+        self.worded_causes(cursor, (lang, Wording::Caption), steps_max)
     }
 
     fn cone(&self, cursor: u32) -> Cone {

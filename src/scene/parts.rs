@@ -22,7 +22,7 @@ pub struct Parts {
 }
 
 impl Parts {
-    pub(crate) fn of_stop(stop: &Stop) -> Option<Parts> {
+    pub fn of_stop(stop: &Stop) -> Option<Parts> {
         let StopParts { shown, reserved } = stop.parts.clone()?;
         Some(Parts { shown, reserved, ..Parts::default() })
     }

@@ -15,6 +15,8 @@ pub use command::{Change, Command, Notice};
 
 mod beats;
 mod command;
+#[doc(hidden)]
+pub mod presentation;
 mod reading;
 mod touring;
 
@@ -738,6 +740,8 @@ impl Player {
         if self.would_undo_loss(&action) {
             self.bench.seek(cursor + 1);
         }
+        let left_at = self.bench.cursor();
+        self.stop_load_for(&action, lang)?;
         self.bench.act(action, lang).inspect_err(|_| _ = self.bench.seek(cursor))?;
         self.awaited =
             asks.map(|client| (client, answers_of(self.bench.as_ref(), client) + 1)).or(self.awaited);
@@ -746,7 +750,7 @@ impl Player {
         self.rest.was_said = changes_load;
         self.reading.tell(self.bench.cursor());
         // What comes now is another run.
-        self.leave_tour(self.bench.cursor().saturating_sub(1));
+        self.leave_tour(left_at);
         self.end = None;
         self.trail.clear();
         self.point = self.point.filter(|point| *point < self.bench.cursor());

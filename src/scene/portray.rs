@@ -351,6 +351,12 @@ pub trait Portray: Presets {
         Self::message_text(message, names.lang())
     }
 
+    /// [`Portray::command_text`] for a sentence, which may paraphrase it.
+    #[doc(hidden)]
+    fn named_command(command: &Self::Command, _names: &dyn Names) -> String {
+        Self::command_text(command)
+    }
+
     /// [`Portray::answer_text`] with these names for nodes.
     #[doc(hidden)]
     fn named_answer(answer: &Self::Answer, names: &dyn Names) -> String {

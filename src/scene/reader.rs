@@ -61,10 +61,13 @@ fn is_busy<P: Portray>(cluster: &Cluster<P>, client: ClientId) -> bool {
     client.is_some_and(|client| client.outstanding.is_some() || !client.waiting.is_empty())
 }
 
+fn starts_workload<P: Portray>(act: &InterventionOf<P>) -> bool {
+    matches!(act, Intervention::Workload { workload: Some(_) })
+}
+
 /// A workload uses every client.
 fn has_workload<P: Portray>(cluster: &Cluster<P>) -> bool {
-    let starts_one = |act: &InterventionOf<P>| matches!(act, Intervention::Workload { workload: Some(_) });
-    cluster.workload().is_some() || cluster.setup().script.iter().any(|line| starts_one(&line.act))
+    cluster.workload().is_some() || cluster.setup().script.iter().any(|line| starts_workload::<P>(&line.act))
 }
 
 /// The clients that send only what they are told to.
@@ -106,6 +109,12 @@ impl<P: Portray> Moment<'_, P> {
         Some(next_command(self.recording?, client, self.cluster.steps())?.1)
     }
 
+    /// Whether the script gives that in the next step.
+    pub fn is_next_command_due(&self, client: ClientId) -> bool {
+        let next = self.recording.and_then(|it| next_command(it, client, self.cluster.steps()));
+        next.is_some_and(|(step, _)| step == self.cluster.steps())
+    }
+
     /// The response to a client's last command, once it has arrived.
     pub fn response(&self, client: ClientId) -> Option<&P::Answer> {
         self.cluster.result(client).filter(|_| !is_busy(self.cluster, client))
@@ -120,24 +129,74 @@ impl<P: Portray> Moment<'_, P> {
         let last = self.last_command(client);
         let (response, tone) = match self.response(client) {
             _ if last.is_none() => (String::new(), Tone::Plain),
-            Some(answer) => {
-                let text = names::phrase(self.names(), &|names| narration::answer::<P>(answer, names));
-                (format!("✓ {text}"), Tone::Good)
-            }
+            Some(answer) => (format!("✓ {}", self.response_text(answer)), Tone::Good),
             None => (word!(self.lang, "waiting…", "等待中……").to_owned(), Tone::Plain),
         };
         CommandBox {
             client,
-            suggestion: self.next_command(client).map_or_else(|| suggest(last), P::command_text),
-            scripted_step: self
-                .recording
-                .and_then(|it| Some(next_command(it, client, self.cluster.steps())?.0)),
+            suggestion: self.next_command(client).map_or_else(|| suggest(last), |it| self.typed_text(it)),
             argument: None,
             shows_response: true,
-            command: last.map(P::command_text).unwrap_or_default(),
+            stops_load: self.cluster.workload().is_some(),
+            command: last.map(|it| self.typed_text(it)).unwrap_or_default(),
             response,
             tone,
         }
+    }
+
+    /// The protocol's example that follows the last command, or else its first.
+    pub(crate) fn prompt_after(&self, last: Option<&P::Command>) -> String {
+        let prompts = P::commands_for(self.options(), self.lang);
+        let last = last.map(P::command_text);
+        let later = prompts.iter().skip_while(|prompt| Some(&prompt.example) != last.as_ref()).nth(1);
+        let example = later.or(prompts.first()).map_or("", |prompt| &prompt.example);
+        P::parse_command(example, self.lang).map_or_else(|_| example.to_owned(), |it| self.typed_text(&it))
+    }
+
+    /// A command in the picture's words, if those can be typed.
+    fn typed_text(&self, command: &P::Command) -> String {
+        let (whole, plain) = (P::command_text(command), P::named_command(command, &self.picture_names()));
+        let is_same = P::parse_command(&plain, self.lang).is_ok_and(|it| P::command_text(&it) == whole);
+        if is_same { plain } else { whole }
+    }
+
+    /// The box of a picture that has none in a card. Its client may also send the scenario's commands.
+    pub fn command_row(&self, suggest: impl Fn(Option<&P::Command>) -> String) -> Option<CommandBox> {
+        let client = self.reader().or((self.cluster.setup().clients > 0).then_some(ClientId(0)))?;
+        let mut row = Some(self.command_box(client, suggest)).filter(|row| !row.suggestion.is_empty())?;
+        let earlier = self.before_reuse(client);
+        let cluster = earlier.as_ref().unwrap_or(self.cluster);
+        if cluster.workload().is_some() || (earlier.is_some() && is_busy(cluster, client)) {
+            (row.command, row.response) = Default::default();
+        } else if let Some(answer) =
+            cluster.result(client).filter(|_| !row.command.is_empty() && !is_busy(cluster, client))
+        {
+            // Only a family knows whether a response is good news.
+            (row.response, row.tone) = (format!("→ {}", self.response_text(answer)), Tone::Member);
+        }
+        if row.stops_load && row.command.is_empty() {
+            row.command = word!(self.lang, "Sending a command", "发送命令后，").to_owned();
+            row.response = word!(self.lang, "stops the load", "负载将停止").to_owned();
+            row.tone = Tone::Plain;
+        }
+        Some(row)
+    }
+
+    /// The cluster before the scenario used a client again after the reader's last command, if it has.
+    fn before_reuse(&self, client: ClientId) -> Option<Cluster<P>> {
+        let recording = self.recording?;
+        let mut earlier = recording.interventions().range(..self.cluster.steps()).rev();
+        let (step, _) = earlier.find(|(_, act)| command_of::<P>(act, client).is_some())?;
+        let since = recording.time_at(step + 1)..=self.cluster.now_us();
+        let uses = self.cluster.setup().script.iter().filter(|line| since.contains(&line.at_us));
+        let uses = uses
+            .filter(|line| starts_workload::<P>(&line.act) || command_of::<P>(&line.act, client).is_some());
+        let at_us = uses.map(|line| line.at_us).min()?;
+        Some(recording.at(recording.steps_at(at_us.saturating_sub(1)).max(step + 1)))
+    }
+
+    fn response_text(&self, answer: &P::Answer) -> String {
+        names::phrase(&self.picture_names(), &|names| narration::answer::<P>(answer, names))
     }
 
     /// The reader's card. Only a host with controls can show it.

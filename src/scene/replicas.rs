@@ -3,7 +3,7 @@
 use crate::key_value::is_quotable;
 use crate::model::Tone;
 use crate::moment::Moment;
-use crate::picture::{Block, Fill, Label, Tile};
+use crate::picture::{Block, Fill, Label, Picture, Tile};
 use crate::protocol::key_value::{Command, Store};
 use crate::{Portray, say, word};
 
@@ -52,12 +52,22 @@ pub fn state<P: Portray<Command = Command>>(moment: &Moment<'_, P>, store: Optio
     Tile::new(text, Fill::Filled, Tone::Plain)
 }
 
-/// The reader's card, if no other client has anything to do. Its suggestion never overwrites the reader's value.
+/// It never overwrites the reader's value.
+fn suggest(last: Option<&Command>) -> String {
+    last.map_or_else(|| "put x hello".to_owned(), |command| format!("get {}", command.key()))
+}
+
+/// Gives a picture without the reader's card a box below it.
+pub fn with_command_row<P: Portray<Command = Command>>(
+    moment: &Moment<'_, P>,
+    mut picture: Picture,
+) -> Picture {
+    picture.command_row = moment.command_row(suggest).filter(|_| !picture.root.has_controls());
+    picture
+}
+
+/// The reader's card, if no other client has anything to do.
 pub fn reader_card<P: Portray<Command = Command>>(moment: &Moment<'_, P>) -> Option<Block> {
     let reader = moment.reader().filter(|reader| !moment.has_other_clients(*reader))?;
-    let suggest = |last: Option<&Command>| match last {
-        None => "put x hello".to_owned(),
-        Some(command) => format!("get {}", command.key()),
-    };
     Some(moment.reader_card(moment.command_box(reader, suggest)).block())
 }

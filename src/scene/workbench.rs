@@ -291,6 +291,21 @@ pub trait Workbench {
     /// What happened in the step before the cursor position `cursor` (1 is the first step).
     fn sentence(&mut self, cursor: u32, lang: Lang) -> Option<Sentence>;
 
+    /// [`Workbench::sentence`] as it stands below a picture: with articles, and without IDs.
+    #[doc(hidden)]
+    fn caption(&mut self, cursor: u32, lang: Lang) -> Option<Sentence> {
+        self.sentence(cursor, lang)
+    }
+
+    /// Reads a client's command without sending it.
+    ///
+    /// # Errors
+    /// What is wrong with it.
+    #[doc(hidden)]
+    fn check_command(&self, _text: &str, _lang: Lang) -> Result<(), Refusal> {
+        Ok(())
+    }
+
     /// What happened in all steps from one cursor position to another, both included, in their order.
     fn sentences(&self, from: u32, to: u32, lang: Lang) -> Vec<Sentence>;
 
@@ -311,6 +326,12 @@ pub trait Workbench {
     /// The same, if no more than so many steps have to be run again for it; else these are run, and remembered until
     /// one asks again.
     fn causes_within(&mut self, cursor: u32, lang: Lang, steps_max: usize) -> Option<Vec<Cause>>;
+
+    /// [`Workbench::causes_within`], worded as [captions](Workbench::caption).
+    #[doc(hidden)]
+    fn captioned_causes(&mut self, cursor: u32, lang: Lang, steps_max: usize) -> Option<Vec<Cause>> {
+        self.causes_within(cursor, lang, steps_max)
+    }
 
     /// What led to a step, and what came of it.
     fn cone(&self, cursor: u32) -> Cone;

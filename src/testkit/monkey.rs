@@ -64,7 +64,7 @@ fn seen(player: &mut Player) -> (u32, String) {
     let cursor = player.bench().cursor();
     let sentence = match shot(player) {
         Some(shot) => format!("{} {}", shot.caption.action, shot.caption.outcome),
-        None => player.bench_mut().sentence(cursor, Lang::En).map_or("The start.".to_owned(), |it| it.text),
+        None => player.bench_mut().caption(cursor, Lang::En).map_or("The start.".to_owned(), |it| it.text),
     };
     (cursor, sentence.trim().to_owned())
 }

@@ -17,6 +17,7 @@ use crate::{generated, open};
 const POINT_US_MAX: u64 = 60_000_000;
 const TOLD_HOP_US: std::ops::RangeInclusive<u64> = 1_000_000..=1_500_000;
 const STEPS_MAX: u32 = 6_000;
+const STILLS_MAX: u32 = 600;
 const INTERVENTIONS: u32 = 4;
 /// How many steps are played after each intervention, at most.
 const AFTERMATH_STEPS: u64 = 80;
@@ -39,6 +40,23 @@ pub fn check<P: Portray>() {
     }
     assert!(late.is_empty(), "these reach their points too late: {late:?}");
     generated::assert_current(&format!("tests/transcripts/{}.txt", P::NAME), &transcript);
+}
+
+/// After a seek, Watch shows the caption of one step. None up to a scenario's point may have a generated ID.
+pub fn stills_have_no_ids<P: Portray>() {
+    let id_pattern =
+        regex_lite::Regex::new(r"\b[tc]\d+\.\d|@n\d|(Message|Event|消息|事件) \d+ |[Tt]he the ").unwrap();
+    let mut found = Vec::new();
+    for (id, _) in P::POINTS {
+        let (Viewer { mut bench, .. }, point) = Viewer::open::<P>(id);
+        for step in 1..=point.min(STILLS_MAX) {
+            bench.seek(step);
+            let texts = [Lang::En, Lang::Zh].map(|lang| bench.caption(step, lang).unwrap().text);
+            let wrong = texts.into_iter().find(|text| id_pattern.is_match(text));
+            found.extend(wrong.map(|text| format!("{id}, step {step}: {text}")));
+        }
+    }
+    assert!(found.is_empty(), "{}", found.join("\n"));
 }
 
 /// The English captions of a scenario up to its point.

@@ -12,8 +12,9 @@ use super::request::{Export, PanelsWanted, Request, Source};
 use crate::scene::draw::{Frame, StageLayout};
 use crate::scene::export::{diagram, mermaid, prometheus, shiviz};
 use crate::scene::names::named_tables;
-use crate::scene::playback::{Playback, Tour};
+use crate::scene::playback::Tour;
 use crate::scene::player::Change;
+use crate::scene::player::presentation::Presentation;
 use crate::scene::registry::{self, Progress, Protocol};
 use crate::scene::settings;
 use crate::scene::source::{self, Rejected, Variation};
@@ -36,13 +37,15 @@ pub struct Host {
     pub(super) player: Option<Player>,
     /// The widget's last layout, which caches message routes.
     pub(super) layout: StageLayout,
-    /// The widget's beats. They outlast its searches, which move the player's cursor and put it back.
-    pub(super) playback: Playback,
+    /// What the widget plays.
+    pub(super) presentation: Presentation,
     /// The script that the run was opened from, and the seed that replaces its own.
     pub(super) script: Option<(String, Option<u64>)>,
     /// That script's stops and names.
     pub(super) guide: script::Guide,
     pub(super) tour: Option<Tour>,
+    /// The cursor position after which the widget leaves the stops out.
+    pub(super) tour_end: Option<u32>,
     /// What could be saved of what was refused last.
     salvaged: Option<Box<dyn Workbench>>,
     /// What is being opened.
@@ -68,10 +71,11 @@ impl Host {
             clock_ms,
             player: None,
             layout: StageLayout::default(),
-            playback: Playback::default(),
+            presentation: Presentation::default(),
             script: None,
             guide: script::Guide::default(),
             tour: None,
+            tour_end: None,
             salvaged: None,
             opening: None,
             openings: 0,
@@ -226,9 +230,14 @@ impl Host {
                 Ok(self.reply(&compared))
             }
             Request::Why { step, steps_max, with_cone, with_source, lang } => {
+                let has_captions = self.player()?.has_captions();
                 let bench = self.player()?.bench_mut();
                 let steps_max = steps_max.map_or(usize::MAX, |steps| steps as usize);
-                let why = bench.causes_within(step, lang, steps_max).map(|causes| Why {
+                let causes = match has_captions {
+                    true => bench.captioned_causes(step, lang, steps_max),
+                    false => bench.causes_within(step, lang, steps_max),
+                };
+                let why = causes.map(|causes| Why {
                     causes,
                     cone: with_cone.then(|| bench.cone(step)),
                     spots: with_source.then(|| bench.source(step)),
@@ -399,8 +408,8 @@ impl Host {
             None => player,
         });
         self.placements = Placements::default();
-        self.playback.reset();
-        (self.script, self.tour) = (None, None);
+        self.presentation = Presentation::default();
+        (self.script, self.tour, self.tour_end) = (None, None, None);
         self.guide = script::Guide::default();
         Opened { facts }
     }
@@ -466,8 +475,9 @@ pub(super) fn apply(player: &mut Player, command: Command, lang: Lang) -> Result
 
 fn told(player: &mut Player, with_tape: bool, lang: Lang) -> Told {
     let step = player.told_step();
+    let has_captions = player.has_captions();
     let bench = player.bench_mut();
-    let sentence = bench.sentence(step, lang);
+    let sentence = if has_captions { bench.caption(step, lang) } else { bench.sentence(step, lang) };
     Told { sentence, tape: with_tape.then(|| (bench.tape(lang), bench.deeds(lang))) }
 }
 

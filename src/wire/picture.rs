@@ -7,15 +7,18 @@ use super::plain::{Why, json};
 use super::reply::Wrong;
 use crate::protocol::NodeId;
 use crate::scene::draw::diagram::{Diagram, Extent, Filter, FlowQuery, Window, initial_rows};
+use crate::scene::draw::strip::Strip;
 use crate::scene::draw::svg::{Theme, document};
+use crate::scene::draw::track::track;
 use crate::scene::draw::{DisplayList, Layer, Scale, StageLayout, View};
 use crate::scene::ink::escape;
 use crate::scene::names::{name_lanes, named_tables};
 use crate::scene::parts::Parts;
-use crate::scene::playback::Playback;
+use crate::scene::playback::Tour;
+use crate::scene::player::presentation::Presentation;
 use crate::scene::script::Guide;
 use crate::scene::story::StoryRequest;
-use crate::scene::{Lang, Selection, Workbench, animation};
+use crate::scene::{Lang, Refusal, Selection, Workbench, animation};
 use crate::sim::{Address, EventId};
 
 /// A poster omits the keys of a layer with more path segments than this, so that it loads before the engine does.
@@ -38,6 +41,10 @@ enum Picture {
     Story,
     History,
     Guide,
+    Caption,
+    Command,
+    Track,
+    Strip,
     Animation,
 }
 
@@ -67,7 +74,7 @@ struct Request {
     /// The position of a table, from 0.
     #[serde(default)]
     table: u16,
-    /// The name of a key on the hash ring.
+    /// The name of a key on the hash ring, or the text of a command.
     #[serde(default)]
     key: String,
     /// The names of the parties and events to highlight.
@@ -98,24 +105,36 @@ struct Filters {
     clients: bool,
 }
 
+/// A tour's strip, with what its input needs. Distances are from its left side.
+#[derive(Serialize)]
+struct DrawnStrip {
+    list: DisplayList,
+    edges: Vec<f64>,
+    marker_x: f64,
+    result: String,
+}
+
 impl Host {
     /// Draws the run at its cursor. The request is JSON: `{"picture": "stage", "width": 700, "height": 500}`.
     /// A `stage` or `diagram` is returned as a display list in JSON, and a `poster` as SVG. A `table`, or the inspector
     /// of a `key` or `node`, is returned as JSON, and is `null` if there is none. `sliders` and `parts` are JSON lists, and `filters` a JSON object.
     /// A `story` is returned with its display lists as JSON. A `history` is a lab's reads and writes, or `null`.
-    /// A `guide` has the script's stops and names, and an `animation` an SVG with its size and timing.
+    /// A `command` is only checked. A `track` and a `strip` show the reader's place in a tour.
+    /// A `caption` is the step's sentence in the picture's words. A `guide` has the script's stops and names, and an `animation` an SVG with its size and timing.
     ///
     /// # Errors
     /// If the request is invalid or no run is open.
     #[doc(hidden)]
     pub fn draw_text(&mut self, request: &str, lang: Lang) -> Result<String, Why> {
         let request: Request = serde_json::from_str(request).map_err(|error| error.to_string())?;
-        let bench = self.player.as_mut().ok_or_else(|| Wrong::NoRun.to_string())?.bench_mut();
-        let sentence = bench.sentence(bench.cursor(), lang);
+        let player = self.player.as_mut().ok_or_else(|| Wrong::NoRun.to_string())?;
+        let bench = player.bench_mut();
+        let tour_view = |cursor| Some(self.presentation.tour.as_ref()?.view_without_marks(cursor, lang));
+        let sentence = bench.caption(bench.cursor(), lang);
         let acting = sentence.as_ref().and_then(|sentence| sentence.address);
         match request.picture {
             Picture::Stage => {
-                json(&stage(bench, &mut self.layout, &self.playback, &self.guide, request, acting, lang))
+                json(&stage(bench, &mut self.layout, &self.presentation, &self.guide, request, acting, lang))
             }
             Picture::Diagram => json(&diagram(bench, &request, acting, lang)),
             Picture::Table => {
@@ -143,12 +162,29 @@ impl Host {
                 let wanted = StoryRequest { step: request.step, shows_all: request.shows_all };
                 super::story::drawn(bench, wanted, request.width.into(), lang)
             }
-            Picture::Guide => json(&self.guide.in_language(lang)),
+            Picture::Guide => {
+                let guide = self.tour.as_ref().map_or(&self.guide, Tour::guide);
+                json(&guide.in_language(lang))
+            }
+            Picture::Track => json(&tour_view(bench.cursor()).map(|view| track(&view, request.width.into()))),
+            Picture::Strip => {
+                let view = tour_view(bench.cursor()).and_then(|view| view.strip);
+                json(&view.map(|view| {
+                    let strip = Strip::new(&view, request.width.into());
+                    let (list, edges) = (strip.list(), strip.edges().to_vec());
+                    DrawnStrip { list, edges, marker_x: strip.marker_x(), result: view.result(lang) }
+                }))
+            }
+            Picture::Command => match bench.check_command(&request.key, lang) {
+                Err(Refusal::Text(hint)) => Err(hint),
+                _ => json(&()),
+            },
+            Picture::Caption => json(&sentence),
             Picture::Animation => {
                 let steps = request.from.unwrap_or(bench.nodes().into())..bench.cursor();
                 let height = Some(request.height).filter(|height| *height > 0);
                 let request = animation::Request { width: request.width, height, steps, lang };
-                json(&animation::animate(bench, &self.guide, &request)?)
+                json(&animation::animate(&mut player.runs_mut(), self.tour.as_ref(), &request)?)
             }
             Picture::History => json(&bench.accesses()),
             Picture::Sliders => json(&bench.frame(lang).annotations.sliders()),
@@ -160,7 +196,7 @@ impl Host {
             Picture::Poster => {
                 let description = sentence.map(|sentence| sentence.text).unwrap_or_default();
                 Ok(poster(
-                    stage(bench, &mut self.layout, &self.playback, &self.guide, request, acting, lang),
+                    stage(bench, &mut self.layout, &self.presentation, &self.guide, request, acting, lang),
                     &description,
                 ))
             }
@@ -171,13 +207,15 @@ impl Host {
 fn stage(
     bench: &dyn Workbench,
     layout: &mut StageLayout,
-    playback: &Playback,
+    Presentation { tour, playback, .. }: &Presentation,
     guide: &Guide,
     request: Request,
     acting: Option<Address>,
     lang: Lang,
 ) -> DisplayList {
-    let mut frame = request.parts.map_or_else(|| bench.frame(lang), |parts| bench.frame_with(&parts, lang));
+    let stop = tour.as_ref().and_then(Tour::stop);
+    let parts = stop.and_then(Parts::of_stop).or(request.parts);
+    let mut frame = parts.map_or_else(|| bench.frame(lang), |parts| bench.frame_with(&parts, lang));
     if request.in_beat {
         playback.animate(&mut frame, bench.cursor());
     }
@@ -192,11 +230,12 @@ fn stage(
     view.composed = request.composed.unwrap_or(request.height >= PICTURE_HEIGHT_MIN);
     view.draws_headline = true;
     view.has_controls = request.has_controls;
+    view.keeps_machines_clear = stop.is_some();
     view.highlighted = pointed.map(|party| party.address).collect();
     let node = request.selected.map(|node| Selection::Party(Address::Node(node)));
     view.selection = node.or(request.message.map(Selection::Message)).or(request.event.map(Selection::Step));
     // Both rings have the accent colour, and the author's choice must be unambiguous.
-    let is_at_stop = guide.stops.iter().any(|stop| stop.step == bench.cursor());
+    let is_at_stop = stop.into_iter().chain(&guide.stops).any(|stop| stop.step == bench.cursor());
     view.acting = acting.filter(|_| view.highlighted.is_empty() && !is_at_stop);
     view.pointed_events = request.pointed;
     view.known_revisions = request.revisions;

@@ -83,6 +83,7 @@ impl Host {
     /// result of each expectation, and the error if there is one.
     pub fn script_json(&self, text: &str, lang: Lang) -> String {
         let report = run_script(self.protocols, text, None, lang);
+        let hints = report.all_hints(lang);
         let (link, steps) = report.run.map_or((None, 0), |run| (Some(run.link()), run.cursor()));
         let (protocol, expectations) = (report.protocol, report.expectations);
         let (warnings, error) = (report.warnings, report.error);
@@ -92,7 +93,7 @@ impl Host {
             protocol,
             expectations,
             warnings,
-            hints: report.hints,
+            hints,
             stops: report.guide.in_language(lang).stops,
             error,
         })

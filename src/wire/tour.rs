@@ -3,6 +3,7 @@
 use serde::{Deserialize, Serialize};
 
 use super::host::Host;
+use crate::scene::playback::Tour;
 use crate::scene::player::Change;
 use crate::scene::{Command, Lang, Player, registry, source};
 
@@ -30,9 +31,15 @@ pub enum TourPlace {
 }
 
 impl Host {
+    /// The script's tour, or its part up to a figure's `end`.
+    pub(super) fn whole_tour(&self) -> Option<Tour> {
+        let tour = self.tour.as_ref()?;
+        self.tour_end.map_or_else(|| Some(tour.clone()), |end| tour.until(end))
+    }
+
     /// Nothing changes if there is no such place.
     pub(super) fn resume_tour(&mut self, place: TourPlace, lang: Lang) -> Option<Change> {
-        let (tour, player) = (self.tour.clone()?, self.player.as_mut()?);
+        let (tour, player) = (self.whole_tour()?, self.player.as_mut()?);
         match place {
             // The script's own runs are still open.
             TourPlace::Stop(stop) if player.tour().is_none_or(|tour| tour.fork().is_none()) => {

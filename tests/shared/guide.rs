@@ -2,7 +2,7 @@
 
 use lamplight_lang::Lang;
 use lamplight_protocol::NodeId;
-use lamplight_scene::animation::{Request, animate};
+use lamplight_scene::animation::Request;
 use lamplight_scene::registry::run_script;
 use lamplight_scene::script::Report;
 use lamplight_sim::Address;
@@ -77,13 +77,39 @@ fn mistakes_are_reported_at_their_line() {
 
 #[test]
 fn an_animation_has_the_names_and_captions_as_text() {
-    let report = run(STORY);
-    let mut bench = report.run.unwrap();
+    let mut report = run(STORY);
+    let mut bench = report.run.take().unwrap();
     bench.seek(5);
     let request = Request { width: 720, height: None, steps: 0..0, lang: Lang::En };
-    let animation = animate(bench.as_mut(), &report.guide, &request).unwrap();
+    let animation = report.animate(bench.as_mut(), &request).unwrap();
     assert!(animation.svg.contains(">db-east<") && !animation.svg.contains("n1"));
     assert!(animation.svg.contains("&lt;b&gt;") && !animation.svg.contains("<b>"));
     assert_eq!(animation.stills_ms.len(), 2);
     assert_eq!(bench.cursor(), 5);
+}
+
+#[test]
+fn an_animation_plays_every_run_of_a_script() {
+    let mut report =
+        run("protocol raft\nnodes 3\n---\nsay \"First run.\"\n---\ncrash n3\nsay \"Second run.\"");
+    let mut first = report.run.take().unwrap();
+    let request = Request { width: 720, height: None, steps: 0..0, lang: Lang::En };
+    let animation = report.animate(first.as_mut(), &request).unwrap();
+    assert_eq!(animation.description, "First run. Second run.");
+    assert!(animation.svg.contains("crashed"));
+}
+
+#[test]
+fn the_author_is_told_of_steps_after_which_no_outcome_holds() {
+    let script = |condition: &str| {
+        let stops =
+            "protocol raft\nnodes 3\nsay \"Start.\"\nwait 1s\nc1 put a 1\nchapter \"Write\"\nsay \"Sent.\"";
+        format!(
+            "{stops}\nwait until c1 was answered\nsay \"Done.\"\nwhatif \"And then?\"\ncrash n1\noutcome \"down\" {condition}\nend"
+        )
+    };
+    let hint =
+        |condition| run(&script(condition)).all_hints(Lang::En).into_iter().find(|it| it.contains("whatif"));
+    assert_eq!(hint("n1 is down"), None);
+    assert!(hint("n2 is down").unwrap().starts_with("Line 10: no `outcome` holds after "));
 }

@@ -7,7 +7,7 @@ use pulldown_cmark::{CodeBlockKind, Event, Options, Parser, Tag, TagEnd};
 
 use super::{Figure, Poster, find};
 use crate::lang::Lang;
-use crate::scene::animation::{Request, WIDTH, animate};
+use crate::scene::animation::{Request, WIDTH};
 use crate::scene::ink::escape;
 use crate::scene::registry::{PROTOCOLS, run_script};
 use crate::scene::script::protocol_of;
@@ -90,8 +90,8 @@ impl Figure {
         let Some(script) = self.file.as_deref().filter(|file| protocol_of(file).is_some()) else {
             return Ok(still);
         };
-        let report = run_script(PROTOCOLS, script, seed, Lang::En);
-        let has_stops = !report.guide.stops.is_empty();
+        let mut report = run_script(PROTOCOLS, script, seed, Lang::En);
+        let has_stops = report.tour.is_some();
         let is_strict = has_stops || self.is_fence || self.get("src").is_some();
         if let Some(failed) = report.expectations.iter().find(|expectation| is_strict && !expectation.holds) {
             return Err(failed.message.clone());
@@ -99,8 +99,9 @@ impl Figure {
         let request = Request { width: WIDTH, height: None, steps: 0..0, lang };
         let animation = report
             .run
+            .take()
             .filter(|_| has_stops)
-            .and_then(|mut run| animate(run.as_mut(), &report.guide, &request).ok());
+            .and_then(|mut run| report.animate(run.as_mut(), &request).ok());
         Ok(match animation {
             Some(animation) => Poster { svg: animation.svg, text: animation.description, ..still },
             None => still,

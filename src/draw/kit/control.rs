@@ -15,7 +15,7 @@ pub struct Control {
     pub client: ClientId,
     /// What it holds until the reader types.
     pub suggestion: String,
-    /// The cursor position at which the script sends that itself, if it does.
-    pub scripted_step: Option<u32>,
+    /// Whether a workload runs, which a command must end.
+    pub stops_load: bool,
     pub argument: Option<Argument>,
 }

@@ -34,7 +34,7 @@ pub struct WhatIf {
     pub own_stop: usize,
     /// Adjacent `outcome` lines form a row, in which the first that holds counts.
     pub rows: Vec<Vec<Verdict>>,
-    pub(super) line: u32,
+    pub line: u32,
     steps: Vec<Step>,
 }
 

@@ -17,7 +17,7 @@ pub(crate) mod still;
 mod strip;
 pub(crate) mod tour;
 mod waves;
-mod words;
+pub(crate) mod words;
 
 use std::ops::Range;
 
@@ -291,7 +291,7 @@ impl Playback {
     fn caption(&self, bench: &mut dyn Workbench) -> Caption {
         let lang = self.manner.lang;
         self.shot().map(|shot| shot.caption).unwrap_or_else(|| {
-            let sentence = bench.sentence(bench.cursor(), lang).map(|sentence| sentence.text);
+            let sentence = bench.caption(bench.cursor(), lang).map(|sentence| sentence.text);
             let action = sentence.unwrap_or_else(|| say!(lang, "The nodes start.", "节点启动。"));
             Caption { action, outcome: String::new() }
         })

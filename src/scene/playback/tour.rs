@@ -30,6 +30,8 @@ pub struct Tour {
     held_us: u64,
     /// The cursor position at which the reader has left the script.
     fork: Option<u32>,
+    /// Whether the first stop follows the last.
+    pub(crate) loops: bool,
 }
 
 impl Tour {
@@ -44,6 +46,7 @@ impl Tour {
             played_us: 0,
             held_us: 0,
             fork: None,
+            loops: false,
         };
         (!guide.stops.is_empty()).then(tour)
     }
@@ -52,11 +55,39 @@ impl Tour {
         Tour { forks, ..self }
     }
 
+    /// The tour of the first run's stops up to a cursor position. `None` if there is none.
+    pub fn until(&self, end: u32) -> Option<Tour> {
+        let mut guide = Guide::clone(&self.guide);
+        guide.stops.retain(|stop| stop.run == 0 && stop.step <= end);
+        guide.chapters.retain(|chapter| chapter.first_stop < guide.stops.len());
+        let forks =
+            self.forks.clone().filter(|(first, forks)| first + forks.block.to_stop < guide.stops.len());
+        Some(Tour::new(&guide)?.with_forks(forks))
+    }
+
+    /// The stops and chapters of all runs.
+    pub fn guide(&self) -> &Guide {
+        &self.guide
+    }
+
+    /// Runs the forks of its `whatif`, and says what is wrong with their results.
+    pub(crate) fn strip_hint(&self, lang: Lang) -> Option<String> {
+        self.forks.as_ref()?.1.hint(lang)
+    }
+
+    /// Every sentence of the author that may be shown, without emphasis.
+    pub fn captions(&self, lang: Lang) -> Vec<String> {
+        let verdicts = self.forks.iter().flat_map(|(_, forks)| forks.block.rows.iter().flatten());
+        let explanations = verdicts.filter_map(|verdict| Some(verdict.explanation.as_ref()?.get(lang)));
+        let texts = self.guide.stops.iter().map(|stop| stop.text_in(lang)).chain(explanations);
+        texts.map(|text| self.guide.pieces(text).concat()).collect()
+    }
+
     pub fn index(&self) -> usize {
         self.index
     }
 
-    pub(crate) fn stop(&self) -> Option<&Stop> {
+    pub fn stop(&self) -> Option<&Stop> {
         self.guide.stops.get(self.index)
     }
 
@@ -70,6 +101,16 @@ impl Tour {
 
     pub(crate) fn is_at_end(&self) -> bool {
         !self.is_ahead && self.index == self.last()
+    }
+
+    /// Whether nothing is left to play.
+    pub(crate) fn is_over(&self) -> bool {
+        self.is_at_end() && !self.loops
+    }
+
+    /// The cursor position of the last stop in the run that is shown.
+    pub fn last_step(&self) -> u32 {
+        self.own_stops().last().map_or(0, |(_, stop)| stop.step)
     }
 
     pub fn fork(&self) -> Option<u32> {
@@ -154,7 +195,8 @@ impl Tour {
     /// How much longer the stop must stay. A reader who watches the messages has read only a part of the caption.
     pub(crate) fn unread_us(&self, lang: Lang) -> u64 {
         let reading_us = self.stop().map_or(0, |stop| reading_us(stop.text_in(lang)));
-        reading_us.saturating_sub(self.played_us / 2).max(STOP_US).saturating_sub(self.held_us)
+        let pause_us = if self.index == self.last() { STOP_US } else { 0 };
+        (reading_us.saturating_sub(self.played_us / 2).max(STOP_US) + pause_us).saturating_sub(self.held_us)
     }
 
     /// Finds the stop that a cursor position leads to. Beyond the last one, the script says nothing.
@@ -219,6 +261,11 @@ impl Tour {
             return leg.end;
         }
         leg.start + (leg.end - leg.start) * (u32::from(position) - from) / (to - from).max(1)
+    }
+
+    /// For a host that does not draw the reader's interventions on the track.
+    pub fn view_without_marks(&self, cursor: u32, lang: Lang) -> TourView {
+        self.view(cursor, self.fork.map(|step| Fork { step, marks: Vec::new() }), lang)
     }
 
     /// `fork` is that of [`Tour::fork`], with its marks.

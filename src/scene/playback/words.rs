@@ -5,6 +5,7 @@ use super::log::{Change, Narrator};
 use super::traffic::TokenLabel;
 use super::{Parties, actions, still};
 use crate::detail::Detail;
+use crate::model::Sentence;
 use crate::names::{self, Names, Naming, RunNames, WithArticles, phrase};
 use crate::narration;
 use crate::sim::step::{Body, Envelope, Event};
@@ -86,14 +87,8 @@ impl<P: Portray> Words<P> {
     fn intervention(&self, mut act: InterventionOf<P>, step: u32, lang: Lang) -> String {
         let roles = self.names(lang);
         let names = WithArticles(&roles);
-        if let Some(event) = act.event() {
-            let before = self.recording.at(step);
-            let message = before.queue().get(event).and_then(|entry| match &entry.event {
-                Event::Message(envelope) => Some((still::label(envelope, before.setup(), &roles), envelope)),
-                _ => None,
-            });
-            let message = message.as_ref().map(|(label, it)| (label.name.as_str(), it.from, it.to));
-            return telling::event_act::<P>(&act, message, &names);
+        if let Some(text) = event_intervention(&self.recording, &act, step, &roles) {
+            return text;
         }
         if let Intervention::Restart { node } = act
             && self
@@ -207,6 +202,38 @@ impl<P: Portray> Narrator for Words<P> {
     fn write(&self, lang: Lang, write: &dyn Fn(&dyn Names) -> String) -> String {
         names::sentence(&self.names(lang), write)
     }
+}
+
+/// The whole narration of a step, in the words of the picture.
+pub(crate) fn caption<P: Portray>(
+    recording: &Recording<P>,
+    detail: &Detail<P>,
+    names: &RunNames,
+) -> Sentence {
+    let names = names.for_picture();
+    let sentence = telling::named_sentence(detail, &WithArticles(&names));
+    let on_event = match &detail.happening {
+        Happening::Intervention { act, .. } => event_intervention(recording, act, detail.index, &names),
+        _ => None,
+    };
+    Sentence { text: on_event.unwrap_or(sentence.text), ..sentence }
+}
+
+/// Names the message that an intervention acts on, in place of its number. `None` if it acts on something else.
+fn event_intervention<P: Portray>(
+    recording: &Recording<P>,
+    act: &InterventionOf<P>,
+    step: u32,
+    names: &RunNames,
+) -> Option<String> {
+    let event = act.event()?;
+    let before = recording.at(step);
+    let message = before.queue().get(event).and_then(|entry| match &entry.event {
+        Event::Message(envelope) => Some((still::label(envelope, before.setup(), names), envelope)),
+        _ => None,
+    });
+    let message = message.as_ref().map(|(label, it)| (label.name.as_str(), it.from, it.to));
+    Some(telling::event_act::<P>(act, message, &WithArticles(names)))
 }
 
 /// Groups the flights that have the same cue. It is not generic, so that it is compiled once.

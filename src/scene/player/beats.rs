@@ -7,7 +7,7 @@ use crate::parts::Parts;
 use crate::playback::traffic::Bookmark;
 use crate::playback::{Advance, Goal, Manner, Pace, Tour};
 use crate::sim::Problem;
-use crate::workbench::Layouts;
+use crate::workbench::{Layouts, Refusal};
 
 /// How many presses of Next can be undone exactly. Before those, Back goes to the end of the previous beat.
 const TRAIL_MAX: usize = 200;
@@ -28,6 +28,12 @@ impl Player {
         if std::mem::replace(&mut self.beats, lang) != lang {
             self.leave_beat();
         }
+    }
+
+    /// Whether it plays in beats, so that its sentences stand below a picture.
+    #[doc(hidden)]
+    pub fn has_captions(&self) -> bool {
+        self.beats.is_some()
     }
 
     /// Makes the beats lead from the cursor to this step, and stop there. A seek or an intervention cancels that.
@@ -134,6 +140,17 @@ impl Player {
             action,
             Action::Heal | Action::Mend { .. } | Action::Partition { .. } | Action::Restart { .. }
         ) && self.playback.shot().is_some_and(|shot| shot.has_unrecorded_loss)
+    }
+
+    /// A workload would use the reader's client too, so their command ends it.
+    pub(super) fn stop_load_for(&mut self, action: &Action, lang: Lang) -> Result<(), Refusal> {
+        let Action::Command { client, command } = action else { return Ok(()) };
+        let has_load = self.beats.is_some() && self.bench.conditions().workload.is_some();
+        if !has_load || client.0 >= self.bench.clients() {
+            return Ok(());
+        }
+        self.bench.check_command(command, lang)?;
+        self.bench.act(Action::Workload { workload: None }, lang)
     }
 
     pub(super) fn manner(&self) -> Manner {

@@ -26,6 +26,17 @@ impl Player {
         self.run = 0;
     }
 
+    /// All runs of the script, in their order.
+    #[doc(hidden)]
+    pub fn runs_mut(&mut self) -> Vec<&mut dyn Workbench> {
+        let mut runs: Vec<&mut dyn Workbench> = Vec::new();
+        let mut others = Vec::from_iter(self.other_runs.iter_mut());
+        others.sort_by_key(|(run, _)| *run);
+        runs.extend(others.into_iter().map(|(_, bench)| bench.as_mut() as &mut dyn Workbench));
+        runs.insert(self.run.min(runs.len()), self.bench.as_mut());
+        runs
+    }
+
     /// Shows another run of the same cluster, and keeps the reader's settings.
     #[doc(hidden)]
     pub fn replace_run(&mut self, bench: Box<dyn Workbench>) -> Change {
@@ -91,7 +102,8 @@ impl Player {
         self.tour.as_ref().filter(|tour| tour.fork().is_none() && self.beats.is_some())
     }
 
-    pub(super) fn tour_view(&self, lang: Lang) -> Option<TourView> {
+    #[doc(hidden)]
+    pub fn tour_view(&self, lang: Lang) -> Option<TourView> {
         let tour = self.tour.as_ref()?;
         let fork = tour.fork().map(|step| Fork { step, marks: self.bench.fork_marks(step, lang) });
         let mut view = tour.view(self.bench.cursor(), fork, lang);
@@ -116,9 +128,7 @@ impl Player {
             }
             // A reader who presses Play has read the caption, and expects something to move.
             Command::Play | Command::PlayPause if is_still && !tour.is_ahead() => {
-                let change = if tour.is_at_end() { self.jump_to_stop(0) } else { self.set_out() };
-                self.motion = Motion::Playing;
-                return Some(change);
+                return Some(self.play_on());
             }
             Command::Act(action) if self.is_next_in_script(action) => {
                 self.tour.as_mut()?.skip_to_next_leg();
@@ -157,6 +167,17 @@ impl Player {
         change
     }
 
+    /// Leaves a stop, and keeps playing. After the last one comes the first.
+    fn play_on(&mut self) -> Change {
+        if !self.touring().is_some_and(Tour::is_at_end) {
+            self.motion = Motion::Playing;
+            return self.set_out();
+        }
+        let change = self.jump_to_stop(0);
+        self.motion = Motion::Playing;
+        change
+    }
+
     /// Starts the way to the next stop, or shows that at once if nothing would move.
     fn set_out(&mut self) -> Change {
         let Some(tour) = &mut self.tour else { return Change::default() };
@@ -172,7 +193,7 @@ impl Player {
     fn arrive(&mut self) -> Change {
         let Some(tour) = &mut self.tour else { return Change::default() };
         tour.arrive();
-        let (step, plays_on) = (tour.leg().end, self.motion == Motion::Playing && !tour.is_at_end());
+        let (step, plays_on) = (tour.leg().end, self.motion == Motion::Playing && !tour.is_over());
         let change = self.show_still(step);
         self.motion = if plays_on { Motion::Playing } else { Motion::Still };
         change
@@ -198,7 +219,11 @@ impl Player {
         tour.pass(screen_us);
         if !tour.is_ahead() {
             let is_read = tour.unread_us(self.beats.unwrap_or_default()) == 0;
-            return if is_read { self.set_out() } else { Change::default() };
+            return match (tour.is_over(), is_read) {
+                (true, _) => self.arrive(),
+                (false, true) => self.play_on(),
+                (false, false) => Change::default(),
+            };
         }
         if !self.glides {
             return self.arrive();

@@ -20,6 +20,7 @@ use serde::de::DeserializeOwned;
 
 pub(crate) use self::machine::{schedule, start};
 pub(crate) use self::what_if::Forks;
+use crate::animation::{Animation, Request, animate};
 use crate::lang::Lang;
 use crate::parts::Parts;
 use crate::playback::Tour;
@@ -61,6 +62,22 @@ pub struct Report {
     /// The runs after each `---`.
     #[doc(hidden)]
     pub later_runs: Vec<Box<dyn Workbench>>,
+}
+
+impl Report {
+    /// Its hints, and those about its `whatif`, for which this runs every fork.
+    #[doc(hidden)]
+    pub fn all_hints(&self, lang: Lang) -> Vec<String> {
+        self.hints.iter().cloned().chain(self.tour.as_ref().and_then(|tour| tour.strip_hint(lang))).collect()
+    }
+
+    /// Animates all runs of the script. The caller has taken the first one out.
+    #[doc(hidden)]
+    pub fn animate(&mut self, first: &mut dyn Workbench, request: &Request) -> Result<Animation, String> {
+        let mut runs: Vec<&mut dyn Workbench> = vec![first];
+        runs.extend(self.later_runs.iter_mut().map(|run| run.as_mut() as &mut dyn Workbench));
+        animate(&mut runs, self.tour.as_ref(), request)
+    }
 }
 
 /// Runs a script for one of these protocols.

@@ -6,6 +6,7 @@ use lamplight_scenario::script::{Guide, Trial, VerdictId, WhatIf};
 
 use super::machine::Started;
 use crate::lang::Lang;
+use crate::say;
 use crate::workbench::Workbench;
 
 /// A verdict, and the cursor position on a fork at which it is found.
@@ -38,6 +39,19 @@ impl Forks {
     /// They are computed when they are first needed, because only a tour shows them.
     pub(crate) fn verdicts(&self) -> &[Vec<VerdictId>] {
         self.verdicts.get_or_init(|| self.cursors.clone().map(|cursor| self.judge(cursor)).collect())
+    }
+
+    /// Tells the author if some forks end without a verdict, which leaves a hole in the strip.
+    pub(crate) fn hint(&self, lang: Lang) -> Option<String> {
+        let cells = self.cursors.clone().zip(self.verdicts());
+        let undecided = Vec::from_iter(cells.filter(|(_, verdicts)| verdicts.is_empty()));
+        let ((first, _), count) = (undecided.first()?, undecided.len());
+        let (line, all) = (self.block.line, self.verdicts().len());
+        Some(say!(
+            lang,
+            "Line {line}: no `outcome` holds after {count} of the {all} steps that this `whatif` covers, first after step {first}. Add an outcome, or wait longer before them.",
+            "第 {line} 行：这个 `whatif` 覆盖 {all} 步，其中 {count} 步之后没有任何 `outcome` 成立，最早是第 {first} 步。请增加一个 outcome，或在它们之前等待更久。"
+        ))
     }
 
     /// A row has a verdict only if every alternative has one there. An alternative that is impossible has none.

@@ -637,12 +637,15 @@ impl Page {
 
     /// The same, in the present entry of the browser's history or in a new one.
     pub(super) async fn save_at(&mut self, entry: Entry) {
-        let Some(run) = &self.run else { return };
-        // A link that could not be read stays in the address until the reader has decided.
-        if run.is_playing() || self.failure.is_some() {
-            return;
+        if self.run.as_ref().is_some_and(|run| !run.is_playing()) {
+            self.write_address(entry).await;
         }
-        let run = Rc::clone(run);
+    }
+
+    /// The same, even while the run plays.
+    pub(super) async fn write_address(&mut self, entry: Entry) {
+        // A link that could not be read stays in the address until the reader has decided.
+        let Some(run) = self.run.clone().filter(|_| self.failure.is_none()) else { return };
         if !self.keep_link(&run).await {
             return;
         }

@@ -353,6 +353,10 @@ impl Page {
                     // Undo must be offered at once, although the effect plays.
                     self.shot.refresh_sentence(&run, lang).await;
                 }
+                if intervenes && self.tour.is_some() {
+                    // A reload would otherwise return to the tour's stop.
+                    self.write_address(super::Entry::Same).await;
+                }
                 if changes_branch {
                     // Without its interventions, a run leads to the scenario's point again.
                     let _ = run

@@ -153,6 +153,58 @@ test("the offered command continues the story, and another one leaves it with a 
   expect(notices).toEqual({ before: [], after: ["An intervention has left the script. The rest of it will not run."] });
 });
 
+test("a figure plays a whole tour: its chapters, its later runs and its strip", { tag: "@journey" }, async ({ page }) => {
+  await page.emulateMedia({ reducedMotion: "reduce" });
+  await openMarkup(page, `${LOADER}<lamplight-cluster src="tours/two-phase-commit.lamp" controls="faults"></lamplight-cluster>`);
+  const figure = page.locator("lamplight-cluster");
+  await placeOf(figure);
+  const { height } = await figure.boundingBox();
+  const caption = page.locator(".captions > :last-child");
+  await expect(caption.locator("strong")).toContainText("without two-phase commit");
+  const track = figure.getByRole("slider", { name: "Position in the run" });
+  await expect(track).toHaveAttribute("aria-valuetext", /^The problem Stop 1 of/);
+  await dragSlider(track, 0.6, "mouse");
+  await expect(figure.locator("[part=stage]")).toContainText("Phase 2");
+
+  const strip = figure.getByRole("slider", { name: "What if the coordinator crashes here?" });
+  await strip.press("ArrowRight");
+  await expect(strip).toHaveAttribute("aria-valuetext", /^Step 1 of \d+: aborts/);
+  await dragSlider(strip, 0.55, "touch");
+  await expect(strip).toHaveAttribute("aria-valuetext", /blocked until it returns/);
+  await expect(caption).toContainText("keep its lock");
+  expect((await figure.boundingBox()).height).toBe(height);
+  await expectNoAxeViolations(page, "lamplight-cluster");
+
+  // Undo returns to the strip's fork, and the way back to the story.
+  await figure.evaluate((it) => it.intervene({ crash: { node: 1 } }));
+  await button(page, "Undo").click();
+  await expect(strip).toHaveAttribute("aria-valuetext", /blocked until it returns/);
+  await button(page, "Back to the story").press("Enter");
+  await expect(strip).toHaveAttribute("aria-valuetext", "No fault yet");
+  await expect(button(page, "Next")).toBeFocused();
+  await track.press("Home");
+  await expect(caption).toContainText("without two-phase commit");
+  await expect(figure.locator("[part=stage]")).not.toContainText("Phase 2");
+});
+
+test("a command ends a figure's workload, unless it is invalid, and its response stays", async ({ page }) => {
+  await page.setViewportSize({ width: 1100, height: 900 });
+  await openMarkup(page, `${LOADER}<lamplight-cluster scenario="raft/calm" start="200" controls="faults" speed="20"></lamplight-cluster>`);
+  const figure = page.locator("lamplight-cluster");
+  const [box, stage] = [page.getByRole("textbox", { name: "Your command" }), figure.locator("[part=stage]")];
+  await box.fill("put");
+  await box.press("Enter");
+  await expect(figure.locator("[part=sentence]")).toContainText("Enter one of");
+  await expect(box).toHaveValue("put");
+  await expect(stage).toContainText("stops the load");
+  await box.fill("put x <b>");
+  await box.press("Enter");
+  await expect(stage).toContainText("→ done", { timeout: 20_000 });
+  await expect(box).toHaveValue("get x");
+  await box.press("Enter");
+  await expect(stage).toContainText("→ <b>", { timeout: 20_000 });
+});
+
 test("reveal.js goes through the stops in the order of the slide's fragments, and then moves on", async ({ page }) => {
   await page.route("**/reveal.{mjs,css}", (route) => route.fulfill({ path: hostFile(`node_modules/reveal.js/dist/${route.request().url().split("/").at(-1)}`) }));
   await openMarkup(page, `${LOADER}<link rel="stylesheet" href="reveal.css"><div class="reveal"><div class="slides">

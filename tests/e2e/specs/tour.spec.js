@@ -215,3 +215,29 @@ test.describe("on a phone", () => {
     await expectNoAxeViolations(page);
   });
 });
+
+test("in a scenario with a workload, the reader's command ends that, and its response stays", async ({ page }) => {
+  await openPage(page, "./#raft/calm?step=200");
+  await expect(stage(page)).toContainText("stops the load");
+  await send(page, "put x hello");
+  await expect(stage(page)).toContainText("waiting…");
+  await page.locator(".headline").click();
+  await expect(async () => {
+    await page.keyboard.press("ArrowRight");
+    await settled(page);
+    await expect(stage(page)).toContainText("→ done", { timeout: 100 });
+  }).toPass({ intervals: [0] });
+  await expect(page.locator(".command-box input")).toHaveValue("get x");
+});
+
+test("a reload keeps a fork that is still playing", async ({ page }) => {
+  await page.emulateMedia({ reducedMotion: "no-preference" });
+  await openPage(page, "./?tour=raft&stop=9");
+  await page.locator(".command-box input").fill("put y 2");
+  await page.locator(".command-box input").press("Enter");
+  await expect(page).toHaveURL(/fork=\d+/);
+  await expect(button(page, "Pause")).toBeVisible();
+  await page.reload();
+  await expect(stage(page)).toContainText("put y 2");
+  await expect(button(page, "Back to the tour")).toBeVisible();
+});

@@ -65,6 +65,10 @@ pub struct Picture {
     #[serde(default)]
     #[doc(hidden)]
     pub omits_absent_marks: bool,
+    /// The reader's box, if no card has it. A host with controls shows it below the parts, if they leave room.
+    #[serde(default)]
+    #[doc(hidden)]
+    pub command_row: Option<CommandBox>,
 }
 
 /// The most important true fact about the moment.
@@ -87,6 +91,7 @@ impl Picture {
             links: Vec::new(),
             channels: Vec::new(),
             regions: Vec::new(),
+            command_row: None,
             faults: Vec::new(),
             bug: None,
             omits_absent_marks: false,
@@ -355,6 +360,12 @@ impl Block {
     #[doc(hidden)]
     pub fn with_controls_or(self, passive: Block) -> Block {
         Block::alternatives([(self, Shown::Interactive), (passive, Shown::Passive)])
+    }
+
+    /// Whether it was made by [`Block::with_controls_or`].
+    #[doc(hidden)]
+    pub fn has_controls(&self) -> bool {
+        matches!(&self.part, Part::Column(blocks) if blocks.iter().any(|it| it.shown == Shown::Interactive))
     }
 
     /// One arrangement for a figure in a page, and another for a phone or a low stage.

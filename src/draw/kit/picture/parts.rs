@@ -104,11 +104,11 @@ impl Card {
 pub struct CommandBox {
     pub client: crate::protocol::ClientId,
     pub suggestion: String,
-    /// The cursor position at which the script sends that itself, if it does.
-    pub scripted_step: Option<u32>,
     /// If it is set, the box holds only this part of a command.
     pub argument: Option<Argument>,
     pub shows_response: bool,
+    /// Whether a workload runs, which a command ends.
+    pub stops_load: bool,
     pub command: String,
     pub response: String,
     pub tone: Tone,

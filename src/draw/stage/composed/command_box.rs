@@ -1,11 +1,12 @@
 //! The reader's command box, and below it their last command with its response.
 
 use super::rect::{Extent, Rect};
-use super::sheet::{LINE, Sheet, TEXT, line};
+use super::sheet::{BOLD, LINE, Sheet, TEXT, line};
 use crate::kit::control::Control;
 use crate::kit::picture::CommandBox;
 use crate::list::{Anchor, Font};
 use crate::palette::Paint;
+use crate::say;
 
 const BOX_HEIGHT: f64 = 44.0;
 const RESPONSE: Font = Font::bold(16.0);
@@ -15,6 +16,24 @@ const GAP: f64 = 6.0;
 const ONE_ROW_MIN: f64 = 280.0;
 /// The same for a box that holds one word.
 const ARGUMENT_ONE_ROW_MIN: f64 = 200.0;
+
+/// The row below a picture that has no box of its own.
+pub(super) const ROW_HEIGHT: f64 = BOX_HEIGHT + GAP;
+const ROW_WIDTH_MAX: f64 = 680.0;
+/// A narrower row does not name the client.
+const TITLE_MIN: f64 = 480.0;
+
+pub(super) fn draw_row(sheet: &mut Sheet<'_>, part: &CommandBox, rect: Rect) {
+    let mut row = Rect::new(rect.x, rect.y + GAP, rect.width.min(ROW_WIDTH_MAX), BOX_HEIGHT);
+    if row.width >= TITLE_MIN {
+        let name = sheet.given_name(&[part.client.into()]).map(|name| name.text.clone());
+        let client = name.unwrap_or_else(|| part.client.to_string());
+        let title = BOLD.fit(&say!(sheet.view.lang, "You ({client})", "你（{client}）"), 0.25 * row.width);
+        let place = row.take_left(BOLD.width(&title) + 2.0 * GAP);
+        sheet.push(line((place.x, place.center().1), title, BOLD, Anchor::Start).class("value"));
+    }
+    draw(sheet, part, row);
+}
 
 fn is_one_row(part: &CommandBox, width: f64) -> bool {
     width >= if part.argument.is_some() { ARGUMENT_ONE_ROW_MIN } else { ONE_ROW_MIN }
@@ -38,7 +57,7 @@ pub(super) fn draw(sheet: &mut Sheet<'_>, part: &CommandBox, mut rect: Rect) {
         size: (width, BOX_HEIGHT),
         client: part.client,
         suggestion: part.suggestion.clone(),
-        scripted_step: part.scripted_step,
+        stops_load: part.stops_load,
         argument: part.argument.clone(),
     });
     if !part.shows_response {

@@ -235,7 +235,7 @@ fn eras(sheet: &Sheet<'_>, places: u8) -> Item {
         let place = rest.take_left(total / latest.len() as f64).inset(0.5, 0.0);
         items.push(tiles::painted(place.item(3.0), Fill::Filled, Tone::Era(*era)));
         if let Some(name) = whole(name, TEXT, place.width).filter(|name| !name.is_empty()) {
-            items.push(line(place.center(), name, TEXT, Anchor::Middle));
+            items.push(line(place.center(), name, TEXT, Anchor::Middle).fill(tiles::ON_ERA));
         }
     }
     Item::group(items)

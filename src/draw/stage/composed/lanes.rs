@@ -343,7 +343,17 @@ fn contents(
     for (at, tile) in lane.tiles.iter().enumerate().filter(|(at, _)| columns.visible.contains(at)) {
         let place =
             Rect::new(columns.edge(at), rect.y, columns.pitch, rect.height).inset(TILE_GAP / 2.0, 0.0);
-        tile.iter().for_each(|tile| tiles::tile(sheet, tile, place));
+        let before = sheet.items.len();
+        match tile {
+            Some(tile) => tiles::tile(sheet, tile, place),
+            // The free slots show which index a log lacks.
+            None if lane.is_tall => sheet.push(place.item(4.0).class("slot").stroke(Paint::Hairline, 1.0)),
+            None => {}
+        }
+        // Without keys, one more cell would shift every later text to another element, and a seek would rewrite them all.
+        for (part, item) in sheet.items.iter_mut().skip(before).enumerate().filter(|_| lane.is_tall) {
+            item.key = format!("{:.0} {} {part}", rect.y, at - columns.visible.start).into();
+        }
     }
     let (before, after) = (columns.start - FOLD / 2.0, columns.edge(columns.count) + FOLD / 2.0);
     for (hidden, x) in [

@@ -168,13 +168,20 @@ impl Composed {
         let height = height - top;
         let Fit { halves, extent, key_height } = fit(&mut sheet, picture, (inner, height));
         let room = (height - key_height - TOP_MARGIN - BOTTOM_MARGIN).max(extent.min);
-        let used = room.min(extent.max);
-        let rect = Rect::new(margin, top + TOP_MARGIN + (room - used) / 2.0, inner, used);
+        let has_room = view.has_controls && room - extent.min >= command_box::ROW_HEIGHT;
+        let row = picture.command_row.as_ref().filter(|_| has_room);
+        let own_room = room - row.map_or(0.0, |_| command_box::ROW_HEIGHT);
+        let used = own_room.min(extent.max);
+        let rect = Rect::new(margin, top + TOP_MARGIN + (own_room - used) / 2.0, inner, used);
         match halves {
             Some(halves) => halves.draw(&mut sheet, rect),
             None => containers::draw(&mut sheet, &picture.root, rect),
         }
         regions::draw(&mut sheet, &picture.regions);
+        if let Some(row) = row {
+            let rect = Rect::new(margin, top + TOP_MARGIN + own_room, inner, command_box::ROW_HEIGHT);
+            command_box::draw_row(&mut sheet, row, rect);
+        }
         let key_top = top + TOP_MARGIN + room + BOTTOM_MARGIN;
         let (routes, changes) =
             previous.filter(|it| it.size.0 == width).map(|it| (it.routes, it.changes)).unzip();

@@ -30,7 +30,7 @@ pub(super) fn draw(sheet: &mut Sheet<'_>, replicas: &Replicas, rect: Rect) {
     let mut rest = rect;
     let has_discs = !replicas.peers.is_empty();
     let has_roles = has_discs && rect.width >= ROLES_MIN;
-    let ring_share = if has_roles { 0.31 } else { 0.4 };
+    let ring_share = if has_roles { 0.31 } else { 0.37 };
     let ring = rest.take_left(if has_discs { RING_WIDTH_MAX.min(ring_share * rect.width) } else { 0.0 });
     let roles = rest.take_left(if has_roles { ROLE_WIDTH_MAX.min(0.16 * rect.width) } else { 0.0 });
     let state_width = if replicas.state_title.is_empty() {

@@ -11,6 +11,8 @@ use crate::path::{Path, Point};
 const LARGE: Font = Font::regular(14.0);
 /// Lower tiles have no text.
 const TEXT_HEIGHT_MIN: f64 = 15.0;
+/// The color of text on a filled tile of an era.
+pub(super) const ON_ERA: Paint = Paint::Raised;
 
 /// Eras skip the palette's amber, which means leader and this step here, and its pink, which looks like an error.
 pub(super) fn calm(tone: Tone) -> Tone {
@@ -30,9 +32,11 @@ pub(crate) fn painted(item: Item, fill: Fill, tone: Tone) -> Item {
         Fill::Filled if matches!(tone, Tone::Absent | Tone::Plain) => {
             item.fill(Paint::Soft).stroke(Paint::Edge, 1.0)
         }
+        // A committed entry has the full color of its term.
+        Fill::Filled | Fill::Solid if matches!(tone, Tone::Era(_)) => item.fill(Paint::line(tone)),
         Fill::Filled => item.fill(Paint::soft(tone)).stroke(Paint::line(tone), 1.0),
         Fill::Outlined => item.fill(Paint::Raised).stroke(Paint::line(tone), 1.4).dash(3.5, 2.5),
-        Fill::Solid if matches!(tone, Tone::Era(_) | Tone::Owner(_)) => {
+        Fill::Solid if matches!(tone, Tone::Owner(_)) => {
             item.fill(Paint::soft(tone)).stroke(Paint::line(tone), 2.5)
         }
         Fill::Solid => item.fill(Paint::solid(tone)),
@@ -53,14 +57,17 @@ pub(super) fn tile(sheet: &mut Sheet<'_>, tile: &Tile, rect: Rect) {
         return;
     }
     let ink = match (tile.fill, tone) {
+        (Fill::Filled | Fill::Solid, Tone::Era(_)) => ON_ERA,
         (Fill::Solid, _) => Paint::on(tone),
         (Fill::Bare, _) | (_, Tone::Bad | Tone::Absent) => Paint::text(tone),
         _ => Paint::Ink,
     };
     let mut room = rect.inset(2.0, 0.0);
     if !tile.corner.is_empty() {
-        let (width, paint) =
-            (TEXT.width(&tile.corner), if tile.fill == Fill::Solid { ink } else { Paint::Muted });
+        let (width, paint) = (
+            TEXT.width(&tile.corner),
+            if tile.fill == Fill::Solid || ink == ON_ERA { ink } else { Paint::Muted },
+        );
         let is_beside = whole(&tile.text, TEXT, room.width - width - 5.0).is_some();
         let is_above =
             !(is_beside && rect.width >= 100.0) && rect.height >= 28.0 && width + 2.0 <= room.width;

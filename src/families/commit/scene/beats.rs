@@ -3,7 +3,7 @@
 use lamplight_scene::key_value::is_quotable;
 use lamplight_scene::lang::plural;
 use lamplight_scene::model::Tone;
-use lamplight_scene::names::{Names, WithArticles, as_name, phrase};
+use lamplight_scene::names::{Names, WithArticles, as_name, is_for_picture, phrase};
 use lamplight_scene::playback::traffic::TokenLabel;
 use lamplight_scene::playback::{Cue, Parties};
 use lamplight_scene::telling::listed;
@@ -28,7 +28,7 @@ pub(super) fn transaction_name(t: TransactionId, lang: Lang) -> String {
 
 /// A transaction in a reason or a violation: `T2` beside the picture, and its ID in the narration, traces and check reports.
 pub(super) fn transaction_text(t: TransactionId, names: &dyn Names) -> String {
-    if names.of_run().is_some_and(|run| run.is_for_picture()) { transaction_tag(t) } else { t.to_string() }
+    if is_for_picture(names) { transaction_tag(t) } else { t.to_string() }
 }
 
 /// `T2`, where a card has no room for the name.
@@ -64,6 +64,11 @@ pub(super) fn client_pill<P: Portray<Command = Command, Answer = Answer>>(
         Body::Peer(_) => return None,
     };
     (!face.is_empty()).then(|| TokenLabel { name: name.to_owned(), face, tone: Tone::Plain })
+}
+
+/// A command in the narration.
+pub(super) fn named_command(command: &Command, names: &dyn Names) -> String {
+    if is_for_picture(names) { request_face(command) } else { command.to_string() }
 }
 
 fn request_face(command: &Command) -> String {

@@ -5,9 +5,10 @@ use std::sync::Arc;
 use lamplight_protocol::NodeId;
 use lamplight_scene::Lang;
 use lamplight_scene::model::Prompt;
-use lamplight_scene::names::Names;
+use lamplight_scene::names::{Names, is_for_picture};
 use lamplight_scene::{say, word};
 
+use super::beats::transaction_text;
 use crate::protocol::{Answer, Command, Operation, Place, Reading};
 use crate::scenario::ACCOUNTS;
 
@@ -80,13 +81,15 @@ pub(super) fn answer_text(answer: &Answer, names: &dyn Names) -> String {
     let lang = names.lang();
     match answer {
         Answer::Committed { transaction, readings } if readings.is_empty() => {
+            let transaction = transaction_text(*transaction, names);
             say!(lang, "{transaction} committed, without any result", "{transaction} 已提交，但没有任何结果")
         }
         Answer::Committed { transaction, readings } => {
-            let list = readings_text(readings, lang);
+            let (transaction, list) = (transaction_text(*transaction, names), readings_text(readings, names));
             say!(lang, "{transaction} committed: {list}", "{transaction} 已提交：{list}")
         }
         Answer::Aborted { transaction, why } => {
+            let transaction = transaction_text(*transaction, names);
             let why = super::causes::abort_text(*why, names);
             say!(lang, "{transaction} aborted: {why}", "{transaction} 已中止：{why}")
         }
@@ -102,10 +105,12 @@ pub(super) fn answer_text(answer: &Answer, names: &dyn Names) -> String {
     }
 }
 
-pub(super) fn readings_text(readings: &Arc<[Reading]>, lang: Lang) -> String {
-    let texts: Vec<String> =
-        readings.iter().map(|reading| format!("{} {}", reading.at, reading.value)).collect();
-    lamplight_scene::telling::listed(&texts, lang)
+pub(super) fn readings_text(readings: &Arc<[Reading]>, names: &dyn Names) -> String {
+    let text = |Reading { at, value, .. }: &Reading| match is_for_picture(names) {
+        true => format!("{} {value}", at.key),
+        false => format!("{at} {value}"),
+    };
+    lamplight_scene::telling::listed(&Vec::from_iter(readings.iter().map(text)), names.lang())
 }
 
 #[cfg(test)]

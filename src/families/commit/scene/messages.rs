@@ -4,9 +4,11 @@ use lamplight_protocol::NodeId;
 use lamplight_scene::Lang;
 use lamplight_scene::lang::plural;
 use lamplight_scene::model::{Field, Tone};
+use lamplight_scene::names::Names;
 use lamplight_scene::portray::Face;
 use lamplight_scene::{say, word};
 
+use super::beats::transaction_text;
 use super::{causes, commands};
 use crate::protocol::{Message, TransactionId, Vote};
 
@@ -44,8 +46,8 @@ fn vote_text(vote: Vote, lang: Lang) -> String {
     }
 }
 
-fn transactions_text(transactions: &[TransactionId]) -> String {
-    transactions.iter().map(ToString::to_string).collect::<Vec<_>>().join(" ")
+fn transactions_text(transactions: &[TransactionId], names: &dyn Names) -> String {
+    transactions.iter().map(|t| transaction_text(*t, names)).collect::<Vec<_>>().join(" ")
 }
 
 fn nodes_text(nodes: &[NodeId]) -> String {
@@ -53,8 +55,8 @@ fn nodes_text(nodes: &[NodeId]) -> String {
 }
 
 /// A message in one sentence.
-pub(super) fn text(message: &Message, lang: Lang) -> String {
-    let t = message.transaction();
+pub(super) fn text(message: &Message, names: &dyn Names) -> String {
+    let (lang, t) = (names.lang(), transaction_text(message.transaction(), names));
     match message {
         Message::Work { operations, .. } => {
             let (count, s) = (operations.len(), plural(operations.len()));
@@ -62,7 +64,7 @@ pub(super) fn text(message: &Message, lang: Lang) -> String {
         }
         Message::Worked { .. } => say!(lang, "work done for {t}", "{t} 执行完毕"),
         Message::Waiting { holders, .. } => {
-            let holders = transactions_text(holders);
+            let holders = transactions_text(holders, names);
             say!(lang, "{t} is waiting for a lock behind {holders}", "{t} 在等待 {holders} 的锁")
         }
         Message::GaveUp { why, .. } => {
@@ -70,6 +72,7 @@ pub(super) fn text(message: &Message, lang: Lang) -> String {
             say!(lang, "aborted {t}: {why}", "已中止 {t}：{why}")
         }
         Message::CommittedEarlier { earlier, .. } => {
+            let earlier = transaction_text(*earlier, names);
             say!(lang, "{t} already committed as {earlier}", "{t} 的请求此前已提交（{earlier}）")
         }
         Message::Prepare { .. } => say!(lang, "prepare {t}: vote request", "准备 {t}：请求投票"),
@@ -134,18 +137,18 @@ pub(super) fn fields(message: &Message, lang: Lang) -> Vec<Field> {
             }
         }
         Message::Worked { incarnation, readings, .. } => {
-            put(word!(lang, "values", "数值"), commands::readings_text(readings, lang));
+            put(word!(lang, "values", "数值"), commands::readings_text(readings, &lang));
             put(word!(lang, "incarnation", "启动次数"), incarnation.to_string());
         }
         Message::Waiting { holders, .. } => {
-            put(word!(lang, "waiting for", "等待"), transactions_text(holders))
+            put(word!(lang, "waiting for", "等待"), transactions_text(holders, &lang))
         }
         Message::GaveUp { why, .. } => {
             put(word!(lang, "reason", "原因"), causes::gave_up_text(*why, lang).to_owned())
         }
         Message::CommittedEarlier { earlier, readings, .. } => {
             put(word!(lang, "committed as", "此前的事务"), earlier.to_string());
-            put(word!(lang, "values", "数值"), commands::readings_text(readings, lang));
+            put(word!(lang, "values", "数值"), commands::readings_text(readings, &lang));
         }
         Message::Prepare { incarnation, participants, .. } => {
             put(word!(lang, "participants", "参与者"), nodes_text(participants));

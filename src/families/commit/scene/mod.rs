@@ -431,7 +431,11 @@ impl<V: Staged> Portray for Node<V> {
     }
 
     fn message_text(message: &Message, lang: Lang) -> String {
-        messages::text(message, lang)
+        Self::named_message(message, &lang)
+    }
+
+    fn named_message(message: &Message, names: &dyn Names) -> String {
+        messages::text(message, names)
     }
 
     fn message_fields(message: &Message, lang: Lang) -> Vec<Field> {
@@ -491,6 +495,10 @@ impl<V: Staged> Portray for Node<V> {
 
     fn command_text(command: &Command) -> String {
         command.to_string()
+    }
+
+    fn named_command(command: &Command, names: &dyn Names) -> String {
+        beats::named_command(command, names)
     }
 
     fn parse_command(text: &str, lang: Lang) -> Result<Command, String> {

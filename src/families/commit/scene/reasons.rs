@@ -224,16 +224,22 @@ pub(super) fn text(why: &Reason, id: NodeId, names: &dyn Names) -> String {
             "{node} updates the value from {before} to {after} for {t} and keeps the old value for rollback.",
             "{node} 为 {t} 把值从 {before} 改为 {after}，并保留旧值以便回滚。"
         ),
-        R::WaitsForLock { holder, holders: 1, .. } => say!(
-            lang,
-            "{t} waits at {node} for a lock held by {holder}.",
-            "{t} 在 {node} 上等待 {holder} 持有的锁。"
-        ),
-        R::WaitsForLock { holder, holders, .. } => say!(
-            lang,
-            "{t} waits at {node} behind {holders} transactions that hold or requested the lock, starting with {holder}.",
-            "{t} 在 {node} 上等待锁，前面有 {holders} 个事务持有或已申请该锁，第一个是 {holder}。"
-        ),
+        R::WaitsForLock { holder, holders: 1, .. } => {
+            let holder = transaction_text(holder, names);
+            say!(
+                lang,
+                "{t} waits at {node} for a lock held by {holder}.",
+                "{t} 在 {node} 上等待 {holder} 持有的锁。"
+            )
+        }
+        R::WaitsForLock { holder, holders, .. } => {
+            let holder = transaction_text(holder, names);
+            say!(
+                lang,
+                "{t} waits at {node} behind {holders} transactions that hold or requested the lock, starting with {holder}.",
+                "{t} 在 {node} 上等待锁，前面有 {holders} 个事务持有或已申请该锁，第一个是 {holder}。"
+            )
+        }
         R::WorkDone { .. } => say!(
             lang,
             "{node} has acquired its locks and executed its part of {t}, which can still be rolled back.",
@@ -609,7 +615,7 @@ pub(super) fn released_no_vote<P: Portray<Reason = Reason>>(
         return None;
     };
     let node = names.of(detail.party?.node()?);
-    let why = no_vote_text(why, names.lang());
+    let (transaction, why) = (transaction_text(transaction, names), no_vote_text(why, names.lang()));
     Some(say!(
         names.lang(),
         "{node}'s fsync finishes, so it now sends its no vote on {transaction}: {why}.",

@@ -14,3 +14,10 @@ conformance!(
     ThreePhaseCommit,
     headlines: crate::headlines::CommitHeard,
 );
+
+#[test]
+fn stills_have_no_ids() {
+    lamplight_testkit::playback::stills_have_no_ids::<TwoPhaseCommit>();
+    lamplight_testkit::playback::stills_have_no_ids::<ThreePhaseCommit>();
+    lamplight_testkit::playback::stills_have_no_ids::<lamplight_commit::PaxosCommit>();
+}

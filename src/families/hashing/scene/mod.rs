@@ -24,11 +24,12 @@ use lamplight_scene::Lang;
 use lamplight_scene::circle::{Circle, position_text};
 use lamplight_scene::detail::Detail;
 use lamplight_scene::facts::{ClusterFactOf, FactOf, Verb};
+use lamplight_scene::key_value::{is_generated, named_value};
 use lamplight_scene::lang::plural;
 use lamplight_scene::model::Prompt;
 use lamplight_scene::model::{Field, Inspection, Quorum, Table, Tone};
 use lamplight_scene::moment::Moment;
-use lamplight_scene::names::Names;
+use lamplight_scene::names::{Names, is_for_picture};
 use lamplight_scene::picture::Picture;
 use lamplight_scene::playback::{Because, Cue, Decision, Parties};
 use lamplight_scene::portray::{Face, Layout, Portrait, Portray, ViolationOf};
@@ -414,6 +415,15 @@ impl Portray for Dynamo {
         command_text(command)
     }
 
+    fn named_command(command: &Command, names: &dyn Names) -> String {
+        let is_hidden = |value: &str| is_for_picture(names) && is_generated(value);
+        match command {
+            Command::Put { key, value, .. } if is_hidden(value) => format!("put {key}"),
+            Command::Update { key, value } if is_hidden(value) => format!("update {key}"),
+            _ => command_text(command),
+        }
+    }
+
     fn command_note(command: &Command, lang: Lang) -> Option<String> {
         let key = command.key();
         let position = position_text(crate::protocol::store::Place::of(key).position);
@@ -460,6 +470,15 @@ impl Portray for Dynamo {
 
     fn answer_text(answer: &Answer, lang: Lang) -> String {
         answer_text(answer, lang)
+    }
+
+    fn named_answer(answer: &Answer, names: &dyn Names) -> String {
+        match answer {
+            Answer::Versions { siblings } if !siblings.is_empty() && !siblings.are_deleted() => {
+                Vec::from_iter(siblings.iter().map(|it| named_value(version_text(it), names))).join(" | ")
+            }
+            _ => answer_text(answer, names.lang()),
+        }
     }
 
     fn operation_text(operation: &Operation) -> String {

@@ -13,3 +13,8 @@ conformance!(
 fn disks_are_lost_repeatedly() {
     assert!(lamplight_testkit::rules::loses_disks_repeatedly::<Dynamo>());
 }
+
+#[test]
+fn stills_have_no_ids() {
+    lamplight_testkit::playback::stills_have_no_ids::<Dynamo>();
+}

@@ -14,3 +14,9 @@ conformance!(
     MultiPaxos,
     headlines: crate::headlines::MultiHeard,
 );
+
+#[test]
+fn stills_have_no_ids() {
+    lamplight_testkit::playback::stills_have_no_ids::<Synod>();
+    lamplight_testkit::playback::stills_have_no_ids::<MultiPaxos>();
+}

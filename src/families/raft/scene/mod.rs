@@ -84,9 +84,9 @@ pub(super) fn payload_text<P: LogPayload<Store>>(payload: &P, names: &dyn Names)
     match payload.view() {
         PayloadRef::NoOp => word!(lang, "no-op", "空操作").to_owned(),
         PayloadRef::Command(Some((client, _)), command) => {
-            format!("{}: {}", names.party(client.into()), key_value::command_text(command))
+            format!("{}: {}", names.party(client.into()), key_value::named_command(command, names))
         }
-        PayloadRef::Command(None, command) => key_value::command_text(command),
+        PayloadRef::Command(None, command) => key_value::named_command(command, names),
         PayloadRef::Readmit(node, _) => say!(lang, "readmit {}", "重新接纳 {}", names.of(node)),
         PayloadRef::Configuration(configuration) => membership::configuration_text(configuration, names),
     }
@@ -330,6 +330,10 @@ impl Portray for Server {
         key_value::command_text(command)
     }
 
+    fn named_command(command: &Self::Command, names: &dyn Names) -> String {
+        key_value::named_command(command, names)
+    }
+
     fn parse_command(text: &str, lang: Lang) -> Result<Self::Command, String> {
         key_value::parse_command(text, lang)
     }
@@ -339,8 +343,13 @@ impl Portray for Server {
     }
 
     fn answer_text(answer: &Answer, lang: Lang) -> String {
+        Self::named_answer(answer, &lang)
+    }
+
+    fn named_answer(answer: &Answer, names: &dyn Names) -> String {
+        let lang = names.lang();
         match answer {
-            Answer::Done(outcome) => key_value::outcome_text(outcome, lang),
+            Answer::Done(outcome) => key_value::named_outcome(outcome, names),
             Answer::NotLeader { hint: Some(leader) } => {
                 say!(lang, "not the leader; try {leader}", "不是领导者；请改试 {leader}")
             }

@@ -19,3 +19,8 @@ fn disks_are_lost_repeatedly() {
 fn run_digests_are_unchanged_with_the_narrower_types() {
     assert_eq!(lamplight_testkit::digests::lines::<Raft>(), include_str!("digests/raft.txt"));
 }
+
+#[test]
+fn stills_have_no_ids() {
+    lamplight_testkit::playback::stills_have_no_ids::<Server>();
+}

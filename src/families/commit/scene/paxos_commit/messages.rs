@@ -99,7 +99,7 @@ pub(super) fn record_text(record: &Record, lang: Lang) -> String {
     match record {
         Record::Header => say!(lang, "header", "日志头"),
         Record::Voted { txn, vote: Vote::Prepared(readings) } => {
-            format!("{} Prepared: {}", txn.id, commands::readings_text(readings, lang))
+            format!("{} Prepared: {}", txn.id, commands::readings_text(readings, &lang))
         }
         Record::Voted { txn, .. } => format!("{} Aborted", txn.id),
         Record::Ended { id, outcome } => format!("{id} {}", outcome_text(*outcome, lang)),

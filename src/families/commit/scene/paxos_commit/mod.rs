@@ -19,6 +19,7 @@ use lamplight_scene::facts::{ClusterFactOf, FactOf, Verb};
 use lamplight_scene::grid::Grid;
 use lamplight_scene::model::{Cell, Field, Outline, Prompt, Table};
 use lamplight_scene::moment::Moment;
+use lamplight_scene::names::is_for_picture;
 use lamplight_scene::names::{Names, Role, naming};
 use lamplight_scene::picture::Picture;
 use lamplight_scene::playback::traffic::TokenLabel;
@@ -198,7 +199,12 @@ impl Portray for PaxosCommit {
     }
 
     fn named_message(message: &Message, names: &dyn Names) -> String {
-        describe::message_text(message, &|site| names.of(site), names.lang())
+        let kind = || <Self as lamplight_protocol::Participant>::message_kind_name(message);
+        match message.txn().filter(|_| is_for_picture(names)).map(|txn| super::beats::transaction_tag(txn.id))
+        {
+            Some(t) => say!(names.lang(), "{} for {t}", "{}（{t}）", kind()),
+            None => describe::message_text(message, &|site| names.of(site), names.lang()),
+        }
     }
 
     fn message_fields(message: &Message, lang: Lang) -> Vec<Field> {
@@ -246,6 +252,10 @@ impl Portray for PaxosCommit {
 
     fn command_text(command: &Command) -> String {
         command.to_string()
+    }
+
+    fn named_command(command: &Command, names: &dyn Names) -> String {
+        super::beats::named_command(command, names)
     }
 
     fn parse_command(text: &str, lang: Lang) -> Result<Command, String> {

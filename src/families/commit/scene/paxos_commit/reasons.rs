@@ -9,7 +9,8 @@ use lamplight_scene::telling::leading_effect;
 
 use crate::describe::paxos_commit::vote_name;
 use crate::protocol::paxos_commit::{PaxosCommit, Reason, Rule};
-use crate::protocol::{AbortCause, Outcome};
+use crate::protocol::{AbortCause, Outcome, TransactionId};
+use crate::scene::beats::transaction_text;
 use crate::scene::causes::{abort_text, no_vote_text, outcome_text, refusal_text};
 use crate::scene::out_text;
 
@@ -28,9 +29,47 @@ pub(super) fn source(why: &Reason) -> &'static str {
     }
 }
 
+fn transaction(why: &Reason) -> Option<TransactionId> {
+    use Reason as R;
+    match *why {
+        R::Begins { txn } => Some(txn.id),
+        R::WaitsForLock { t, .. }
+        | R::Executes { t, .. }
+        | R::PassesOn { t, .. }
+        | R::IgnoresEnded { t, .. }
+        | R::ForcesVote { t, .. }
+        | R::BeginsCommit { t, .. }
+        | R::Votes { t, .. }
+        | R::VotesAgain { t, .. }
+        | R::AsksToTakeOver { t, .. }
+        | R::AbortsAlone { t, .. }
+        | R::Learns { t, .. }
+        | R::HoldsVote { t, .. }
+        | R::ForcesAccepted { t, .. }
+        | R::Accepts { t, .. }
+        | R::ForcesPromise { t, .. }
+        | R::Promises { t, .. }
+        | R::Rejects { t, .. }
+        | R::HasDiscarded { t, .. }
+        | R::AsksForVotes { t, .. }
+        | R::Retransmits { t, .. }
+        | R::StartsBallot { t, .. }
+        | R::CountsPromise { t, .. }
+        | R::Proposes { t, .. }
+        | R::CountsVotes { t, .. }
+        | R::BacksOff { t, .. }
+        | R::Decides { t, .. }
+        | R::AbortsWithoutBallot { t, .. }
+        | R::RepeatsOutcome { t, .. }
+        | R::StopsLeading { t, .. } => Some(t),
+        _ => None,
+    }
+}
+
 pub(super) fn text(why: &Reason, id: NodeId, names: &dyn Names) -> String {
     use Reason as R;
     let (lang, node) = (names.lang(), names.of(id));
+    let t = transaction_text(transaction(why).unwrap_or_default(), names);
     match *why {
         R::Starts => say!(lang, "{node} reads its log and syncs it.", "{node} 读取日志并执行 fsync。"),
         R::Ready => say!(lang, "{node} is ready.", "{node} 已就绪。"),
@@ -75,17 +114,20 @@ pub(super) fn text(why: &Reason, id: NodeId, names: &dyn Names) -> String {
             say!(lang, "{node} rejects the request: {why}.", "{node} 拒绝请求：{why}。")
         }
 
-        R::WaitsForLock { t, holder } => say!(
-            lang,
-            "{t} waits for a lock at {node}, behind {holder}.",
-            "{t} 在 {node} 上等待锁，排在 {holder} 之后。"
-        ),
-        R::Executes { t } => say!(
+        R::WaitsForLock { holder, .. } => {
+            let holder = transaction_text(holder, names);
+            say!(
+                lang,
+                "{t} waits for a lock at {node}, behind {holder}.",
+                "{t} 在 {node} 上等待锁，排在 {holder} 之后。"
+            )
+        }
+        R::Executes { .. } => say!(
             lang,
             "{node} locks its accounts and executes its part of {t}.",
             "{node} 锁住账户，执行 {t} 中属于自己的部分。"
         ),
-        R::PassesOn { t, to } => {
+        R::PassesOn { to, .. } => {
             let to = names.of(to);
             say!(
                 lang,
@@ -93,17 +135,17 @@ pub(super) fn text(why: &Reason, id: NodeId, names: &dyn Names) -> String {
                 "{node} 已执行 {t} 中属于自己的部分，把事务交给 {to}。"
             )
         }
-        R::IgnoresEnded { t } => say!(
+        R::IgnoresEnded { .. } => say!(
             lang,
             "{node} has already closed {t}, and ignores the message.",
             "{node} 已关闭 {t}，忽略该消息。"
         ),
-        R::ForcesVote { t, against: None } => say!(
+        R::ForcesVote { against: None, .. } => say!(
             lang,
             "{node} can commit {t}, and forces the vote Prepared to its log.",
             "{node} 可以提交 {t}，把投票 Prepared 强制写入日志。"
         ),
-        R::ForcesVote { t, against: Some(cause) } => {
+        R::ForcesVote { against: Some(cause), .. } => {
             let why = match cause {
                 AbortCause::VotedNo { why, .. } => no_vote_text(why, lang).to_owned(),
                 AbortCause::GaveUp { .. } => {
@@ -117,7 +159,7 @@ pub(super) fn text(why: &Reason, id: NodeId, names: &dyn Names) -> String {
                 "{node} 把对 {t} 的投票 Aborted 强制写入日志，因为{why}。"
             )
         }
-        R::BeginsCommit { t, leader } => {
+        R::BeginsCommit { leader, .. } => {
             let leader = names.of(leader);
             say!(
                 lang,
@@ -125,7 +167,7 @@ pub(super) fn text(why: &Reason, id: NodeId, names: &dyn Names) -> String {
                 "{node} 在自己实例的提案 0 中提议 Prepared，并请 {leader} 提交 {t}。"
             )
         }
-        R::Votes { t, prepared } => {
+        R::Votes { prepared, .. } => {
             let vote = vote_name(prepared);
             say!(
                 lang,
@@ -133,12 +175,12 @@ pub(super) fn text(why: &Reason, id: NodeId, names: &dyn Names) -> String {
                 "{node} 对 {t} 投票：在自己实例的提案 0 中提议 {vote}。"
             )
         }
-        R::VotesAgain { t } => say!(
+        R::VotesAgain { .. } => say!(
             lang,
             "{node} is asked about {t} again, and resends its vote to every acceptor.",
             "{node} 再次被问及 {t}，把投票重发给所有接受者。"
         ),
-        R::AsksToTakeOver { t, acceptor } => {
+        R::AsksToTakeOver { acceptor, .. } => {
             let acceptor = names.of(acceptor);
             say!(
                 lang,
@@ -146,15 +188,15 @@ pub(super) fn text(why: &Reason, id: NodeId, names: &dyn Names) -> String {
                 "{node} 对 {t} 仍然存疑，请 {acceptor} 担任领导者。"
             )
         }
-        R::AbortsAlone { t } => say!(
+        R::AbortsAlone { .. } => say!(
             lang,
             "{node} aborts {t} on a timeout, although it voted Prepared.",
             "{node} 虽已投 Prepared，却因超时中止了 {t}。"
         ),
-        R::Learns { t, outcome: Outcome::Commit } => {
+        R::Learns { outcome: Outcome::Commit, .. } => {
             say!(lang, "{node} learns the outcome, and commits {t}.", "{node} 得知结果，提交 {t}。")
         }
-        R::Learns { t, outcome: Outcome::Abort } => {
+        R::Learns { outcome: Outcome::Abort, .. } => {
             say!(lang, "{node} learns the outcome, and aborts {t}.", "{node} 得知结果，中止 {t}。")
         }
         R::ReportsFinished { to } if to == id => say!(
@@ -171,7 +213,7 @@ pub(super) fn text(why: &Reason, id: NodeId, names: &dyn Names) -> String {
             )
         }
 
-        R::HoldsVote { t, missing } => {
+        R::HoldsVote { missing, .. } => {
             let s = plural(missing);
             say!(
                 lang,
@@ -179,7 +221,7 @@ pub(super) fn text(why: &Reason, id: NodeId, names: &dyn Names) -> String {
                 "{node} 还在等 {t} 的 {missing} 张票，以便用一次强制写记录全部投票。"
             )
         }
-        R::ForcesAccepted { t, .. }
+        R::ForcesAccepted { .. }
             if names.broken_rules().iter().any(|rule| rule == u8::from(Rule::AcceptBeforeDurable)) =>
         {
             say!(
@@ -188,17 +230,17 @@ pub(super) fn text(why: &Reason, id: NodeId, names: &dyn Names) -> String {
                 "{t} 的投票尚未落盘，{node} 就予以确认。"
             )
         }
-        R::ForcesAccepted { t, ballot } => say!(
+        R::ForcesAccepted { ballot, .. } => say!(
             lang,
             "{node} forces the votes on {t} in ballot {ballot} to its log.",
             "{node} 把 {t} 在提案 {ballot} 中的投票强制写入日志。"
         ),
-        R::Accepts { t, leader } if leader == id => say!(
+        R::Accepts { leader, .. } if leader == id => say!(
             lang,
             "{node}, which also leads, has accepted the votes that it received for {t}.",
             "担任领导者的 {node} 已接受所收到的 {t} 的投票。"
         ),
-        R::Accepts { t, leader } => {
+        R::Accepts { leader, .. } => {
             let leader = names.of(leader);
             say!(
                 lang,
@@ -206,12 +248,12 @@ pub(super) fn text(why: &Reason, id: NodeId, names: &dyn Names) -> String {
                 "{node} 已接受所收到的 {t} 的投票，并告知 {leader}。"
             )
         }
-        R::ForcesPromise { t, ballot } => say!(
+        R::ForcesPromise { ballot, .. } => say!(
             lang,
             "{node} forces its promise of ballot {ballot} for {t} to its log.",
             "{node} 把对 {t} 的提案 {ballot} 的承诺强制写入日志。"
         ),
-        R::Promises { t, ballot, votes } => {
+        R::Promises { ballot, votes, .. } => {
             let s = plural(votes);
             say!(
                 lang,
@@ -219,12 +261,12 @@ pub(super) fn text(why: &Reason, id: NodeId, names: &dyn Names) -> String {
                 "{node} 承诺 {t} 的提案 {ballot}，并报告 {votes} 张已接受的票。"
             )
         }
-        R::Rejects { t, ballot, promised } => say!(
+        R::Rejects { ballot, promised, .. } => say!(
             lang,
             "{node} rejects ballot {ballot} for {t}, because it has promised {promised}.",
             "{node} 拒绝 {t} 的提案 {ballot}，因为它已承诺 {promised}。"
         ),
-        R::HasDiscarded { t } => say!(
+        R::HasDiscarded { .. } => say!(
             lang,
             "{node} replies that it no longer keeps the instances of {t}.",
             "{node} 回复：它已不再保存 {t} 的实例。"
@@ -250,14 +292,14 @@ pub(super) fn text(why: &Reason, id: NodeId, names: &dyn Names) -> String {
         }
 
         R::Begins { txn } => {
-            let (t, first) = (txn.id, names.of(txn.participants.first().unwrap_or(id)));
+            let first = names.of(txn.participants.first().unwrap_or(id));
             say!(
                 lang,
                 "{node} leads {t}, and sends its operations to {first}.",
                 "{node} 是 {t} 的领导者，把操作发给 {first}。"
             )
         }
-        R::AsksForVotes { t, first } => {
+        R::AsksForVotes { first, .. } => {
             let first = names.of(first);
             say!(
                 lang,
@@ -265,17 +307,17 @@ pub(super) fn text(why: &Reason, id: NodeId, names: &dyn Names) -> String {
                 "{first} 已为 {t} 做好准备，{node} 请其余参与者投票。"
             )
         }
-        R::Retransmits { t } => say!(
+        R::Retransmits { .. } => say!(
             lang,
             "{node} has not finished {t}, and resends its last request.",
             "{node} 尚未完成 {t}，重发上一条请求。"
         ),
-        R::StartsBallot { t, ballot } => say!(
+        R::StartsBallot { ballot, .. } => say!(
             lang,
             "{node} starts ballot {ballot} for {t}, and asks the acceptors which votes they have accepted.",
             "{node} 为 {t} 发起提案 {ballot}，询问接受者已接受哪些投票。"
         ),
-        R::CountsPromise { t, promises } => {
+        R::CountsPromise { promises, .. } => {
             let s = plural(promises);
             say!(
                 lang,
@@ -283,12 +325,12 @@ pub(super) fn text(why: &Reason, id: NodeId, names: &dyn Names) -> String {
                 "{node} 已得到 {t} 的 {promises} 个承诺，等待包含自己在内的多数派。"
             )
         }
-        R::Proposes { t, ballot, aborted: 0, .. } => say!(
+        R::Proposes { ballot, aborted: 0, .. } => say!(
             lang,
             "A majority has promised ballot {ballot}, so {node} proposes Prepared in every instance of {t}.",
             "多数派已承诺提案 {ballot}。{node} 在 {t} 的每个实例中提议 Prepared。"
         ),
-        R::Proposes { t, ballot, prepared, aborted } => {
+        R::Proposes { ballot, prepared, aborted, .. } => {
             let s = plural(aborted);
             say!(
                 lang,
@@ -296,7 +338,7 @@ pub(super) fn text(why: &Reason, id: NodeId, names: &dyn Names) -> String {
                 "多数派已承诺提案 {ballot}。{node} 在 {t} 的 {aborted} 个实例中提议 Aborted，在 {prepared} 个实例中提议 Prepared。"
             )
         }
-        R::CountsVotes { t, chosen, instances } => {
+        R::CountsVotes { chosen, instances, .. } => {
             let s = plural(instances);
             say!(
                 lang,
@@ -304,12 +346,12 @@ pub(super) fn text(why: &Reason, id: NodeId, names: &dyn Names) -> String {
                 "{node} 目前认定 {t} 的 {instances} 张票中有 {chosen} 张已选定。"
             )
         }
-        R::BacksOff { t, promised } => say!(
+        R::BacksOff { promised, .. } => say!(
             lang,
             "{node} is preempted by ballot {promised} for {t}, and backs off.",
             "{node} 在 {t} 上被提案 {promised} 抢占，开始退避。"
         ),
-        R::Decides { t, outcome } => {
+        R::Decides { outcome, .. } => {
             let decision = outcome_text(outcome, lang);
             match outcome {
                 Outcome::Commit => say!(
@@ -324,17 +366,17 @@ pub(super) fn text(why: &Reason, id: NodeId, names: &dyn Names) -> String {
                 ),
             }
         }
-        R::AbortsWithoutBallot { t } => say!(
+        R::AbortsWithoutBallot { .. } => say!(
             lang,
             "{node} times out and aborts {t} without asking the acceptors.",
             "{node} 超时，没有询问接受者就中止了 {t}。"
         ),
-        R::RepeatsOutcome { t } => say!(
+        R::RepeatsOutcome { .. } => say!(
             lang,
             "{node} has already decided {t}, and repeats the outcome.",
             "{node} 已对 {t} 做出决定，再次告知结果。"
         ),
-        R::StopsLeading { t } => say!(
+        R::StopsLeading { .. } => say!(
             lang,
             "{node} stops leading {t}, which an acceptor has discarded.",
             "{t} 已被接受者丢弃，{node} 不再担任它的领导者。"

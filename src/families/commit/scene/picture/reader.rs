@@ -51,11 +51,9 @@ pub(super) fn card<V: Staged>(moment: &Moment<'_, Node<V>>) -> Option<Block> {
     };
     let paid = last.and_then(amount_to_bob);
     // Beside an earlier payment, the script's next amount would mislead until its turn has come.
-    let next = next.filter(|_| paid.is_none() || command_box.scripted_step == Some(moment.cluster.steps()));
-    let scripted_step = next.and(command_box.scripted_step);
+    let next = next.filter(|_| paid.is_none() || moment.is_next_command_due(command_box.client));
     let command_box = CommandBox {
         suggestion: next.and_then(amount_to_bob).or(paid).unwrap_or(USUAL_AMOUNT).to_string(),
-        scripted_step,
         argument: Some(argument),
         command: paid.map(|amount| say!(lang, "pay {amount}", "转账 {amount}")).unwrap_or_default(),
         ..command_box

@@ -47,7 +47,11 @@ fn value_text(value: &Value, names: &dyn Names) -> String {
     match value {
         Value::NoOp => word!(names.lang(), "no-op", "空操作").to_owned(),
         Value::Command(command) => {
-            format!("{}: {}", names.party(command.client.into()), key_value::command_text(&command.command))
+            format!(
+                "{}: {}",
+                names.party(command.client.into()),
+                key_value::named_command(&command.command, names)
+            )
         }
     }
 }
@@ -397,6 +401,10 @@ impl Portray for MultiPaxos {
         key_value::command_text(command)
     }
 
+    fn named_command(command: &Self::Command, names: &dyn Names) -> String {
+        key_value::named_command(command, names)
+    }
+
     fn parse_command(text: &str, lang: Lang) -> Result<Self::Command, String> {
         key_value::parse_command(text, lang)
     }
@@ -406,8 +414,13 @@ impl Portray for MultiPaxos {
     }
 
     fn answer_text(answer: &Answer, lang: Lang) -> String {
+        Self::named_answer(answer, &lang)
+    }
+
+    fn named_answer(answer: &Answer, names: &dyn Names) -> String {
+        let lang = names.lang();
         match answer {
-            Answer::Done(outcome) => key_value::outcome_text(outcome, lang),
+            Answer::Done(outcome) => key_value::named_outcome(outcome, names),
             Answer::NotLeader { hint: Some(leader) } => {
                 say!(lang, "not the leader; try {leader}", "不是领导者；请改试 {leader}")
             }

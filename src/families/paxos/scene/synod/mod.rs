@@ -112,7 +112,7 @@ fn ballot_tone(ballot: crate::protocol::Ballot) -> Tone {
     match ballot.node.0 % 3 {
         0 => Tone::Member,
         1 => Tone::Contender,
-        _ => Tone::Era(0),
+        _ => Tone::Owner(4),
     }
 }
 

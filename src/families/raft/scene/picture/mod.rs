@@ -62,7 +62,7 @@ pub(super) fn of(moment: &Moment<'_, Server>) -> Picture {
         root = Block::either(wide(reader.width(READER_WIDTH)), narrow).with_controls_or(root);
     }
     let (headline, tone) = verdict::of(now);
-    explain(now, Picture::new(root).headline(headline, tone, ""))
+    replicas::with_command_row(moment, explain(now, Picture::new(root).headline(headline, tone, "")))
 }
 
 fn explain(now: &Situation<'_>, picture: Picture) -> Picture {

@@ -155,11 +155,12 @@ pub(super) fn picture(moment: &Moment<'_, MultiPaxos>) -> Picture {
         root = Block::either(wide(reader.width(READER_WIDTH)), narrow).with_controls_or(root);
     }
     let (headline, tone) = verdict::headline(log);
-    let mut picture = Picture::new(root).headline(headline, tone, verdict::detail(log));
+    let mut picture =
+        replicas::with_command_row(moment, Picture::new(root)).headline(headline, tone, verdict::detail(log));
     if moment.shows("log") {
         picture = picture
             .explain(Symbol::Tile(Fill::Outlined, Tone::Era(0)), word!(lang, "accepted", "已接受"))
-            .explain(Symbol::Tile(Fill::Filled, Tone::Plain), word!(lang, "learned", "已获知"));
+            .explain(Symbol::Tile(Fill::Solid, Tone::Era(0)), word!(lang, "learned", "已获知"));
     }
     picture
         .explain(Symbol::Sample("1.n1".to_owned()), word!(lang, "ballot", "编号"))
