@@ -88,6 +88,30 @@ fn is_compatible(a: &Item, b: &Item) -> bool {
         && a.target.is_some() == b.target.is_some()
 }
 
+/// Which elements stay where they are, given their old places in their new order: the longest sequence that is in order
+/// already. Moving an element is slow and drops its focus, so that sequence includes the `focused` place.
+fn staying(places: &[Option<usize>], focused: Option<usize>) -> Vec<bool> {
+    let focus = focused.zip(places.iter().position(|place| *place == focused));
+    // For each length, the best end of such a sequence; and for each element, the one before it.
+    let mut ends: Vec<(usize, usize)> = Vec::new();
+    let mut previous = vec![None; places.len()];
+    for ((index, place), before) in places.iter().enumerate().zip(&mut previous) {
+        let fits = |place: &usize| focus.is_none_or(|(own, at)| place.cmp(&own) == index.cmp(&at));
+        let Some(place) = place.filter(fits) else { continue };
+        let length = ends.partition_point(|(end, _)| *end < place);
+        *before = length.checked_sub(1).and_then(|at| ends.get(at)).map(|(_, index)| *index);
+        match ends.get_mut(length) {
+            Some(end) => *end = (place, index),
+            None => ends.push((place, index)),
+        }
+    }
+    let mut staying = vec![false; places.len()];
+    for index in std::iter::successors(ends.last().map(|(_, index)| *index), |index| *previous.get(*index)?) {
+        staying.get_mut(index).into_iter().for_each(|stays| *stays = true);
+    }
+    staying
+}
+
 impl Node {
     fn new(item: &Item) -> Option<Node> {
         let element = svg::element(item.shape.tag(), &[])?;
@@ -126,18 +150,10 @@ impl Node {
                     take(&|node, was| is_compatible(was, item) && Some(&node.element) != focused.as_ref());
             }
         }
-        // Elements that are already in order stay where they are, because moving one would drop its focus.
-        // The focused one always stays, so those that must come before it are the ones to move.
-        let mut in_order_from = 0;
-        let mut focused_at = matches
-            .iter()
-            .flatten()
-            .find(|(_, (node, _))| Some(&node.element) == focused.as_ref())
-            .map(|(at, _)| *at);
-        for (found, item) in matches.into_iter().zip(new) {
-            let in_order = in_order_from..=focused_at.unwrap_or(usize::MAX);
-            let stays = found.as_ref().map(|(at, _)| *at).filter(|at| in_order.contains(at));
-            focused_at.take_if(|at| stays == Some(*at));
+        let places = Vec::from_iter(matches.iter().map(|found| Some(found.as_ref()?.0)));
+        let has_focus = |(_, (node, _)): &&(usize, (Node, &Item))| Some(&node.element) == focused.as_ref();
+        let staying = staying(&places, matches.iter().flatten().find(has_focus).map(|(at, _)| *at));
+        for ((found, item), stays) in matches.into_iter().zip(new).zip(staying) {
             let node = match found {
                 Some((_, (node, was))) => Some(node.updated(was, item)),
                 None => {
@@ -150,9 +166,9 @@ impl Node {
             };
             let Some(node) = node.or_else(|| Node::new(item)) else { break };
             match (stays, self.children.last()) {
-                (Some(at), _) => in_order_from = at,
-                (None, Some(previous)) => drop(previous.element.after_with_node_1(&node.element)),
-                (None, None) => drop(self.element.prepend_with_node_1(&node.element)),
+                (true, _) => {}
+                (false, Some(previous)) => drop(previous.element.after_with_node_1(&node.element)),
+                (false, None) => drop(self.element.prepend_with_node_1(&node.element)),
             }
             self.children.push(node);
         }
@@ -238,8 +254,16 @@ fn write_origin(element: &Element, shape: &Shape, old: Option<Point>, (x, y): Po
 fn write_shape(element: &Element, old: Option<&Shape>, new: &Shape) {
     match new {
         Shape::Rect { width, height, radius } => {
-            for (name, value) in [("width", width), ("height", height), ("rx", radius)] {
-                set(element, name, &tenths(*value));
+            let was = match old {
+                Some(Shape::Rect { width, height, radius }) => [width, height, radius].map(Some),
+                _ => [None; 3],
+            };
+            for ((name, value), was) in
+                [("width", width), ("height", height), ("rx", radius)].into_iter().zip(was)
+            {
+                if was != Some(value) {
+                    set(element, name, &tenths(*value));
+                }
             }
         }
         Shape::Circle { radius } => set(element, "r", &tenths(*radius)),
@@ -290,5 +314,17 @@ fn set_or_remove(element: &Element, name: &str, value: Option<&str>) {
     match value {
         Some(value) => set(element, name, value),
         None => drop(element.remove_attribute(name)),
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::staying;
+
+    #[test]
+    fn one_element_from_far_behind_does_not_move_the_others() {
+        let places = [Some(3), Some(0), None, Some(1), Some(2)];
+        assert_eq!(staying(&places, None), [false, true, false, true, true]);
+        assert_eq!(staying(&places, Some(3)), [true, false, false, false, false]);
     }
 }
