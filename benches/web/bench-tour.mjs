@@ -1,7 +1,7 @@
 // @ts-check
-// Measures each tour of a built site in headless Chromium: how soon its strip is complete, and the frame rate of a drag.
+// Measures each tour of a built site in headless Chromium: how soon its strip is complete, the frame rate of a drag, and the ring's controls.
 //   node benches/web/bench-tour.mjs [FOLDER]
-/* global document, requestAnimationFrame -- `drag` and `open` run in the page. */
+/* global document, MutationObserver, requestAnimationFrame -- `drag`, `open` and `type` run in the page. */
 
 import { readdirSync } from "node:fs";
 import { createRequire } from "node:module";
@@ -12,6 +12,7 @@ import { serve } from "../../src/site/serve.mjs";
 const { chromium } = createRequire(new URL("../../tests/e2e/package.json", import.meta.url))("@playwright/test");
 
 const DRAG_MS = 4_000;
+const RING = "consistent-hashing";
 const folder = process.argv[2] ?? "dist";
 
 /**
@@ -44,6 +45,39 @@ async function open(picker, protocol) {
   return performance.now() - start;
 }
 
+/**
+ * Types 50 keys, and returns the median time until the stage shows one.
+ * @param {Element} box
+ */
+async function type(box) {
+  const stage = /** @type {Element} */ (document.querySelector(".stage"));
+  const times = [];
+  for (let number = 0; number < 50; number += 1) {
+    const [key, start] = [`key-${String(number)}`, performance.now()];
+    /** @type {HTMLInputElement} */ (box).value = key;
+    await new Promise((resolve) => {
+      const observer = new MutationObserver(() => {
+        if (stage.querySelector(".cursor")) resolve(observer.disconnect());
+      });
+      observer.observe(stage, { subtree: true, childList: true, characterData: true });
+      box.dispatchEvent(new Event("input", { bubbles: true }));
+    });
+    times.push(performance.now() - start);
+    await new Promise(requestAnimationFrame);
+  }
+  return times.sort((a, b) => a - b)[times.length / 2];
+}
+
+/** @param {import("../../tests/e2e/node_modules/@playwright/test").Page} page */
+async function measureRing(page) {
+  // At this stop, the ring has 1,000 keys.
+  await page.goto(`${site.url}?tour=${RING}&stop=14`);
+  const typedMs = await page.locator(".command-box input").evaluate(type);
+  const slider = await page.locator("input.picture-input").evaluate(drag, DRAG_MS);
+  const track = await page.locator(".tour-track input").evaluate(drag, DRAG_MS);
+  console.log(`  ${RING} typed key ${typedMs.toFixed(0)} ms, slider ${slider.toFixed(0)} fps, track ${track.toFixed(0)} fps`);
+}
+
 const site = await serve({ folder, base: "/" });
 const browser = await chromium.launch({
   executablePath: process.env.CHROMIUM ?? "/usr/bin/chromium",
@@ -53,6 +87,11 @@ try {
   console.log("\nTours in Chromium, without a GPU (targets: 500 ms, 60 frames per second)");
   for (const protocol of readdirSync(join(folder, "tours")).map((name) => basename(name, ".lamp"))) {
     const page = await browser.newPage({ viewport: { width: 1366, height: 650 } });
+    if (protocol === RING) {
+      await measureRing(page);
+      await page.close();
+      continue;
+    }
     await page.goto(`${site.url}?view=watch#${protocol}/${protocol.endsWith("commit") ? "commit" : "calm"}`);
     await page.locator(".stage .party").first().waitFor();
     const openMs = await page.locator(".scenario select").evaluate(open, protocol);

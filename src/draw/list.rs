@@ -33,6 +33,9 @@ pub struct DisplayList {
     #[doc(hidden)]
     #[serde(skip_serializing_if = "Vec::is_empty")]
     pub controls: Vec<crate::kit::control::Control>,
+    #[doc(hidden)]
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    pub inputs: Vec<crate::kit::control::PlacedInput>,
 }
 
 impl DisplayList {

@@ -91,6 +91,11 @@ export class Beats {
     return reply;
   }
 
+  /** Changes a setting of the picture, and returns whether that has started a new run. */
+  async adjust(engine: Engine, adjustment: object): Promise<boolean> {
+    return (await engine[ADVANCE]({ adjustment, is_fresh: false, elapsed_us: 0 })).is_another_run;
+  }
+
   /** Call this when anything else has moved the cursor or changed the run. */
   leave(): void {
     this.shot = undefined;

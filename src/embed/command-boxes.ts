@@ -1,19 +1,24 @@
 // The native inputs over a picture's command boxes. `src/ui/stage/command_box.rs` is the workbench's.
 
-import type { Control, DisplayList } from "./display-list.ts";
+import type { Adjustment, Control, DisplayList } from "./display-list.ts";
 import { html } from "./dom.ts";
+import { place } from "./picture-inputs.ts";
 import { say } from "./words.js";
 
 export const COMMAND_BOX_STYLE = `
 .command-box { position: absolute; display: flex; box-sizing: border-box; overflow: hidden; border: 1.5px solid var(--lamplight-muted); border-radius: 9px; background: var(--lamplight-raised); direction: ltr; }
 .command-box:focus-within { border-color: var(--lamplight-focus); outline: 1px solid var(--lamplight-focus); }
 .command-box input { flex: 1; min-inline-size: 0; padding: 0 0 0 0.5rem; border: 0; outline: none; background: none; color: var(--lamplight-ink); font: 16px ui-monospace, monospace; }
+.command-box input:not([placeholder=""]) { font-family: inherit; }
 .command-box button { min-inline-size: 44px; padding: 0 0.4rem; border: 0; border-radius: 0; background: var(--lamplight-ink); color: var(--lamplight-paper); font-size: 13px; font-weight: 600; }
 @media print { .command-box { display: none; } }
 `;
 
 /** Sends a command, and resolves to whether it was accepted. */
 type Send = (control: Control, command: string) => Promise<boolean>;
+
+/** Changes a setting of the picture, and resolves to whether that was accepted. */
+type Adjust = (adjustment: Adjustment) => Promise<boolean>;
 
 /** Shows the suggestion until the reader types. Their text stays until it is accepted. */
 class CommandBox {
@@ -23,9 +28,17 @@ class CommandBox {
   #control: Control | undefined;
   #isEdited = false;
 
-  constructor(send: Send) {
+  constructor(send: Send, adjust: Adjust) {
     this.element.setAttribute("part", "command");
-    this.#input.oninput = () => (this.#isEdited = true);
+    const setText = (setting: string, isFinal: boolean) => adjust({ setting, value: { text: this.#input.value }, is_final: isFinal });
+    this.#input.oninput = () => {
+      this.#isEdited = true;
+      if (this.#control?.live) void setText(this.#control.live.setting, false);
+    };
+    // A key is typed in place of the suggestion, and not into it.
+    this.#input.onfocus = () => {
+      if (this.#control?.live) this.#input.select();
+    };
     // A press here must not start a partition line.
     this.element.onpointerdown = (event) => {
       event.stopPropagation();
@@ -33,19 +46,19 @@ class CommandBox {
     this.element.onsubmit = async (event) => {
       event.preventDefault();
       if (!this.#control) return;
-      const { argument } = this.#control;
+      const { argument, live } = this.#control;
       const text = this.#input.value.trim();
       const command = argument ? argument.before + text + argument.after : text;
-      this.#isEdited = !(await send(this.#control, command));
+      this.#isEdited = !(await (live?.is_setting ? setText(live.setting, true) : send(this.#control, command)));
       if (!this.#isEdited) this.#input.value = this.#control.suggestion;
     };
   }
 
   show(control: Control, unit: number, lang: string): void {
     this.#control = control;
-    const { at, size, argument, suggestion } = control;
-    const pixels = (units: number) => `${String(units * unit)}px`;
-    Object.assign(this.element.style, { left: pixels(at[0]), top: pixels(at[1]), width: pixels(size[0]), height: pixels(size[1]) });
+    const { argument, live, suggestion } = control;
+    place(this.element, control, unit);
+    this.#input.placeholder = live?.placeholder ?? "";
     Object.assign(this.#input, { ariaLabel: argument?.label ?? say(lang, "command"), inputMode: argument?.is_number ? "numeric" : "text" });
     this.#button.textContent = argument?.button ?? say(lang, "send");
     if (!this.#isEdited && this.#input.value !== suggestion) this.#input.value = suggestion;
@@ -55,12 +68,14 @@ class CommandBox {
 export class CommandBoxes {
   readonly #container: HTMLElement;
   readonly #send: Send;
+  readonly #adjust: Adjust;
   /** By client. */
   readonly #boxes = new Map<number, CommandBox>();
 
-  constructor(container: HTMLElement, send: Send) {
+  constructor(container: HTMLElement, send: Send, adjust: Adjust) {
     this.#container = container;
     this.#send = send;
+    this.#adjust = adjust;
   }
 
   /** A box that stays keeps its element, and so the focus. */
@@ -71,7 +86,7 @@ export class CommandBoxes {
       this.#boxes.delete(client);
     }
     for (const control of controls) {
-      const box = this.#boxes.get(control.client) ?? new CommandBox(this.#send);
+      const box = this.#boxes.get(control.client) ?? new CommandBox(this.#send, this.#adjust);
       this.#boxes.set(control.client, box);
       box.show(control, this.#container.offsetWidth / width, lang);
       if (!box.element.parentNode) this.#container.append(box.element);

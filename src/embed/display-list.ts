@@ -10,6 +10,7 @@ export interface DisplayList {
   now_us: number;
   layers: Layer[];
   controls?: Control[];
+  inputs?: PlacedInput[];
 }
 
 /** `Control` in src/draw/kit/control.rs. */
@@ -20,6 +21,27 @@ export interface Control {
   suggestion: string;
   stops_load: boolean;
   argument: { before: string; after: string; label: string; button: string; is_number: boolean } | null;
+  live: { setting: string; placeholder: string; is_setting: boolean } | null;
+}
+
+/** `PlacedInput` in the same file. */
+export interface PlacedInput {
+  key: string;
+  at: [number, number];
+  size: [number, number];
+  input: { label: string; kind: InputKind };
+}
+
+export type InputKind =
+  | { operation: { node: number; operation: string } }
+  | { choice: { setting: string; value: number; is_chosen: boolean } }
+  | { slider: { setting: string; values: number[]; index: number } }
+  | { list: { setting: string; entries: string[]; index: number } };
+
+export interface Adjustment {
+  setting: string;
+  value: { number: number } | { text: string };
+  is_final: boolean;
 }
 
 export interface Layer {

@@ -14,6 +14,7 @@ import { iconButton, writeIcon } from "./icon-button.ts";
 import { conditionFinder, toNextMilestone } from "./milestone.ts";
 import { drawPanels, panelStyles } from "./panels.ts";
 import { watchPartitionLine } from "./partition-line.ts";
+import { PictureInputs } from "./picture-inputs.ts";
 import { retryImport } from "./retry-import.js";
 import { roleNames } from "./role-names.js";
 import { Sliders } from "./sliders.ts";
@@ -58,7 +59,10 @@ export class Figure {
   #asked;
   #stage;
   #scroller = new StageScroller();
-  #commandBoxes = new CommandBoxes(this.#scroller.element, (control, command) => this.#send(control, command));
+  #commandBoxes = new CommandBoxes(this.#scroller.element, (control, command) => this.#send(control, command), (adjustment) => this.#adjust(adjustment));
+  #inputs = new PictureInputs(this.#scroller.element, { operate: (operation) => void this.#offer({ operation }), adjust: (adjustment) => void this.#adjust(adjustment) });
+  /** The latest preview that waits for its turn. */
+  #preview;
   #isPicture = true;
   /** The size of the element for which `#isPicture` was decided. */
   #decidedFor;
@@ -78,7 +82,7 @@ export class Figure {
   #sliders = new Sliders((action) => this.#set(action));
   #hasSliders = false;
   /**
-   * The reader's changes, oldest first, each as `{ step, interventions }`. Those that a change in their past has discarded stay,
+   * The reader's changes, oldest first, each as `{ step, interventions }` or `{ step, adjustment }`. Those that a change in their past has discarded stay,
    * because undoing that change restores them.
    */
   #changes = [];
@@ -438,19 +442,46 @@ export class Figure {
     this.#intervene(() => interventionsOf(action, this.cluster.state().stage)).catch((error) => this.#parts.sentence.replaceChildren(error.message));
   }
 
-  /** What a command box asks for. The script's own next command continues the story. */
-  async #send({ client, stops_load: stopsLoad }, command) {
+  /** What a command box asks for. */
+  #send({ client, stops_load: stopsLoad }, command) {
+    return this.#offer({ command: { client, command } }, stopsLoad);
+  }
+
+  /** Plays the effect of one of the picture's controls, and resolves to whether that was accepted. The script's own next action continues the story. */
+  async #offer(intervention, stopsLoad = false) {
     try {
-      if (this.#guide.view && (await this.#guide.act({ command: { client, command } }))) return true;
+      if (this.#guide.view && (await this.#guide.act({ scripted: intervention }))) return true;
       // An invalid command must not end the workload.
-      if (stopsLoad) await this.cluster.draw({ picture: "command", key: command });
-      await this.#intervene(() => [...(stopsLoad ? [{ workload: { workload: null } }] : []), { command: { client, command } }]);
+      if (stopsLoad) await this.cluster.draw({ picture: "command", key: intervention.command.command });
+      await this.#intervene(() => [...(stopsLoad ? [{ workload: { workload: null } }] : []), intervention]);
     } catch (error) {
       this.#parts.sentence.replaceChildren(error.message);
       return false;
     }
     if (!prefersStill()) this.play();
     return true;
+  }
+
+  /** Changes a setting of the picture, and resolves to whether that was accepted. Of the previews that pile up, only the last is drawn. */
+  async #adjust(adjustment) {
+    const isWaiting = this.#preview !== undefined;
+    if (!adjustment.is_final) this.#preview = adjustment;
+    if (!adjustment.is_final && isWaiting) return true;
+    const change = async () => {
+      const latest = adjustment.is_final ? adjustment : this.#preview;
+      if (!adjustment.is_final) this.#preview = undefined;
+      const changes = this.#changes.length;
+      await this.#apply({ step: this.cluster.state().place.step, adjustment: latest });
+      if (this.#changes.length > changes) this.#tell("intervention");
+      await this.#show();
+    };
+    return this.#wish(change).then(
+      () => true,
+      (error) => {
+        this.#parts.sentence.replaceChildren(error.message);
+        return false;
+      },
+    );
   }
 
   /** What a slider asks for. Playback goes on, unless the reader has asked for something else meanwhile. */
@@ -472,11 +503,17 @@ export class Figure {
   }
 
   async #apply(change) {
-    const { step, interventions } = change;
+    const { step, interventions = [], adjustment } = change;
+    // A lesson has its own way back.
+    const leave = () => !this.#isInLesson && this.#guide.leave(step) && this.#build();
+    if (adjustment) {
+      if (!(await this.#beats.adjust(this.cluster, adjustment))) return;
+      this.#shown = undefined;
+      leave();
+    }
     for (const intervention of interventions) {
       await this.cluster.intervene(intervention);
-      // A lesson has its own way back.
-      if (!this.#isInLesson && this.#guide.leave(step)) this.#build();
+      leave();
     }
     // The caller may reuse its object.
     this.#changes.push(JSON.parse(JSON.stringify(change)));
@@ -765,13 +802,14 @@ export class Figure {
     const parts = this.#host[Symbol.for("lamplight.parts")];
     const inBeat = this.#beats.shot !== undefined;
     // A lesson decides for itself what its reader may do.
-    const hasControls = this.#asked.controls === "faults" && !this.#isInLesson;
+    const hasControls = this.#isInLesson ? Boolean(parts?.shown.includes("controls")) : this.#asked.controls === "faults";
     const show = (picture, drawing) =>
       drawing?.show(say(this.#lang, picture), async (view) => {
         const list = JSON.parse(await this.cluster.draw({ picture, filter, composed, parts, in_beat: inBeat, has_controls: hasControls, scales: this.#sharedScales, ...view, ...marks }));
         if (picture !== "stage") return list;
         this.#noteScales(list.scales ?? []);
         this.#commandBoxes.show(list, this.#lang);
+        this.#inputs.show(list);
         this.#isBeatDrawn = inBeat;
         return inBeat ? { ...list, now_us: this.#beats.screenUs } : list;
       });

@@ -97,6 +97,7 @@ export type ScenarioId =
   | "consistent-hashing/dense-ring"
   | "consistent-hashing/broken-handover"
   | "consistent-hashing/replica-down"
+  | "consistent-hashing/fruit"
   | "paxos-commit/commit"
   | "paxos-commit/where-two-phase-blocks"
   | "paxos-commit/one-acceptor"
@@ -1231,6 +1232,7 @@ export interface ConsistentHashingFile {
     | "dense-ring"
     | "broken-handover"
     | "replica-down"
+    | "fruit"
     | "consistent-hashing/join"
     | "consistent-hashing/dies-during-the-move"
     | "consistent-hashing/ring"
@@ -1250,7 +1252,8 @@ export interface ConsistentHashingFile {
     | "consistent-hashing/lost-disk"
     | "consistent-hashing/dense-ring"
     | "consistent-hashing/broken-handover"
-    | "consistent-hashing/replica-down";
+    | "consistent-hashing/replica-down"
+    | "consistent-hashing/fruit";
   protocol: "consistent-hashing";
   seed?: number | null;
   setup?: {

@@ -15,7 +15,7 @@ export type TourAction =
   | { stop: number }
   | { seek: number }
   | { what_if: { cell: number; plays: boolean } }
-  | { command: { client: number; command: string } };
+  | { scripted: object };
 
 export interface TourPlace {
   view: TourView;

@@ -19,6 +19,8 @@ use lamplight_sim as sim;
 
 pub mod account;
 #[doc(hidden)]
+pub mod adjusting;
+#[doc(hidden)]
 pub mod animation;
 mod broken_rules;
 pub mod compare;

@@ -11,6 +11,8 @@ use super::parts::Parts;
 use super::picture::{Block, Card, CardStyle, Label, Picture};
 use super::recovered::RecoveryCache;
 use super::{Lang, Portray};
+use crate::adjusting::Previews;
+use crate::control::Value;
 use crate::protocol::{ClientId, NodeId, RuleName};
 use crate::scenario::json::value_of;
 use crate::sim::client::Client;
@@ -36,6 +38,7 @@ pub struct Moment<'a, P: Portray> {
     cache: &'a RecoveryCache<P>,
     /// `None` shows everything.
     parts: Option<&'a Parts>,
+    previews: &'a Previews,
     names: &'a RunNames,
 }
 
@@ -78,6 +81,27 @@ impl<P: Portray> Moment<'_, P> {
 
     pub(crate) fn picture_names(&self) -> RunNames {
         self.names.for_picture()
+    }
+
+    /// What the reader has typed, dragged or chosen for a setting that the run does not have.
+    #[doc(hidden)]
+    pub fn preview(&self, setting: &str) -> Option<&Value> {
+        self.previews.get(setting)
+    }
+
+    /// The timed actions and the interventions up to now, each with its time. The latest comes last.
+    #[doc(hidden)]
+    pub fn past_actions(&self) -> Vec<(u64, &InterventionOf<P>)> {
+        let timed = self.cluster.setup().script.iter().map(|line| (line.at_us, &line.act));
+        let mut actions = Vec::from_iter(timed.filter(|(at_us, _)| *at_us <= self.cluster.now_us()));
+        if let Some(recording) = self.recording {
+            for (step, act) in recording.interventions().range(..self.cluster.steps()) {
+                let at_us = recording.time_at(step + 1);
+                let later = actions.iter().position(|(other_us, _)| *other_us > at_us);
+                actions.insert(later.unwrap_or(actions.len()), (at_us, act));
+            }
+        }
+        actions
     }
 
     /// A label that mentions machines. Where it does not fit, it gets their shorter names.
@@ -200,12 +224,12 @@ pub(crate) fn picture<P: Portray>(
     recording: Option<&Recording<P>>,
     circle: Option<&Circle>,
     cache: &RecoveryCache<P>,
-    parts: Option<&Parts>,
+    (parts, previews): (Option<&Parts>, &Previews),
     names: &RunNames,
 ) -> Option<Picture> {
     let lang = names.lang();
     let recovered = (0..cluster.setup().nodes).map(|_| OnceCell::new()).collect();
-    let moment = Moment { cluster, recording, circle, lang, recovered, cache, parts, names };
+    let moment = Moment { cluster, recording, circle, lang, recovered, cache, parts, previews, names };
     let mut picture = P::picture(&moment)?;
     if picture.command_row.is_none() && !picture.root.has_controls() {
         picture.command_row = moment.command_row(|last| moment.prompt_after(last));

@@ -5,9 +5,11 @@ use std::rc::Rc;
 use std::sync::Arc;
 
 use super::account::{self, Account};
+use super::adjusting::{self, Previews};
 use super::circle::Circle;
 use super::compare::Comparison;
 use super::condition::{self, Condition, Vocabulary};
+use super::control::Adjustment;
 use super::detail::Detail;
 use super::draw::diagram::{Flow, FlowQuery};
 use super::facts::Fact;
@@ -71,6 +73,7 @@ pub struct OpenRun<P: Portray> {
     trial: Option<(usize, Recording<P>)>,
     /// The sentences of causes.
     told: Told,
+    previews: Previews,
     /// The circle that was found last, for the branch and cursor that it was found for.
     circle: RefCell<Option<(usize, u32, Rc<Circle>)>>,
     recovered: RecoveryCache<P>,
@@ -123,6 +126,7 @@ impl<P: Portray> OpenRun<P> {
             detail: None,
             trial: None,
             told: Told::default(),
+            previews: Previews::default(),
             circle: RefCell::default(),
             recovered: RecoveryCache::default(),
             compared_recovered: RecoveryCache::default(),
@@ -168,6 +172,7 @@ impl<P: Portray> OpenRun<P> {
             cluster: self.history.cluster(),
             branch: self.history.current(),
             faults: &self.faults,
+            previews: &self.previews,
         }
     }
 
@@ -319,6 +324,7 @@ struct Position<'a, P: Portray> {
     cluster: &'a Cluster<P>,
     branch: usize,
     faults: &'a RefCell<FaultLog>,
+    previews: &'a Previews,
 }
 
 impl<P: Portray> Position<'_, P> {
@@ -357,8 +363,14 @@ impl<P: Portray> Position<'_, P> {
             annotations.load = Load { tiers: P::tiers(cluster, lang), charts: P::charts(cluster, lang) };
         }
         if layouts != Layouts::Network {
-            let mut picture =
-                super::moment::picture(cluster, self.recording, circle, recovered, parts, names);
+            let mut picture = super::moment::picture(
+                cluster,
+                self.recording,
+                circle,
+                recovered,
+                (parts, self.previews),
+                names,
+            );
             if let (Some(picture), Some(recording), Ok(mut faults)) =
                 (&mut picture, self.recording, self.faults.try_borrow_mut())
             {
@@ -545,6 +557,7 @@ impl<P: Portray> Workbench for OpenRun<P> {
         let act = self.parse(action, lang)?;
         self.trial = None;
         self.history.act(act)?;
+        self.previews.forget_text();
         Ok(())
     }
 
@@ -595,6 +608,7 @@ impl<P: Portray> Workbench for OpenRun<P> {
             cluster,
             branch: branch as usize,
             faults: &self.compared_faults,
+            previews: &self.previews,
         };
         Some(position.frame(circle, Layouts::Picture, &self.compared_recovered, None, &self.names(lang)))
     }
@@ -639,7 +653,12 @@ impl<P: Portray> Workbench for OpenRun<P> {
     }
 
     fn caption(&mut self, cursor: u32, lang: Lang) -> Option<Sentence> {
-        self.worded_step(cursor, (lang, Wording::Caption))
+        let sentence = self.worded_step(cursor, (lang, Wording::Caption))?;
+        let explain = |adjustment| (P::ADJUSTER?.explain)(adjustment, lang);
+        Some(match self.previews.latest_at(cursor).and_then(explain) {
+            Some(text) => Sentence { text, source: None, address: None, ..sentence },
+            None => sentence,
+        })
     }
 
     fn sentences(&self, from: u32, to: u32, lang: Lang) -> Vec<Sentence> {
@@ -711,10 +730,30 @@ impl<P: Portray> Workbench for OpenRun<P> {
         self.naming.clone()
     }
 
-    fn next_command(&self, client: crate::protocol::ClientId, text: &str) -> Option<u32> {
-        let (step, command) = super::reader::next_command(self.history.recording()?, client, self.cursor())?;
-        let typed = super::typed::read(text, Lang::En, P::parse_command).ok()?;
-        (P::command_text(&typed) == P::command_text(command)).then_some(step)
+    fn next_scripted(&self, action: &Action) -> Option<u32> {
+        let typed = self.parse(action.clone(), Lang::En).ok()?;
+        super::reader::next_step_of(self.history.recording()?, &typed, self.cursor())
+    }
+
+    fn adjust(&mut self, adjustment: Adjustment, lang: Lang) -> Result<Option<Box<dyn Workbench>>, String> {
+        let Some(adjuster) = P::ADJUSTER else { return Ok(None) };
+        let cluster = self.history.cluster();
+        let restated = adjustment
+            .is_final
+            .then(|| (adjuster.restate)(cluster, &inspect::nodes(cluster), &adjustment, lang));
+        let Some(setup) = restated.transpose()?.flatten() else {
+            self.previews.set(adjustment, self.history.cursor());
+            return Ok(None);
+        };
+        let scenario = Scenario { preset: self.preset, ..Scenario::of_setup(setup, self.seed) };
+        let recording = adjusting::settle(&scenario, adjuster.is_settled, lang)?;
+        let mut run = OpenRun::new(&Scenario { cursor: recording.steps(), ..scenario }, recording);
+        (run.naming, run.previews) = (self.naming.clone(), self.previews.after(adjustment, run.cursor()));
+        Ok(Some(Box::new(run)))
+    }
+
+    fn forget_typing(&mut self) {
+        self.previews.forget_text();
     }
 
     fn is_reader_waiting(&self) -> bool {

@@ -101,6 +101,10 @@ pub trait Portray: Presets {
     #[doc(hidden)]
     const PROGRAM: Option<super::program::Program<Self>> = None;
 
+    /// Set if the picture has settings that a reader can change.
+    #[doc(hidden)]
+    const ADJUSTER: Option<super::adjusting::Adjuster<Self>> = None;
+
     /// Finds the failures that the monitor does not. A protocol that is `Checkable` sets it to
     /// `Some(lamplight_check::replay::findings)`.
     #[doc(hidden)]

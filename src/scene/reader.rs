@@ -30,6 +30,30 @@ pub(crate) fn next_command<P: Portray>(
     later.find_map(|(step, act)| Some((*step, command_of::<P>(act, client)?)))
 }
 
+/// The cursor position before a recorded run's next command or operation for the same machine, if that is this one.
+pub(crate) fn next_step_of<P: Portray>(
+    recording: &Recording<P>,
+    act: &InterventionOf<P>,
+    cursor: u32,
+) -> Option<u32> {
+    let text = |act: &InterventionOf<P>| match act {
+        Intervention::Command { client, command } => {
+            Some((Address::Client(*client), P::command_text(command)))
+        }
+        Intervention::Operation { node, operation } => {
+            Some((Address::Node(*node), P::operation_text(operation)))
+        }
+        _ => None,
+    };
+    let (machine, wanted) = text(act)?;
+    let mut later =
+        recording.interventions().range(cursor..).filter_map(|(step, act)| Some((*step, text(act)?)));
+    later
+        .find(|(_, (other, _))| *other == machine)
+        .filter(|(_, (_, text))| *text == wanted)
+        .map(|(step, _)| step)
+}
+
 /// The latest interventions among some steps, oldest first.
 pub(crate) fn marks<P: Portray>(
     recording: &Recording<P>,
@@ -41,6 +65,10 @@ pub(crate) fn marks<P: Portray>(
         Intervention::Command { command, .. } => {
             ForkMark { text: narration::command::<P>(command, names), is_command: true }
         }
+        Intervention::Operation { node, operation } => ForkMark {
+            text: format!("{} {}", names.of(*node), narration::operation::<P>(operation, names)),
+            is_command: true,
+        },
         _ if act.event().is_some() => {
             ForkMark { text: telling::event_act::<P>(act, None, names), is_command: false }
         }
@@ -136,6 +164,7 @@ impl<P: Portray> Moment<'_, P> {
             client,
             suggestion: self.next_command(client).map_or_else(|| suggest(last), |it| self.typed_text(it)),
             argument: None,
+            live: None,
             shows_response: true,
             stops_load: self.cluster.workload().is_some(),
             command: last.map(|it| self.typed_text(it)).unwrap_or_default(),

@@ -297,6 +297,23 @@ pub trait Workbench {
         self.sentence(cursor, lang)
     }
 
+    /// Changes a setting of the picture. Returns the run that replaces this one, if the setting needs a new run.
+    ///
+    /// # Errors
+    /// A sentence, if the value is refused.
+    #[doc(hidden)]
+    fn adjust(
+        &mut self,
+        _adjustment: crate::control::Adjustment,
+        _lang: Lang,
+    ) -> Result<Option<Box<dyn Workbench>>, String> {
+        Ok(None)
+    }
+
+    /// Makes the picture follow the run again, instead of what the reader has typed.
+    #[doc(hidden)]
+    fn forget_typing(&mut self) {}
+
     /// Reads a client's command without sending it.
     ///
     /// # Errors
@@ -360,9 +377,9 @@ pub trait Workbench {
     #[doc(hidden)]
     fn set_names(&mut self, _names: &[super::names::MachineName]) {}
 
-    /// The cursor position before a client's next command in the recorded run, if this text means that command.
+    /// The cursor position before this command or operation, if it is its machine's next one in the recorded run.
     #[doc(hidden)]
-    fn next_command(&self, _client: crate::protocol::ClientId, _text: &str) -> Option<u32> {
+    fn next_scripted(&self, _action: &Action) -> Option<u32> {
         None
     }
 

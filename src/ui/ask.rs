@@ -31,6 +31,8 @@ pub enum Ask {
     BackToTour,
     /// Opens the fork of this cell of a tour's strip.
     WhatIf(usize),
+    /// Changes a setting of the picture.
+    Adjust(crate::scene::control::Adjustment),
     /// Opens what stands in a file: its beginning, and how many bytes it has.
     OpenFile(Rc<[u8]>, u64),
     /// Checks an imported history, and leaves the run open.

@@ -80,6 +80,8 @@ pub(crate) enum Call {
     OperationsOn(NodeId, Lang),
     /// See [`Remote::resume_tour`](super::Remote::resume_tour).
     ResumeTour(super::TourPlace, Lang),
+    /// See [`Remote::adjust`](super::Remote::adjust).
+    Adjust(crate::scene::control::Adjustment, Lang),
 }
 
 impl Call {

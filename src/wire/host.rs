@@ -133,6 +133,10 @@ impl Host {
                 let change = self.resume_tour(place, lang).unwrap_or_default();
                 Ok(self.reply(&change))
             }
+            Call::Adjust(adjustment, lang) => {
+                let done = self.player()?.adjust(adjustment, lang);
+                Ok(self.reply(&done))
+            }
             Call::StopAt(step) => {
                 self.player()?.stop_at(step);
                 Ok(self.reply(&()))

@@ -103,6 +103,7 @@ impl Host {
     fn command(&mut self, command: Command, lang: Lang) -> Result<u32, Why> {
         let player = self.player().map_err(|wrong| wrong.to_string())?;
         player.set_glides(false);
+        player.bench_mut().forget_typing();
         super::host::apply(player, command, lang)?;
         // Nobody draws meanwhile.
         while player.is_moving() {

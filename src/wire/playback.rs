@@ -6,7 +6,7 @@ use super::TourPlace;
 use super::host::Host;
 use super::plain::{Why, json};
 use super::reply::Wrong;
-use crate::protocol::ClientId;
+use crate::scene::control::Adjustment;
 use crate::scene::playback::traffic::Shot;
 use crate::scene::playback::{Advance, Manner};
 use crate::scene::player::Change;
@@ -20,6 +20,8 @@ struct Request {
     #[serde(default)]
     manner: Manner,
     tour: Option<TourRequest>,
+    /// A change of one of the picture's settings, in place of playing.
+    adjustment: Option<Adjustment>,
     /// Whether the run or its cursor may have changed since the last request.
     is_fresh: bool,
     elapsed_us: u32,
@@ -50,11 +52,8 @@ enum TourAction {
         cell: usize,
         plays: bool,
     },
-    /// Plays on if the script sends this command next.
-    Command {
-        client: ClientId,
-        command: String,
-    },
+    /// Plays on if the script does this next.
+    Scripted(Action),
 }
 
 #[derive(Serialize)]
@@ -89,6 +88,11 @@ impl Host {
     #[doc(hidden)]
     pub fn advance_text(&mut self, request: &str, lang: Lang) -> Result<String, Why> {
         let request: Request = serde_json::from_str(request).map_err(|error| error.to_string())?;
+        if let Some(adjustment) = request.adjustment {
+            let player = self.player().map_err(|wrong| wrong.to_string())?;
+            let (is_another_run, step) = (player.adjust(adjustment, lang)?.branches, player.bench().cursor());
+            return json(&Reply { step, shot: None, is_another_run, place: None });
+        }
         let reply = match request.tour {
             Some(tour) => self.move_on_tour(tour, request.is_fresh, request.elapsed_us, lang),
             None => self.play_beats(&request, lang),
@@ -100,6 +104,7 @@ impl Host {
         let bench = self.player.as_mut().ok_or(Wrong::NoRun)?.bench_mut();
         let (playback, manner) = (&mut self.presentation.playback, Manner { lang, ..request.manner });
         if request.is_fresh {
+            bench.forget_typing();
             playback.reset();
             playback.interrupt(manner);
         }
@@ -155,9 +160,7 @@ impl Host {
                 Some(change)
             }
             TourAction::WhatIf { cell, plays } => self.resume_tour(TourPlace::WhatIf { cell, plays }, lang),
-            TourAction::Command { client, command } => {
-                player.play_scripted(Action::Command { client, command })
-            }
+            TourAction::Scripted(action) => player.play_scripted(action),
         }
     }
 

@@ -325,6 +325,19 @@ impl Remote {
         self.call(Call::ResumeTour(place, lang)).await.unwrap_or_default()
     }
 
+    /// Changes a setting of the picture.
+    ///
+    /// # Errors
+    /// A sentence, if the value is refused.
+    #[doc(hidden)]
+    pub async fn adjust(
+        &self,
+        adjustment: crate::scene::control::Adjustment,
+        lang: Lang,
+    ) -> Result<Change, String> {
+        self.call(Call::Adjust(adjustment, lang)).await.unwrap_or_else(|| Ok(Change::default()))
+    }
+
     /// Shows a moment of a beat, if the run has it at its cursor.
     #[doc(hidden)]
     pub async fn show_beat(&self, bookmark: crate::scene::playback::traffic::Bookmark) -> Change {

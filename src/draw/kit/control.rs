@@ -1,10 +1,10 @@
 //! Inputs that a picture places on its stage. A host lays a native control over each.
 
-use serde::Serialize;
+use serde::{Deserialize, Serialize};
 
-use super::picture::Argument;
+use super::picture::{Argument, Live};
 use crate::path::Point;
-use crate::protocol::ClientId;
+use crate::protocol::{ClientId, NodeId};
 
 /// A box in which the reader types a client's command.
 #[derive(Clone, PartialEq, Debug, Serialize)]
@@ -18,4 +18,52 @@ pub struct Control {
     /// Whether a workload runs, which a command must end.
     pub stops_load: bool,
     pub argument: Option<Argument>,
+    pub live: Option<Live>,
+}
+
+/// A button, a slider or a list. The picture draws it, so its native input is invisible.
+#[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
+pub struct Input {
+    /// Its accessible name.
+    pub label: String,
+    pub kind: InputKind,
+}
+
+#[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
+#[serde(rename_all = "snake_case")]
+pub enum InputKind {
+    /// A button that sends an operator's command to a node.
+    Operation { node: NodeId, operation: String },
+    /// A button that gives a setting one value.
+    Choice { setting: String, value: u32, is_chosen: bool },
+    /// A slider through these values. While it is dragged, the picture shows a preview.
+    Slider { setting: String, values: Vec<u32>, index: usize },
+    /// A list, whose value is the index of an entry.
+    List { setting: String, entries: Vec<String>, index: usize },
+}
+
+/// An input on a stage, with its top left corner and its size in the units of its display list.
+#[derive(Clone, PartialEq, Debug, Serialize)]
+pub struct PlacedInput {
+    /// It stays the same while the input changes, so that this keeps the focus.
+    pub key: String,
+    pub at: Point,
+    pub size: Point,
+    pub input: Input,
+}
+
+/// What a reader has done to one of a picture's settings.
+#[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
+pub struct Adjustment {
+    pub setting: String,
+    pub value: Value,
+    /// False while they drag or type. That only changes the picture.
+    pub is_final: bool,
+}
+
+#[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
+#[serde(rename_all = "snake_case")]
+pub enum Value {
+    Number(u32),
+    Text(String),
 }

@@ -209,13 +209,12 @@ impl StageLayout {
                 Composed::new(picture, frame, view, (width / scale, height / scale), self.composed.take());
             let slots = composed.places().map(|(address, body)| Slot { address, body, annex: None });
             let (nodes, clients) = slots.partition(|slot| slot.address.node().is_some());
-            let (size, ring) = (composed.size, composed.keys);
+            let size = composed.size;
             *self = StageLayout {
                 scale,
                 size,
                 nodes,
                 clients,
-                ring,
                 composed: Some(composed),
                 ..StageLayout::default()
             };

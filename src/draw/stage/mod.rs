@@ -47,7 +47,7 @@ impl StageLayout {
     /// Draws the frame that this layout was computed for.
     pub fn draw(&self, frame: &Frame, circle: Option<&Circle>, view: &View) -> DisplayList {
         let layers = match &self.composed {
-            Some(composed) => composed.layers(frame, circle, view),
+            Some(composed) => composed.layers(frame, view),
             None => self.network(frame, circle, view),
         };
         let label = word!(view.lang, "Cluster: nodes, clients and messages", "集群：节点、客户端与消息");
@@ -58,6 +58,7 @@ impl StageLayout {
             layers,
             scales: self.composed.as_ref().map_or_else(Vec::new, |composed| composed.scales.clone()),
             controls: self.composed.as_ref().map_or_else(Vec::new, |composed| composed.controls.clone()),
+            inputs: self.composed.as_ref().map_or_else(Vec::new, |composed| composed.inputs.clone()),
             ..DisplayList::new(self.size.0, self.size.1, label)
         }
     }

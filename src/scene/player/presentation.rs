@@ -80,8 +80,8 @@ impl Player {
         if self.is_moving() { self.tick_beats(screen_us) } else { Change::default() }
     }
 
-    /// Plays on if this is the script's own next command. `None` if it is not.
-    pub fn play_scripted(&mut self, command: Action) -> Option<Change> {
-        self.apply_to_tour(&Command::Act(command))
+    /// Plays on if this is the script's own next command or operation. `None` if it is not.
+    pub fn play_scripted(&mut self, action: Action) -> Option<Change> {
+        self.apply_to_tour(&Command::Act(action))
     }
 }

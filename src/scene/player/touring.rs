@@ -3,6 +3,7 @@
 use lamplight_draw::kit::tour::{Fork, TRACK_END, TourView};
 
 use super::{Action, Change, Command, Motion, Player};
+use crate::control::Adjustment;
 use crate::playback::{Advance, Goal, Pace, Tour};
 use crate::{Lang, Workbench};
 
@@ -44,6 +45,22 @@ impl Player {
         self.tour = None;
         self.leave_beat();
         self.settled_elsewhere()
+    }
+
+    /// Changes a setting of the picture. A new run is a fork of the tour.
+    ///
+    /// # Errors
+    /// A sentence, if the value is refused.
+    #[doc(hidden)]
+    pub fn adjust(&mut self, adjustment: Adjustment, lang: Lang) -> Result<Change, String> {
+        let Some(bench) = self.bench.adjust(adjustment, lang)? else {
+            return Ok(Change { cursor: true, ..Change::default() });
+        };
+        self.leave_tour(self.bench.cursor());
+        let tour = self.tour.take();
+        let change = self.replace_run(bench);
+        self.tour = tour;
+        Ok(change)
     }
 
     /// Opens the fork of a cell of the tour's strip. `None` if there is no such cell.
@@ -143,12 +160,10 @@ impl Player {
         Some(self.jump_to_stop(stop))
     }
 
-    /// Whether the script gives this command itself, before its next stop.
+    /// Whether the script gives this command or operation itself, before its next stop.
     fn is_next_in_script(&self, action: &Action) -> bool {
-        let (Action::Command { client, command }, Some(tour)) = (action, self.touring()) else {
-            return false;
-        };
-        self.bench.next_command(*client, command).is_some_and(|step| step < tour.next_step())
+        let Some(tour) = self.touring() else { return false };
+        self.bench.next_scripted(action).is_some_and(|step| step < tour.next_step())
     }
 
     /// Plays to the next stop, or goes back to the previous one. A second press skips the rest of the way.
@@ -182,6 +197,7 @@ impl Player {
     fn set_out(&mut self) -> Change {
         let Some(tour) = &mut self.tour else { return Change::default() };
         tour.select(tour.index() + 1, true);
+        self.bench.forget_typing();
         if tour.leg().is_empty() || !self.glides {
             return self.arrive();
         }
@@ -208,6 +224,7 @@ impl Player {
     fn show_still(&mut self, cursor: u32) -> Change {
         self.motion = Motion::Still;
         self.leave_beat();
+        self.bench.forget_typing();
         let mut change = self.switch_run();
         change.merge(Change { cursor: true, mode: true, ..self.go_to(cursor) });
         change

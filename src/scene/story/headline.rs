@@ -97,8 +97,15 @@ pub(super) fn facts<P: Portray>(
 fn pictured<P: Portray>(recording: &Recording<P>, steps: u32, names: &RunNames) -> Option<String> {
     let cluster = recording.at(steps);
     let circle = P::circle(cluster.nodes(), &cluster.setup().options, None);
-    let headline =
-        moment::picture(&cluster, None, circle.as_ref(), &RecoveryCache::default(), None, names)?.headline?;
+    let headline = moment::picture(
+        &cluster,
+        None,
+        circle.as_ref(),
+        &RecoveryCache::default(),
+        (None, &Default::default()),
+        names,
+    )?
+    .headline?;
     (headline.tone == Tone::Bad).then_some(headline.label.text)
 }
 

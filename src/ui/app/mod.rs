@@ -294,6 +294,9 @@ impl App {
                 )
                 | (Some(Msg::Ask(Ask::DiagramMoved)), Msg::Ask(Ask::DiagramMoved))
                 | (Some(Msg::Resized), Msg::Resized)
+        ) || matches!(
+            (self.line.back(), &msg),
+            (Some(Msg::Ask(Ask::Adjust(old))), Msg::Ask(Ask::Adjust(new))) if old.setting == new.setting && !old.is_final
         );
         if is_same {
             self.line.pop_back();

@@ -2,6 +2,7 @@
 
 use super::page::Page;
 use super::{Entry, Sequel};
+use crate::scene::control::Adjustment;
 use crate::scene::tour::TourView;
 use crate::ui::prefs::Mode;
 use crate::ui::session::Wanted;
@@ -82,6 +83,24 @@ impl Page {
 
     pub(super) async fn try_what_if(&mut self, cell: usize) -> bool {
         self.resume_tour(TourPlace::WhatIf { cell, plays: !self.reduced_motion }).await
+    }
+
+    pub(super) async fn adjust(&mut self, adjustment: Adjustment) -> bool {
+        let Some(run) = self.run.clone() else { return false };
+        match run.adjust(adjustment, self.ui.lang).await {
+            Ok(change) => {
+                if change.branches {
+                    self.interrupted.clear();
+                    self.toasts.clear();
+                }
+                self.is_unsaid = true;
+                self.follow(change).await
+            }
+            Err(text) => {
+                self.toast(text);
+                true
+            }
+        }
     }
 
     /// The author's sentence for this moment.

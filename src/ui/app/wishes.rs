@@ -70,6 +70,7 @@ impl Page {
             Ask::Open(source) => self.open(Wanted::text(source), Entry::New).await,
             Ask::Tour(protocol) => self.start_tour(protocol).await,
             Ask::WhatIf(cell) => self.try_what_if(cell).await,
+            Ask::Adjust(adjustment) => self.adjust(adjustment).await,
             Ask::BackToTour => self.back_to_tour().await,
             Ask::Replace(link) => self.open(Wanted::text(link), Entry::Same).await,
             Ask::OpenFile(bytes, length) => {

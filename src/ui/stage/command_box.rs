@@ -1,14 +1,14 @@
 //! The native input over a picture's command box.
 
-use web_sys::{Element, HtmlInputElement};
+use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
+use super::picture_input::use_place;
 use crate::scene::Command;
-use crate::scene::control::Control;
+use crate::scene::control::{Adjustment, Control, Value};
 use crate::scene::picture::Argument;
 use crate::sim::Intervention;
-use crate::ui::ask::Ui;
-use crate::ui::dom;
+use crate::ui::ask::{Ask, Ui};
 use crate::word;
 
 #[derive(Properties, PartialEq)]
@@ -21,18 +21,17 @@ pub(super) struct Props {
     pub is_on_fork: bool,
 }
 
+fn adjust(setting: &str, text: String, is_final: bool) -> Ask {
+    Ask::Adjust(Adjustment { setting: setting.to_owned(), value: Value::Text(text), is_final })
+}
+
 /// It shows the suggestion until the reader types. Their text stays until a command is accepted, which changes the suggestion.
 #[component]
 pub(super) fn CommandBox(Props { ui, control, scale, is_on_fork }: &Props) -> Html {
     let (form, input) = (use_node_ref(), use_node_ref());
     // The text that the reader has not sent yet.
     let is_edited = use_mut_ref(|| false);
-    use_effect_with((form.clone(), control.at, control.size, *scale), |(form, at, size, scale)| {
-        let Some(form) = form.cast::<Element>() else { return };
-        for (name, units) in [("left", at.0), ("top", at.1), ("width", size.0), ("height", size.1)] {
-            dom::set_property(&form, name, &format!("{}px", units * scale));
-        }
-    });
+    use_place(&form, control.at, control.size, *scale);
     use_effect_with((input.clone(), control.suggestion.clone(), *is_on_fork), {
         let is_edited = is_edited.clone();
         move |(input, suggestion, _)| {
@@ -42,8 +41,14 @@ pub(super) fn CommandBox(Props { ui, control, scale, is_on_fork }: &Props) -> Ht
         }
     });
     let oninput = {
-        let is_edited = is_edited.clone();
-        Callback::from(move |_: InputEvent| *is_edited.borrow_mut() = true)
+        let (is_edited, ui, input, live) =
+            (is_edited.clone(), ui.clone(), input.clone(), control.live.clone());
+        Callback::from(move |_: InputEvent| {
+            *is_edited.borrow_mut() = true;
+            if let Some((live, input)) = live.as_ref().zip(input.cast::<HtmlInputElement>()) {
+                ui.ask(adjust(&live.setting, input.value(), false));
+            }
+        })
     };
     let onsubmit = {
         let (ui, input, control) = (ui.clone(), input.clone(), control.clone());
@@ -51,6 +56,9 @@ pub(super) fn CommandBox(Props { ui, control, scale, is_on_fork }: &Props) -> Ht
             event.prevent_default();
             let Some(input) = input.cast::<HtmlInputElement>() else { return };
             *is_edited.borrow_mut() = false;
+            if let Some(live) = control.live.as_ref().filter(|live| live.is_setting) {
+                return ui.ask(adjust(&live.setting, input.value(), true));
+            }
             let command = match &control.argument {
                 Some(Argument { before, after, .. }) => format!("{before}{}{after}", input.value().trim()),
                 None => input.value(),
@@ -58,6 +66,13 @@ pub(super) fn CommandBox(Props { ui, control, scale, is_on_fork }: &Props) -> Ht
             ui.play(Command::Act(Intervention::Command { client: control.client, command }));
         })
     };
+    // A key is typed in place of the suggestion, and not into it.
+    let onfocus = control.live.is_some().then(|| {
+        let input = input.clone();
+        Callback::from(move |_: FocusEvent| {
+            input.cast::<HtmlInputElement>().iter().for_each(HtmlInputElement::select)
+        })
+    });
     let (lang, argument) = (ui.lang, control.argument.as_ref());
     let label = argument.map_or(word!(lang, "Your command", "你的命令"), |it| &it.label).to_owned();
     // The browser explains a wrong argument, because the protocol's hint would be about whole commands.
@@ -65,13 +80,15 @@ pub(super) fn CommandBox(Props { ui, control, scale, is_on_fork }: &Props) -> Ht
         Some(true) => {
             (Some(r"\s*\d{1,9}\s*"), Some(word!(lang, "A whole number", "一个整数")), Some("numeric"))
         }
-        Some(false) => (Some(r"\s*\S+\s*"), Some(word!(lang, "One word", "一个词，不含空格")), None),
-        None => (None, None, None),
+        Some(false) if control.live.is_none() => {
+            (Some(r"\s*\S+\s*"), Some(word!(lang, "One word", "一个词，不含空格")), None)
+        }
+        _ => (None, None, None),
     };
     html! {
         <form class="command-box" ref={form} {onsubmit}>
-            <input ref={input} type="text" name="command" aria-label={label} {oninput} {pattern} title={hint} inputmode={keyboard}
-                required={argument.is_some()} autocomplete="off" autocapitalize="off" spellcheck="false" enterkeyhint="send" />
+            <input ref={input} type="text" name="command" aria-label={label} {oninput} {onfocus} {pattern} title={hint} inputmode={keyboard}
+                placeholder={control.live.as_ref().map(|live| live.placeholder.clone())} required={argument.is_some()} autocomplete="off" autocapitalize="off" spellcheck="false" enterkeyhint="send" />
             if let Some(argument) = argument {
                 <button type="submit" class="has-word">{ argument.button.clone() }</button>
             } else {

@@ -21,6 +21,7 @@ use input::Input;
 use key_slider::KeySlider;
 use motion::Motion;
 use picture::{Inputs, Picture};
+use picture_input::PictureInput;
 
 mod command_box;
 mod elements;
@@ -29,6 +30,7 @@ mod input;
 mod key_slider;
 pub(crate) mod motion;
 mod picture;
+mod picture_input;
 mod surface;
 pub(crate) mod svg;
 
@@ -64,7 +66,7 @@ pub(crate) fn StageView(props: &StageProps) -> Html {
     let drag = use_state_eq(|| None);
     let hovered_key = use_state_eq(|| None);
     // The layout places the controls, so they follow it.
-    let controls = use_state_eq(|| (Vec::new(), 1.0));
+    let controls = use_state_eq(|| (Vec::new(), Vec::new(), 1.0));
 
     let mut view = View::new(room.width, room.height, props.ui.lang);
     (view.selection, view.acting) = (props.selection, props.here);
@@ -101,7 +103,7 @@ pub(crate) fn StageView(props: &StageProps) -> Html {
                 .picture
                 .as_ref()
                 .map(|picture| picture.surface.list())
-                .map(|it| (it.controls.clone(), it.scale))
+                .map(|it| (it.controls.clone(), it.inputs.clone(), it.scale))
         });
         placed.flatten().into_iter().for_each(|placed| set_controls.set(placed));
     });
@@ -133,7 +135,10 @@ pub(crate) fn StageView(props: &StageProps) -> Html {
                 onpointerup={on(&input, Input::pointer_up)} onpointerleave={on(&input, Input::pointer_leave)}
                 onclick={on(&input, Input::click)} oncontextmenu={on(&input, Input::context_menu)} />
             for control in &controls.0 {
-                <CommandBox key={control.client.0} ui={props.ui.clone()} control={control.clone()} scale={controls.1} {is_on_fork} />
+                <CommandBox key={control.client.0} ui={props.ui.clone()} control={control.clone()} scale={controls.2} {is_on_fork} />
+            }
+            for placed in &controls.1 {
+                <PictureInput key={placed.key.clone()} ui={props.ui.clone()} placed={placed.clone()} scale={controls.2} />
             }
         </div>
     }

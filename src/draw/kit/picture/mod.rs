@@ -7,6 +7,8 @@
 //! Arrange a [`Card`] for each machine in a [`Block`], and put [`Slots`] and [`Figure`]s inside. The builders shown here are
 //! stable. The fields, and the further parts that the built-in families use, are hidden because they may change.
 
+#[doc(hidden)]
+pub mod key_ring;
 mod lanes;
 mod parts;
 mod plot;
@@ -18,7 +20,7 @@ use serde::{Deserialize, Serialize};
 
 pub use lanes::{Fill, Lane, Lanes, Pointer, PointerShape, Replicas, Tile};
 pub use parts::{
-    Argument, Card, CardStyle, CommandBox, Figure, Glyph, Group, Peer, Queue, Region, Ring, RingArc,
+    Argument, Card, CardStyle, CommandBox, Figure, Glyph, Group, Live, Peer, Queue, Region, Ring, RingArc,
     RingStop, Text,
 };
 pub use plot::{Plot, Threshold};
@@ -248,8 +250,10 @@ pub enum Part {
     Timeline(Label, Timeline),
     Tree(TreeView),
     Ring(Ring),
-    /// The ranges and keys of `Portray::circle`, which the reader can point at.
-    Keys,
+    KeyRing(key_ring::KeyRing),
+    Bars(key_ring::Bars),
+    /// Buttons and sliders in a row. Only a host with controls can show them.
+    Inputs(Vec<key_ring::InputGroup>),
     SpaceTime(spacetime::SpaceTime),
 }
 
@@ -362,10 +366,11 @@ impl Block {
         Block::alternatives([(self, Shown::Interactive), (passive, Shown::Passive)])
     }
 
-    /// Whether it was made by [`Block::with_controls_or`].
+    /// Whether it has a block that [`Block::with_controls_or`] has made.
     #[doc(hidden)]
     pub fn has_controls(&self) -> bool {
-        matches!(&self.part, Part::Column(blocks) if blocks.iter().any(|it| it.shown == Shown::Interactive))
+        let (Part::Column(blocks) | Part::Wrap { blocks, .. }) = &self.part else { return false };
+        blocks.iter().any(|it| it.shown == Shown::Interactive || it.has_controls())
     }
 
     /// One arrangement for a figure in a page, and another for a phone or a low stage.

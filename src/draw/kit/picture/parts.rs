@@ -106,12 +106,24 @@ pub struct CommandBox {
     pub suggestion: String,
     /// If it is set, the box holds only this part of a command.
     pub argument: Option<Argument>,
+    pub live: Option<Live>,
     pub shows_response: bool,
     /// Whether a workload runs, which a command ends.
     pub stops_load: bool,
     pub command: String,
     pub response: String,
     pub tone: Tone,
+}
+
+/// Makes the picture follow a box while the reader types.
+#[doc(hidden)]
+#[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
+pub struct Live {
+    /// The setting that gets the text.
+    pub setting: String,
+    pub placeholder: String,
+    /// Whether Enter makes that final, instead of sending a command.
+    pub is_setting: bool,
 }
 
 /// The one word of a command that the reader types.

@@ -8,7 +8,7 @@ use crate::list::{Anchor, Font};
 use crate::palette::Paint;
 use crate::say;
 
-const BOX_HEIGHT: f64 = 44.0;
+pub(super) const BOX_HEIGHT: f64 = 44.0;
 const RESPONSE: Font = Font::bold(16.0);
 const RESPONSE_LINE: f64 = 22.0;
 const GAP: f64 = 6.0;
@@ -44,6 +44,19 @@ pub(super) fn extent(part: &CommandBox, width: f64) -> Extent {
     Extent::fixed(BOX_HEIGHT + if is_below { GAP + LINE + RESPONSE_LINE } else { 0.0 })
 }
 
+/// Has the host lay its native box there.
+pub(super) fn place(sheet: &mut Sheet<'_>, part: &CommandBox, rect: Rect) {
+    sheet.controls.push(Control {
+        at: (rect.x, rect.y),
+        size: (rect.width, rect.height),
+        client: part.client,
+        suggestion: part.suggestion.clone(),
+        stops_load: part.stops_load,
+        argument: part.argument.clone(),
+        live: part.live.clone(),
+    });
+}
+
 pub(super) fn draw(sheet: &mut Sheet<'_>, part: &CommandBox, mut rect: Rect) {
     let (at, mut width) = ((rect.x, rect.y), rect.width);
     if part.shows_response && is_one_row(part, width) {
@@ -52,14 +65,7 @@ pub(super) fn draw(sheet: &mut Sheet<'_>, part: &CommandBox, mut rect: Rect) {
     } else {
         rect.take_top(BOX_HEIGHT + GAP);
     }
-    sheet.controls.push(Control {
-        at,
-        size: (width, BOX_HEIGHT),
-        client: part.client,
-        suggestion: part.suggestion.clone(),
-        stops_load: part.stops_load,
-        argument: part.argument.clone(),
-    });
+    place(sheet, part, Rect::new(at.0, at.1, width, BOX_HEIGHT));
     if !part.shows_response {
         return;
     }
@@ -67,10 +73,10 @@ pub(super) fn draw(sheet: &mut Sheet<'_>, part: &CommandBox, mut rect: Rect) {
     for (text, font, height, paint) in
         [(&part.command, TEXT, LINE, Paint::Muted), (&part.response, RESPONSE, RESPONSE_LINE, response)]
     {
-        let place = rect.take_top(height);
+        let row = rect.take_top(height);
         if !text.is_empty() {
-            let font = if font.width(text) <= place.width { font } else { TEXT };
-            let item = line((place.x, place.center().1), font.fit(text, place.width), font, Anchor::Start);
+            let font = if font.width(text) <= row.width { font } else { TEXT };
+            let item = line((row.x, row.center().1), font.fit(text, row.width), font, Anchor::Start);
             sheet.push(item.class("value").fill(paint).tooltip(text));
         }
     }

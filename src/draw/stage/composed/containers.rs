@@ -2,7 +2,10 @@
 
 use super::rect::{Extent, Rect};
 use super::sheet::{LINE, Sheet};
-use super::{card, command_box, lanes, peers, plot, replicas, ring, slots, small_parts, spacetime, timeline};
+use super::{
+    bars, card, command_box, inputs, key_ring, lanes, peers, plot, replicas, ring, slots, small_parts,
+    spacetime, timeline,
+};
 use crate::kit::picture::{Block, Part, Shown};
 use crate::path::Point;
 
@@ -53,7 +56,10 @@ pub(super) fn extent(sheet: &Sheet<'_>, block: &Block, width: f64) -> Extent {
         Part::Timeline(title, timeline) => timeline::extent(title, timeline),
         Part::SpaceTime(part) => spacetime::extent(part),
         Part::Tree(_) => small_parts::TREE,
-        Part::Ring(_) | Part::Keys => ring::extent(width, sheet.is_tight),
+        Part::Ring(_) => ring::extent(width, sheet.is_tight),
+        Part::KeyRing(_) => key_ring::extent(width, sheet.is_tight),
+        Part::Bars(_) => bars::extent(sheet, width),
+        Part::Inputs(_) => inputs::EXTENT,
     }
 }
 
@@ -87,7 +93,9 @@ pub(super) fn draw(sheet: &mut Sheet<'_>, block: &Block, rect: Rect) {
         Part::SpaceTime(part) => spacetime::draw(sheet, part, rect),
         Part::Tree(tree) => small_parts::tree(sheet, tree, rect),
         Part::Ring(ring) => ring::draw(sheet, ring, rect),
-        Part::Keys => ring::keys(sheet, rect),
+        Part::KeyRing(ring) => key_ring::draw(sheet, ring, rect),
+        Part::Bars(bars) => bars::draw(sheet, bars, rect),
+        Part::Inputs(groups) => inputs::draw(sheet, groups, rect),
     }
 }
 

@@ -258,8 +258,6 @@ impl Composed {
         let mut texts = Vec::new();
         if !placed.is_empty() && !*dense {
             self.parts.iter().for_each(|item| collect_contents(item, &mut contents, &mut texts));
-            texts.extend(self.keys.map(|keys| Area::circle(keys.centre, keys.radius)));
-            contents.extend(self.keys.map(|keys| Area::circle(keys.centre, keys.radius + 34.0)));
             arrows.extend(placed.iter().filter_map(|it| it.arrow(true)));
             contents.extend(pills.iter());
             for (area, name) in

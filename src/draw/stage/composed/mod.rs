@@ -4,6 +4,7 @@
 //! the picture is too high, its less important blocks are left out, and after that the stage scrolls.
 
 mod arrows;
+mod bars;
 mod border;
 mod card;
 mod changes;
@@ -14,8 +15,10 @@ mod drawn;
 mod footer;
 mod group;
 mod halves;
+mod inputs;
 pub(super) mod insets;
 mod key;
+mod key_ring;
 mod lanes;
 mod long_wall;
 mod machine;
@@ -31,6 +34,7 @@ mod rect;
 mod regions;
 mod replicas;
 mod ring;
+mod ring_keys;
 mod routes;
 mod sheet;
 mod slots;
@@ -53,11 +57,9 @@ use self::rect::{Extent, Rect};
 use self::routes::{Route, Routes};
 use self::sheet::{Machine, Sheet};
 use self::walls::Wall;
-use super::hash_ring::HashRing;
 use crate::area::Area;
-use crate::circle::Circle;
 use crate::frame::Frame;
-use crate::kit::control::Control;
+use crate::kit::control::{Control, PlacedInput};
 use crate::kit::picture::{Importance, Label, Picture};
 use crate::list::{Item, Layer};
 use crate::palette::Paint;
@@ -89,7 +91,6 @@ pub(super) struct Composed {
     names: Vec<(Address, Label)>,
     /// It is higher than the stage if the picture does not fit.
     pub size: Point,
-    pub keys: Option<HashRing>,
     machines: Vec<Machine>,
     open_group: Option<Machine>,
     rows: Vec<(Address, Area)>,
@@ -105,6 +106,7 @@ pub(super) struct Composed {
     key: Vec<Item>,
     pub scales: Vec<Scale>,
     pub controls: Vec<Control>,
+    pub inputs: Vec<PlacedInput>,
 }
 
 /// The arrangement that shows the most of a picture.
@@ -189,7 +191,6 @@ impl Composed {
             picture: Arc::clone(picture),
             names: frame.annotations.names.clone(),
             size: (width, key_top + key_height),
-            keys: sheet.keys.map(|keys| HashRing { room: (width, key_top), ..keys }),
             machines: take(&mut sheet.machines),
             open_group: sheet.open_group.take(),
             rows: take(&mut sheet.rows),
@@ -205,6 +206,7 @@ impl Composed {
             key: Vec::new(),
             scales: take(&mut sheet.scales),
             controls: take(&mut sheet.controls),
+            inputs: take(&mut sheet.inputs),
         };
         super::screen_time::retime(&mut composed.timers, traffic);
         composed.walls = composed.place_walls(&frame.stage, &composed.sides);
@@ -284,18 +286,8 @@ impl Composed {
     }
 
     /// The layers, back to front. Arrows pass behind the parts, and tokens in front of them.
-    pub(super) fn layers(&self, frame: &Frame, circle: Option<&Circle>, view: &View) -> Vec<Layer> {
-        let (mut layers, mut labels) = match self.keys.zip(circle) {
-            Some((keys, circle)) => {
-                let occupied = [self.obstacles.as_slice(), &self.messages.labels].concat();
-                (
-                    keys.layers(circle, &view.known_revisions),
-                    keys.labels(circle, &frame.stage.parties, view, &occupied),
-                )
-            }
-            None => Default::default(),
-        };
-        labels.extend(view.partition_line.map(super::marks::partition_line));
+    pub(super) fn layers(&self, frame: &Frame, view: &View) -> Vec<Layer> {
+        let mut labels = Vec::from_iter(view.partition_line.map(super::marks::partition_line));
         if frame.annotations.violated().is_some() {
             let border = Rect::new(0.0, 0.0, self.size.0, self.size.1).inset(1.0, 1.0);
             labels.push(border.item(9.0).key("border").stroke(Paint::Bad, 2.0));
@@ -304,7 +296,7 @@ impl Composed {
         let links = std::iter::once(self.usual_links())
             .chain(self.channel_bands())
             .chain(self.walls.iter().map(Wall::item));
-        layers.extend([
+        vec![
             Layer::new("zones", self.zones.clone()),
             Layer::new("links", links.collect()),
             Layer::new("arrows", self.messages.arrows.clone()),
@@ -313,7 +305,6 @@ impl Composed {
             messages,
             Layer::new("labels", labels),
             Layer::new("legend", self.key.clone()),
-        ]);
-        layers
+        ]
     }
 }

@@ -1,4 +1,4 @@
-//! Hash rings: a few labeled stops, or all keys.
+//! A ring with a few labeled stops.
 
 use std::f64::consts::TAU;
 
@@ -12,7 +12,6 @@ use crate::kit::picture::{Fill, Glyph, Label, Ring, RingArc, RingStop, Symbol};
 use crate::list::{Anchor, Item};
 use crate::palette::Paint;
 use crate::path::{Path, Point};
-use crate::stage::hash_ring::HashRing;
 use crate::turn;
 
 const TILE_HEIGHT: f64 = 21.0;
@@ -20,12 +19,6 @@ const LABEL_WIDTH_MAX: f64 = 170.0;
 
 pub(super) fn extent(width: f64, is_tight: bool) -> Extent {
     Extent::new(if is_tight { 210.0 } else { 230.0 }, (width * 1.1).clamp(230.0, 440.0))
-}
-
-pub(super) fn keys(sheet: &mut Sheet<'_>, rect: Rect) {
-    let radius = (rect.width.min(rect.height) / 2.0 - 30.0).max(8.0);
-    sheet.marks.is_incomplete = true;
-    sheet.keys = Some(HashRing { centre: rect.center(), radius, room: (rect.right(), rect.bottom()) });
 }
 
 /// The position of each stop in turns, moved apart so that neighbors are at least `least` turns from each other.

@@ -5,7 +5,7 @@ use super::partition::Sides;
 use super::rect::Rect;
 use crate::area::Area;
 use crate::frame::Frame;
-use crate::kit::control::Control;
+use crate::kit::control::{Control, Input, PlacedInput};
 use crate::kit::picture::{Importance, Label, Tile};
 use crate::list::{Anchor, Font, Item};
 use crate::model::{Party, Tone};
@@ -13,7 +13,6 @@ use crate::palette::Paint;
 use crate::path::Point;
 use crate::scale::Scale;
 use crate::sim::Address;
-use crate::stage::hash_ring::HashRing;
 use crate::view::View;
 
 pub(super) const TEXT: Font = Font::regular(12.0);
@@ -62,11 +61,11 @@ pub(super) struct Sheet<'a> {
     /// What messages go around.
     pub obstacles: Vec<Area>,
     pub tiles: Vec<(Rect, Tile)>,
-    pub keys: Option<HashRing>,
     /// The box of the last chart and its plot area, so that a timeline below it can share its time axis.
     pub last_plot: Option<(Rect, Rect)>,
     pub scales: Vec<Scale>,
     pub controls: Vec<Control>,
+    pub inputs: Vec<PlacedInput>,
 }
 
 impl<'a> Sheet<'a> {
@@ -95,10 +94,10 @@ impl<'a> Sheet<'a> {
             rows: Vec::new(),
             obstacles: Vec::new(),
             tiles: Vec::new(),
-            keys: None,
             last_plot: None,
             scales: Vec::new(),
             controls: Vec::new(),
+            inputs: Vec::new(),
         }
     }
 
@@ -117,6 +116,14 @@ impl<'a> Sheet<'a> {
         let ink = if self.is_down { Paint::Muted } else { Paint::Ink };
         self.name.get_or_insert_with(|| name.to_owned());
         self.push(line(at, name, font, anchor).class("name").fill(ink));
+    }
+
+    /// Has the host lay an invisible input over a box.
+    pub(super) fn place_input(&mut self, key: String, rect: Rect, input: &Input) {
+        if self.view.has_controls {
+            let (at, size) = ((rect.x, rect.y), (rect.width, rect.height));
+            self.inputs.push(PlacedInput { key, at, size, input: input.clone() });
+        }
     }
 
     /// Keeps messages out of a box.

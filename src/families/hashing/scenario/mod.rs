@@ -1,5 +1,7 @@
 //! The built-in scenarios of consistent hashing.
 
+use std::sync::Arc;
+
 use lamplight_protocol::{ClientId, NodeId};
 use lamplight_scene::lang::{Caption, Lang};
 use lamplight_scene::scenario::FieldKind;
@@ -37,6 +39,7 @@ impl Presets for Dynamo {
         ("consistent-hashing/dense-ring", "n11 is a member"),
         ("consistent-hashing/broken-handover", "violated"),
         ("consistent-hashing/replica-down", "time >= 900ms and no node.hints >= 1"),
+        ("consistent-hashing/fruit", "answers >= 24"),
     ];
 
     fn presets() -> Vec<Preset<Dynamo>> {
@@ -131,6 +134,7 @@ impl Presets for Dynamo {
                 replica_down_text,
                 replica_down,
             ),
+            preset("fruit", |l| word!(l, "Your own ring", "你自己的哈希环"), fruit_text, fruit),
         ]
     }
 }
@@ -146,6 +150,59 @@ fn preset(
 
 /// When the first thing is done: every node has started by then.
 const FIRST_US: u64 = 150_000;
+
+/// The time of the actions that only set the scene. The picture does not point at their effects. The released setup and
+/// options have no field that could mark them, so it is a time that no author's script would have.
+pub(crate) const STAGING_US: u64 = 20_011;
+
+/// They are typical: when n5 joins n1 to n3, a quarter of them moves on the ring, and three quarters with modulo.
+pub(crate) const FRUIT: [&str; 24] = [
+    "acai", "apple", "apricot", "avocado", "berry", "cacao", "citron", "coconut", "durian", "grape", "guava",
+    "hazel", "lemon", "lime", "lychee", "mango", "melon", "peach", "papaya", "plum", "potato", "prune",
+    "tomato", "yuzu",
+];
+
+/// Replaces a setup's timed actions by those that lead to these members, in rising order, and to these keys and values.
+/// The initial members are always the first nodes, so those that are not wanted leave. The last client writes.
+pub(crate) fn staged(
+    mut setup: Setup,
+    members: &[NodeId],
+    keys: impl IntoIterator<Item = (Arc<str>, Arc<str>)>,
+) -> Setup {
+    setup.options.initial_members = members.last().map_or(0, |last| last.0 + 1);
+    setup.clients = setup.clients.max(1);
+    let unwanted = (0..setup.options.initial_members).filter(|node| !members.contains(&NodeId(*node)));
+    let leaves = unwanted.map(|node| operate(node, Operation::Leave));
+    let writes = keys.into_iter().map(|(key, value)| put(setup.clients - 1, &key, &value));
+    setup.script = leaves.chain(writes).map(|act| at(STAGING_US, act)).collect();
+    setup
+}
+
+fn fruit_text(lang: Lang) -> &'static str {
+    word!(
+        lang,
+        "Three servers store 24 keys. Type a key, add or remove a server, or drag the slider.",
+        "三台服务器存储 24 个键。输入一个键、添加或移除服务器，或者拖动滑块。"
+    )
+}
+
+/// One copy of each key and one position for each server, with little of Dynamo's background traffic.
+fn fruit() -> Setup {
+    let options = Options {
+        replicas: 1,
+        read_quorum: 1,
+        write_quorum: 1,
+        virtual_nodes: 1,
+        sloppy_quorum: false,
+        anti_entropy_interval_us: 0,
+        gossip_interval_us: 3_000_000,
+        suspect_after_us: 18_000_000,
+        chunk_keys: 3,
+        ..Options::default()
+    };
+    let keys = FRUIT.map(|key| (key.into(), "1".into()));
+    staged(Setup { clients: 2, options, ..Setup::default() }, &[0, 1, 2].map(NodeId), keys)
+}
 
 fn at(at_us: u64, act: Act) -> Scripted<Act> {
     Scripted { at_us, from_leader: false, act }

@@ -16,7 +16,7 @@ pub(super) fn has_ranges(algorithm: Algorithm) -> bool {
 }
 
 /// Where an algorithm places a key on the circle.
-fn position_of(place: &Place, algorithm: Algorithm) -> u64 {
+pub(super) fn position_of(place: &Place, algorithm: Algorithm) -> u64 {
     match algorithm {
         Algorithm::Ketama | Algorithm::KetamaLibmemcached => {
             u64::from(Ketama::key_point(place.key.as_bytes())) << 32

@@ -9,6 +9,9 @@ use lamplight_scene::{say, word};
 use super::{position_text, siblings_text};
 use crate::protocol::store::{Dynamo, Message, Place};
 
+/// A larger chunk's token counts its keys instead of naming them.
+const NAMED_KEYS_MAX: usize = 3;
+
 fn kind(message: &Message) -> &'static str {
     Dynamo::MESSAGE_KINDS.get(usize::from(Dynamo::message_kind(message))).copied().unwrap_or_default()
 }
@@ -87,10 +90,11 @@ pub(super) fn gist(message: &Message, lang: Lang) -> String {
         Message::Offer { keys: offered, .. } => keys(offered.len()),
         Message::OfferAnswer { wanted, .. } => say!(lang, "needs {}", "需要 {} 个", wanted.len()),
         Message::Range { items, .. } if items.is_empty() => keys(0),
-        // A chunk has keys of any replica, so its size would contradict the bars, which count primaries.
-        Message::Fetch { .. } | Message::Range { .. } | Message::Handoff { .. } => {
-            say!(lang, "copies", "副本")
+        Message::Range { items, .. } | Message::Handoff { items, .. } if items.len() <= NAMED_KEYS_MAX => {
+            Vec::from_iter(items.iter().map(|(place, _)| &*place.key)).join(", ")
         }
+        Message::Range { items, .. } | Message::Handoff { items, .. } => keys(items.len()),
+        Message::Fetch { .. } => say!(lang, "copies", "副本"),
         Message::Leaves { items, .. } => keys(items.len()),
         Message::WriteAnswer { .. } | Message::HandoffAnswer { .. } => say!(lang, "stored", "已保存"),
         Message::Tree { level: 0, .. } => say!(lang, "root", "根"),

@@ -1,5 +1,6 @@
 //! The store of consistent hashing, drawn and told.
 
+mod adjusting;
 mod beats;
 mod because;
 mod broken_reasons;
@@ -21,6 +22,7 @@ use lamplight_check::replay::{RunChecker, findings};
 use lamplight_protocol::key_value::TEXT_BYTES_MAX;
 use lamplight_protocol::{NodeId, Participant, RuleSet};
 use lamplight_scene::Lang;
+use lamplight_scene::adjusting::Adjuster;
 use lamplight_scene::circle::{Circle, position_text};
 use lamplight_scene::detail::Detail;
 use lamplight_scene::facts::{ClusterFactOf, FactOf, Verb};
@@ -108,6 +110,7 @@ impl Portray for Dynamo {
     const FACTS: &'static [FactOf<Self>] = facts::FACTS;
     const VERBS: &'static [Verb] = facts::VERBS;
     const CHECKER: Option<RunChecker<Self>> = Some(findings);
+    const ADJUSTER: Option<Adjuster<Self>> = Some(adjusting::ADJUSTER);
     const STORY: Hints<Self> = Hints { topics: story::topics, harm: story::harm };
     const CLUSTER_FACTS: &'static [ClusterFactOf<Self>] = facts::CLUSTER_FACTS;
 

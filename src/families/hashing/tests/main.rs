@@ -23,5 +23,6 @@ mod hashing_properties;
 mod hashing_store;
 mod headlines;
 mod picture;
+mod ring;
 mod scenarios;
 mod step_rules;

@@ -23,12 +23,11 @@ fn a_note_appears_only_in_the_scenario_that_it_describes() {
         ("missed-write", "hinted-handoff", "stale: “milk” [n1: 1]"),
         ("broken-handover", "join", "still lacks"),
         ("hot-key", "hot-key-bounded", "is a hot spot"),
-        ("modulo", "ring", "95 of 120 keys moved; 24 would be enough."),
-        ("join", "modulo", "Only 17 of 120 keys moved: those that now map to n5."),
-        ("join", "leave", "10 to n5"),
+        ("modulo", "ring", "Mod N moved 95 of 120 keys."),
+        ("ring", "modulo", "The ring moved 17 of 120 keys. Mod N would move 95."),
+        ("join", "ring", "The ring moved 77 of 360 copies."),
         ("siblings", "replica-down", "or milk"),
-        ("weights", "one-point", "With weight 4, n1 owns 187 of 400 keys."),
-        ("modulo", "ring", "4: n5"),
+        ("weights", "one-point", "With weight 4, n1 has "),
     ] {
         assert!(
             picture_at_point(&format!("consistent-hashing/{shows}")).contains(note),
@@ -62,7 +61,7 @@ fn keys_that_a_join_moves_are_not_blamed_on_a_crash() {
     let step = bench.until(&condition, 1, 20_000).unwrap();
     bench.seek(step);
     let picture = format!("{:?}", bench.frame(Lang::En).annotations.picture);
-    assert!(picture.contains("not running") && !picture.contains("removed"));
+    assert!(picture.contains("n2 is down, but its keys have live copies."), "{picture}");
 }
 
 #[test]

@@ -1,21 +1,29 @@
 //! The most important fact about the store: harm first, then what is changing, and else how things stand.
 
-use lamplight_scene::circle::{Placed, ratio_text};
+use lamplight_protocol::NodeSet;
+use lamplight_scene::circle::ratio_text;
+use lamplight_scene::key_value::is_quotable;
 use lamplight_scene::lang::plural;
 use lamplight_scene::model::Tone;
 use lamplight_scene::moment::Moment;
 use lamplight_scene::say;
+use lamplight_scene::telling::listed;
 
+use super::assignment::{Assignment, Replicas};
+use super::spread::{Focus, Spread};
 use super::walk::Walk;
-use super::{requests, shares};
-use crate::protocol::store::{Dynamo, Place, Status};
+use super::{bars, requests, shares};
+use crate::protocol::store::Dynamo;
 use crate::scene::headline;
+
+const MANY_VIRTUAL_NODES: u32 = 50;
+const FEW_KEYS_PER_SERVER: u32 = 100;
 
 pub(super) fn detail(moment: &Moment<'_, Dynamo>) -> String {
     headline::text(&headline::of(moment.cluster), moment.names())
 }
 
-fn not_running(moment: &Moment<'_, Dynamo>) -> Option<(String, Tone)> {
+pub(super) fn not_running(moment: &Moment<'_, Dynamo>) -> Option<(String, Tone)> {
     let cluster = moment.cluster;
     if cluster.steps() < cluster.setup().nodes.into() {
         return Some((say!(moment.lang, "The nodes are starting.", "节点正在启动。"), Tone::Plain));
@@ -23,21 +31,25 @@ fn not_running(moment: &Moment<'_, Dynamo>) -> Option<(String, Tone)> {
     cluster.nodes().iter().all(Option::is_none).then(|| (detail(moment), Tone::Bad))
 }
 
-pub(super) fn of_spread(moment: &Moment<'_, Dynamo>, placed: &Placed) -> (String, Tone) {
-    not_running(moment)
-        .or_else(|| Some((missing_keys(moment, placed)?, Tone::Bad)))
-        .or_else(|| change(moment, placed))
-        .unwrap_or_else(|| (balance(moment, placed), Tone::Plain))
+/// `other` is the assignment of the algorithm that the picture compares with.
+pub(super) fn of_spread(spread: &Spread<'_>, other: Option<&Assignment>) -> (String, Tone) {
+    let is_typed = matches!(spread.focus, Focus::Key { is_sent: false, .. });
+    not_running(spread.moment)
+        .or_else(|| Some((missing_keys(spread).filter(|_| !is_typed)?, Tone::Bad)))
+        .or_else(|| Some((crashed_member(spread)?, Tone::Plain)))
+        .or_else(|| moves(spread, other))
+        .unwrap_or_else(|| match spread.focus {
+            Focus::Key { name, .. } => (replicas(spread, name), Tone::Plain),
+            _ => (balance(spread), Tone::Plain),
+        })
 }
 
-fn missing_keys(moment: &Moment<'_, Dynamo>, placed: &Placed) -> Option<String> {
-    let lang = moment.lang;
+fn missing_keys(spread: &Spread<'_>) -> Option<String> {
+    let (moment, own, lang) = (spread.moment, &spread.own, spread.moment.lang);
     let running = || moment.cluster.nodes().iter().flatten();
-    let orphans = placed.keys.iter().filter(|key| moment.cluster.node(key.owners.now).is_none());
-    let places = orphans.map(|key| Place { position: key.position, key: key.name.clone() });
-    let lost = places.filter(|place| running().all(|node| node.held(place).is_none())).count();
+    let keys = own.keys.len();
+    let lost = (0..keys).filter(|key| spread.is_unavailable(*key)).count();
     if lost > 0 {
-        let keys = placed.keys.len();
         return Some(say!(
             lang,
             "No running node holds {lost} of the {keys} keys.",
@@ -52,105 +64,115 @@ fn missing_keys(moment: &Moment<'_, Dynamo>, placed: &Placed) -> Option<String> 
             "{id} 磁盘丢失，必须重新拉取键。"
         ));
     }
-    let shares = shares::shares(moment, placed);
-    // Old members receive their new keys only after the change, which `change` reports.
-    running()
-        .filter(|node| !node.is_recovering() && !placed.members.before.contains(&node.id()))
-        .map(Dynamo::id)
-        .find_map(|id| {
-            let missing = shares.get(id.index())?.missing;
-            (missing > 0).then(|| {
-                let id = moment.names().of(id);
-                say!(
-                    lang,
-                    "{id} still lacks {missing} of the keys that it owns.",
-                    "{id} 负责的键还缺 {missing} 个。"
-                )
-            })
-        })
+    // Old members receive their new keys only after the change, which `moves` reports.
+    let id = own
+        .change
+        .node()
+        .filter(|id| own.change.after.contains(*id) && spread.placed.members.now.contains(id))?;
+    let lacks = |(key, holders): &(&Replicas, &NodeSet)| key.primary == id && !holders.contains(id);
+    let (missing, id) = (own.keys.iter().zip(&spread.holders).filter(lacks).count(), moment.names().of(id));
+    (missing > 0).then(|| {
+        say!(lang, "{id} still lacks {missing} of the keys that it owns.", "{id} 负责的键还缺 {missing} 个。")
+    })
 }
 
-fn change(moment: &Moment<'_, Dynamo>, placed: &Placed) -> Option<(String, Tone)> {
-    let lang = moment.lang;
-    let members = &placed.members;
-    if let Some(id) = members.now.iter().chain(&members.then).find(|id| moment.cluster.node(**id).is_none()) {
-        let id = moment.names().of(*id);
-        let text = match members.now == members.then {
-            true => say!(
+fn crashed_member(spread: &Spread<'_>) -> Option<String> {
+    let (members, lang) = (&spread.placed.members, spread.moment.lang);
+    let id = members.now.iter().chain(&members.then).find(|id| !spread.running.contains(**id))?;
+    let id = spread.moment.names().of(*id);
+    match members.now == members.then {
+        _ if matches!(spread.focus, Focus::Key { is_sent: false, .. }) => None,
+        true => Some(say!(
+            lang,
+            "{id} is down, but its keys have live copies.",
+            "{id} 已宕机，但它的键都有可用副本。"
+        )),
+        false => {
+            Some(say!(lang, "{id} is down during a membership change.", "成员变更尚未完成，{id} 已宕机。"))
+        }
+    }
+}
+
+fn moves(spread: &Spread<'_>, other: Option<&Assignment>) -> Option<(String, Tone)> {
+    let (own, lang) = (&spread.own, spread.moment.lang);
+    let node = own.change.node()?;
+    let (id, moved, all) = (spread.moment.names().of(node), own.moved(), own.copies());
+    let count = match own.options.replicas {
+        1 => say!(lang, "{moved} of {all} keys", "{all} 个键中的 {moved} 个"),
+        _ => say!(lang, "{moved} of {all} copies", "{all} 个副本中的 {moved} 个"),
+    };
+    let tone = if own.moves_needlessly() { Tone::Bad } else { Tone::Plain };
+    let text = match (spread.has_arrived(), other) {
+        (false, _) if own.change.after.contains(node) => {
+            say!(lang, "{id} joins, so {count} move.", "{id} 加入，{count}需要迁移。")
+        }
+        (false, _) => say!(lang, "{id} leaves, so {count} move.", "{id} 离开，{count}需要迁移。"),
+        (true, Some(other)) => {
+            let [own_name, name] = [&**own, other].map(|it| bars::name(it.options.algorithm, lang));
+            let would = other.moved();
+            say!(
                 lang,
-                "{id} is down, but its keys have live copies.",
-                "{id} 已宕机，但它的键都有可用副本。"
-            ),
-            false => {
-                say!(lang, "{id} is down during a membership change.", "成员变更尚未完成，{id} 已宕机。")
-            }
-        };
-        return Some((text, Tone::Plain));
-    }
-    placed.has_change().then(|| moves(moment, placed))
+                "{own_name} moved {count}. {name} would move {would}.",
+                "{own_name}迁移了 {count}。{name}：{would} 个。"
+            )
+        }
+        (true, None) if tone == Tone::Bad => {
+            say!(lang, "{count} moved; {} would be enough.", "{count}已迁移，其实 {} 个就够了。", own.ideal())
+        }
+        (true, None) => say!(lang, "{count} moved.", "{count}已迁移。"),
+    };
+    Some((text, tone))
 }
 
-fn moves(moment: &Moment<'_, Dynamo>, placed: &Placed) -> (String, Tone) {
-    let lang = moment.lang;
-    let moved = placed.moved;
-    let keys = placed.keys.len();
-    let ideal = placed.ideal.round();
-    let has_arrived = moment.circle.is_some_and(|circle| circle.moved_and_arrived() == moved);
-    let count = match has_arrived && placed.members.now == placed.members.then {
-        true => say!(lang, "{moved} of {keys} keys moved", "{keys} 个键中 {moved} 个已迁移"),
-        false => say!(lang, "{moved} of {keys} keys move", "{keys} 个键中 {moved} 个需迁移"),
-    };
-    // Twice the ideal number of moves is more than randomness explains.
-    if moved as f64 > 2.0 * placed.ideal {
-        return (
-            say!(lang, "{count}; {ideal} would be enough.", "{count}，其实 {ideal} 个就够了。"),
-            Tone::Bad,
-        );
+fn replicas(spread: &Spread<'_>, key: &str) -> String {
+    let (own, lang) = (&spread.own, spread.moment.lang);
+    let nodes = own.placement.preference_list(key.as_bytes(), own.options.replicas.into());
+    let nodes = listed(&Vec::from_iter(nodes.iter().map(|node| spread.moment.names().of(*node))), lang);
+    match is_quotable(key) {
+        true => say!(lang, "“{key}” belongs to {nodes}.", "“{key}”属于 {nodes}。"),
+        false => say!(lang, "This key belongs to {nodes}.", "这个键属于 {nodes}。"),
     }
-    let is_joining = |id| moment.cluster.node(id).is_some_and(|node| node.entry().status == Status::Joining);
-    let only = if 4 * moved <= keys { "Only " } else { "" };
-    let names = moment.names();
-    let text = match (shares::sole(placed, |it| it.then), shares::sole(placed, |it| it.before)) {
-        (Some(id), _) if has_arrived && is_joining(id) && moment.options().replicas > 1 => say!(
-            lang,
-            "{} has its own keys, and is fetching copies of others.",
-            "{} 自己的键已到齐，还在拉取其他键的副本。",
-            names.of(id)
-        ),
-        (Some(id), _) => say!(
-            lang,
-            "{only}{count}: those that now map to {}.",
-            "{count}，它们现在映射到 {}。",
-            names.of(id)
-        ),
-        (_, Some(id)) => say!(lang, "{only}{count}, all from {}.", "{count}，全部来自 {}。", names.of(id)),
-        _ => say!(lang, "{only}{count}.", "{count}。"),
-    };
-    (text, Tone::Plain)
 }
 
-fn balance(moment: &Moment<'_, Dynamo>, placed: &Placed) -> String {
-    let lang = moment.lang;
-    let keys = placed.keys.len();
-    let loads = placed.loads(moment.cluster.nodes().len(), |owners| owners.now);
-    let Some((id, most @ 1..)) = moment.node_ids().zip(loads).max_by_key(|(_, load)| *load) else {
+fn balance(spread: &Spread<'_>) -> String {
+    let (own, lang) = (&spread.own, spread.moment.lang);
+    let Some((id, most)) = own.fullest() else {
         return say!(lang, "The store has no keys.", "存储中没有键。");
     };
-    let name = moment.names().of(id);
-    if moment.options().weights.is_empty() {
-        let ratio = ratio_text(most, keys, placed.members.now.len());
+    let (name, all) = (spread.moment.names().of(id), own.copies());
+    if own.options.weights.is_empty() {
+        let ratio = ratio_text(most as usize, all as usize, own.change.after.len().into());
+        // More virtual nodes cannot even out what is only the keys' own randomness.
+        let has_many_ranges =
+            own.options.settings().virtual_nodes.is_some_and(|count| count >= MANY_VIRTUAL_NODES);
+        let members = u32::from(own.change.after.len());
+        if has_many_ranges && all < FEW_KEYS_PER_SERVER * members && 10 * most * members > 11 * all {
+            let keys = own.keys.len();
+            return say!(
+                lang,
+                "{name} has {ratio} times the mean: {keys} keys are too few to even out.",
+                "{name} 是平均值的 {ratio} 倍：{keys} 个键太少，无法均衡。"
+            );
+        }
         return say!(
             lang,
-            "{name} owns the most keys, {ratio} times the mean.",
+            "{name} has the most keys, {ratio} times the mean.",
             "{name} 的键最多，是平均值的 {ratio} 倍。"
         );
     }
-    let weight = moment.options().weight(id);
-    say!(
-        lang,
-        "With weight {weight}, {name} owns {most} of {keys} keys.",
-        "{name} 的权重为 {weight}，负责 {keys} 个键中的 {most} 个。"
-    )
+    let weight = own.options.weight(id);
+    match own.options.replicas {
+        1 => say!(
+            lang,
+            "With weight {weight}, {name} has {most} of {all} keys.",
+            "{name} 的权重为 {weight}，存有 {all} 个键中的 {most} 个。"
+        ),
+        _ => say!(
+            lang,
+            "With weight {weight}, {name} has {most} of {all} copies.",
+            "{name} 的权重为 {weight}，存有 {all} 个副本中的 {most} 个。"
+        ),
+    }
 }
 
 pub(super) fn of_walk(walk: &Walk<'_>) -> (String, Tone) {

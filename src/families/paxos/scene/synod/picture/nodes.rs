@@ -30,7 +30,7 @@ pub(super) fn card(decree: &Decree, id: NodeId, form: Form) -> Block {
     let (moment, lang) = (decree.moment, decree.lang);
     let mut card = Card::new([Address::Node(id)], id.to_string());
     let learners = moment.options().learners(moment.cluster.setup().nodes);
-    if decree.proposers.union(learners).contains(id) || names_roles(decree) {
+    if decree.proposers.union(learners).contains(id) || moment.is_chosen("roles") {
         let (status, tone) =
             moment.cluster.node(id).map_or((Label::default(), Tone::Plain), |node| status(decree, id, node));
         card = card.status(status, tone);
@@ -66,15 +66,10 @@ pub(super) fn card(decree: &Decree, id: NodeId, form: Form) -> Block {
     card.block()
 }
 
-/// A role is worth naming if a lesson asks for it, or if no node has both.
-fn names_roles(decree: &Decree) -> bool {
-    decree.moment.is_chosen("roles") || decree.proposers.iter().all(|id| !decree.acceptors.contains(id))
-}
-
 fn status(decree: &Decree, id: NodeId, node: &Synod) -> (Label, Tone) {
     let lang = decree.lang;
     let with_value = |verb: &str, value: &str| Label::or(format!("{verb} {}", clipped(value)), verb);
-    let names_role = names_roles(decree);
+    let names_role = decree.moment.is_chosen("roles");
     let wish = node.proposer().wish.as_deref();
     match (&node.proposer().phase, node.chosen()) {
         _ if node.is_out() => (word!(lang, "lost data", "数据丢失").into(), Tone::Bad),

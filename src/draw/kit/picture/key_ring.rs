@@ -1,0 +1,123 @@
+//! A hash ring with its servers and keys, the servers' loads, and the inputs that change them.
+
+use serde::{Deserialize, Serialize};
+
+use super::{CommandBox, Label};
+use crate::kit::control::Input;
+use crate::model::Tone;
+use crate::protocol::NodeId;
+use crate::sim::Address;
+
+/// A position on a ring: the upper half of a hash. It starts at the top and goes clockwise.
+pub type Turn = u32;
+
+/// Without ranges, it shows only the servers around their client.
+#[derive(Clone, PartialEq, Eq, Debug, Default, Serialize, Deserialize)]
+pub struct KeyRing {
+    /// Clockwise. Each starts where the one before it ends.
+    pub ranges: Vec<RingRange>,
+    /// None if there are too many to draw.
+    pub servers: Vec<RingServer>,
+    /// The servers' other virtual nodes, if they are few.
+    pub virtual_nodes: Vec<(Turn, NodeId)>,
+    /// Clockwise. Many keys have no names, and are drawn as a density band.
+    pub keys: Vec<RingKey>,
+    pub walk: Option<RingWalk>,
+    /// They share the middle.
+    pub clients: Vec<Address>,
+    pub key_box: Option<CommandBox>,
+    /// The lines below that: the hash of the walk's key, and the response.
+    pub notes: Vec<(Label, Tone)>,
+}
+
+#[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize, Deserialize)]
+pub struct RingRange {
+    pub end: Turn,
+    pub owner: NodeId,
+    /// Whether the latest change of the members has given it another owner.
+    pub has_moved: bool,
+}
+
+#[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
+pub struct RingServer {
+    pub node: NodeId,
+    pub position: Turn,
+    pub is_member: bool,
+    /// Whether the followed key belongs to it.
+    pub is_replica: bool,
+    /// The button that adds or removes it.
+    pub button: Option<Input>,
+}
+
+#[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
+pub struct RingKey {
+    /// A user's text.
+    pub name: String,
+    pub position: Turn,
+    pub owner: NodeId,
+    pub state: KeyState,
+}
+
+#[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize, Deserialize)]
+pub enum KeyState {
+    Kept,
+    Moved,
+    /// No running server has it.
+    Unavailable,
+}
+
+/// The way from a key to the virtual node of its last replica.
+#[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
+pub struct RingWalk {
+    /// A user's text.
+    pub name: String,
+    pub from: Turn,
+    pub to: Turn,
+    /// The virtual nodes at which it finds a replica, and those whose server it has met already.
+    pub hits: Vec<Turn>,
+    pub skips: Vec<Turn>,
+}
+
+/// How many keys each server has.
+#[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
+pub struct Bars {
+    pub title: Label,
+    /// The list that replaces the title's algorithm.
+    pub list: Option<Input>,
+    /// The one number that matters now, and what it means.
+    pub figure: Label,
+    pub figure_tone: Tone,
+    pub figure_note: Label,
+    pub bars: Vec<Bar>,
+    /// The count of a bar of full height. Panels that are compared share it.
+    pub scale: u32,
+    /// The sum of all counts and the number of members, if the mean is drawn.
+    pub mean: Option<(u32, u16)>,
+    /// Whether messages end here, because the ring has no room for the servers.
+    pub has_servers: bool,
+}
+
+/// Its segments are listed from the bottom up.
+#[derive(Clone, Copy, PartialEq, Eq, Debug, Default, Serialize, Deserialize)]
+pub struct Bar {
+    pub is_member: bool,
+    pub kept: u32,
+    /// The keys that have arrived, or have yet to leave.
+    pub moved: u32,
+    /// These are not counted.
+    pub awaited: u32,
+}
+
+/// Inputs side by side, below a title.
+#[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
+pub struct InputGroup {
+    /// It tells the group from the others.
+    pub key: String,
+    pub title: Label,
+    /// The current value, after the title.
+    pub value: String,
+    /// Each button's face. A button without an input is disabled.
+    pub inputs: Vec<(String, Option<Input>)>,
+    /// Whether a phone leaves it out.
+    pub is_optional: bool,
+}

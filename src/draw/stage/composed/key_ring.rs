@@ -1,0 +1,265 @@
+//! A hash ring: its servers at their true positions, their ranges, and the client in the middle.
+
+use super::machine::{self, Look};
+use super::rect::{Extent, Rect};
+use super::sheet::{BOLD, LINE, Sheet, TEXT, line, whole};
+use super::{command_box, ring_keys};
+use crate::area::Area;
+use crate::kit::picture::Label;
+use crate::kit::picture::key_ring::{KeyRing, RingServer, RingWalk, Turn};
+use crate::list::{Anchor, Font, Item};
+use crate::model::Tone;
+use crate::palette::Paint;
+use crate::path::{Path, Point};
+use crate::protocol::NodeId;
+use crate::{turn, word};
+
+const RADIUS_MAX: f64 = 220.0;
+/// A smaller ring has a smaller box, and thinner ranges.
+const LARGE_MIN: f64 = 125.0;
+const SPARE_RADIUS: f64 = 11.0;
+const VIRTUAL_RADIUS: f64 = 11.0;
+/// The least size of a target (WCAG 2.5.8), and the size for a finger.
+const TARGET_MIN: f64 = 26.0;
+const TARGET: f64 = 44.0;
+const SIGN: Font = Font::bold(14.0);
+
+/// Where a ring is.
+#[derive(Clone, Copy)]
+pub(super) struct Geometry {
+    pub center: Point,
+    pub radius: f64,
+    /// The width of the ranges.
+    pub band: f64,
+    /// Everything stays in here.
+    pub bounds: Rect,
+}
+
+impl Geometry {
+    pub(super) fn at(self, position: Turn, radius: f64) -> Point {
+        turn::at(self.center, radius, turns(position))
+    }
+
+    pub(super) fn is_large(self) -> bool {
+        self.radius >= LARGE_MIN
+    }
+
+    /// Clockwise. Equal ends make a whole circle.
+    pub(super) fn arc(self, path: &mut Path, from: Turn, to: Turn) {
+        let length = if from == to { 1.0 } else { turns(to.wrapping_sub(from)) };
+        path.arc(self.center, self.radius, turns(from), turns(from) + length);
+    }
+}
+
+pub(super) fn turns(position: Turn) -> f64 {
+    f64::from(position) / (f64::from(Turn::MAX) + 1.0)
+}
+
+/// The color of a server's ranges, keys and bar. That of a crashed one is gray.
+pub(super) fn color(sheet: &Sheet<'_>, node: NodeId) -> Paint {
+    let is_down = sheet.party(node.into()).is_some_and(|party| !party.up);
+    Paint::line(if is_down { Tone::Absent } else { Tone::Owner(node.0) })
+}
+
+pub(super) fn extent(width: f64, is_tight: bool) -> Extent {
+    let least = if is_tight { 186.0 } else { 230.0 };
+    Extent::new(least, (0.92 * width).clamp(least, 2.0 * RADIUS_MAX + 80.0))
+}
+
+pub(super) fn draw(sheet: &mut Sheet<'_>, ring: &KeyRing, rect: Rect) {
+    // The keys are outside, and their names need more room at the sides.
+    let above = (0.13 * rect.height - 7.0).clamp(17.0, 40.0);
+    let radius = (rect.height / 2.0 - above).min(0.36 * rect.width).clamp(20.0, RADIUS_MAX);
+    let band = if radius >= LARGE_MIN { 13.0 } else { 9.0 };
+    let geometry = Geometry { center: rect.center(), radius, band, bounds: rect };
+    sheet.marks.is_incomplete = true;
+    ranges(sheet, ring, geometry);
+    let mut taken = client(sheet, ring, geometry);
+    let discs: Vec<Area> =
+        ring.servers.iter().map(|server| place(ring, server, geometry, &mut taken)).collect();
+    virtual_nodes(sheet, ring, geometry, &mut taken);
+    ring_keys::draw(sheet, ring, geometry, &taken);
+    for (server, disc) in ring.servers.iter().zip(discs) {
+        draw_server(sheet, server, disc, geometry, !ring.ranges.is_empty());
+    }
+}
+
+/// All ranges of one color form a single path, because there can be thousands.
+fn ranges(sheet: &mut Sheet<'_>, ring: &KeyRing, geometry: Geometry) {
+    let (mut paths, mut moved): (Vec<(Paint, Path)>, Path) = Default::default();
+    let mut start = ring.ranges.last().map_or(0, |range| range.end);
+    for range in &ring.ranges {
+        let paint = color(sheet, range.owner);
+        if paths.iter().all(|(known, _)| *known != paint) {
+            paths.push((paint, Path::default()));
+        }
+        let own = paths.iter_mut().find(|(known, _)| *known == paint).map(|(_, path)| path);
+        for path in own.into_iter().chain(range.has_moved.then_some(&mut moved)) {
+            geometry.arc(path, start, range.end);
+        }
+        start = range.end;
+    }
+    if !moved.segments().is_empty() {
+        sheet.zones.push(Item::path(moved.clone()).key("moved").stroke(Paint::Amber, geometry.band + 9.0));
+        sheet.zones.push(Item::path(moved).key("gap").stroke(Paint::Paper, geometry.band + 2.0));
+    }
+    let band = |(paint, path): (Paint, Path)| {
+        Item::path(path).key(paint.name()).class("ranges").stroke(paint, geometry.band)
+    };
+    sheet.zones.extend(paths.into_iter().map(band));
+    if let Some(walk) = ring.walk.as_ref().filter(|walk| walk.from != walk.to) {
+        let mut path = Path::default();
+        geometry.arc(&mut path, walk.from, walk.to);
+        sheet.zones.push(Item::path(path).class("walk").stroke(Paint::Amber, 0.45 * geometry.band));
+    }
+}
+
+/// Draws the middle, and returns the areas that it covers.
+fn client(sheet: &mut Sheet<'_>, ring: &KeyRing, geometry: Geometry) -> Vec<Area> {
+    let (x, y) = geometry.center;
+    let key_box = ring.key_box.as_ref().filter(|_| sheet.view.has_controls);
+    let width = (1.3 * geometry.radius).clamp(114.0, 190.0);
+    let rect = match key_box {
+        Some(_) => Rect::around((x, y - LINE / 2.0), width, command_box::BOX_HEIGHT),
+        None => Rect::around((x, y - LINE / 2.0), 0.66 * width, 28.0),
+    };
+    let mut taken = Vec::new();
+    if !ring.clients.is_empty() {
+        let usual = match ring.clients.len() {
+            1 => word!(sheet.view.lang, "client", "客户端"),
+            _ => word!(sheet.view.lang, "clients", "客户端"),
+        };
+        let title = sheet
+            .given_name(ring.clients.get(..1).unwrap_or_default())
+            .cloned()
+            .unwrap_or_else(|| usual.into());
+        machine::draw(
+            sheet,
+            &ring.clients,
+            rect.area(machine::CORNER),
+            Look::card(Tone::Plain, true),
+            |sheet| {
+                if key_box.is_none() {
+                    sheet.write(rect.inset(4.0, 0.0), &title, BOLD, Anchor::Middle, Paint::Ink);
+                }
+            },
+        );
+        key_box.into_iter().for_each(|part| command_box::place(sheet, part, rect));
+        taken.push(rect.area(machine::CORNER));
+    }
+    for (row, (note, tone)) in (0..).zip(&ring.notes) {
+        let center = (x, rect.bottom() + 11.0 + LINE * f64::from(row));
+        let (font, room) = (if *tone == Tone::Plain { TEXT } else { BOLD }, 1.4 * geometry.radius);
+        let text = whole(note, font, room).map_or_else(|| font.fit(note.shortest(), room), str::to_owned);
+        let area = Area::rect(center, font.width(&text) + 4.0, LINE - 2.0);
+        // Arrows pass behind it.
+        sheet.push(area.item().fill(Paint::Paper));
+        sheet.push(line(center, text, font, Anchor::Middle).class("value").fill(Paint::text(*tone)));
+        taken.push(Area::rect(center, room.min(120.0), LINE));
+    }
+    taken
+}
+
+fn server_radius(ring: &KeyRing, geometry: Geometry) -> f64 {
+    let most = (0.16 * geometry.radius).clamp(15.0, 24.0);
+    (geometry.radius / ring.servers.len().max(1) as f64).clamp(12.0, most)
+}
+
+/// A server that would hide behind another steps inside the ring, and then aside. Spares keep their room, so that no
+/// server moves when one joins.
+fn place(ring: &KeyRing, server: &RingServer, geometry: Geometry, taken: &mut Vec<Area>) -> Area {
+    let radius = server_radius(ring, geometry);
+    let (inner, step) = (geometry.radius - 2.0 * radius - 2.0, Turn::MAX / 96);
+    let shifts = (0..48).flat_map(|steps: u32| [steps * step, (steps * step).wrapping_neg()]);
+    let spots = shifts.flat_map(|shift| {
+        [geometry.radius, inner]
+            .map(|at| Area::circle(geometry.at(server.position.wrapping_add(shift), at), radius))
+    });
+    let usual = Area::circle(geometry.at(server.position, geometry.radius), radius);
+    // The lines below the client come and go, and must not move a server.
+    let is_free = |spot: &Area| {
+        let is_clear = spot.gap(Area::rect(geometry.center, 1.3 * geometry.radius, 78.0)) >= 0.0;
+        (is_clear || *spot == usual)
+            && taken.iter().filter(|it| it.is_circle()).all(|it| it.gap(*spot) >= 2.0)
+    };
+    let disc = { spots }.find(is_free).unwrap_or(usual);
+    taken.push(disc);
+    disc
+}
+
+fn draw_server(sheet: &mut Sheet<'_>, server: &RingServer, disc: Area, geometry: Geometry, has_ranges: bool) {
+    let (address, tone) = (server.node.into(), Tone::Owner(server.node.0));
+    let (center, radius) = (disc.centre, disc.half.0);
+    let home = geometry.at(server.position, geometry.radius);
+    if has_ranges && center != home && server.is_member {
+        sheet.zones.push(Item::line(home, center).stroke(Paint::text(tone), 2.0));
+    }
+    if server.is_replica {
+        sheet.push(disc.grown(2.5).item().class("replica").stroke(Paint::Amber, 5.0));
+    }
+    let button = server.button.as_ref().filter(|_| sheet.view.has_controls);
+    let is_plus = button.is_some() && !server.is_member;
+    let look = match server.is_member {
+        true => Look { fill: Paint::text(tone), border: Paint::line(tone), border_width: 3.5 },
+        false => Look { fill: Paint::Paper, border: Paint::Paper, border_width: 0.0 },
+    };
+    let body = if is_plus { Area::circle(center, SPARE_RADIUS) } else { disc };
+    machine::draw(sheet, &[address], body, look, |sheet| {
+        let before = sheet.items.len();
+        match is_plus {
+            true => sheet.push(line(center, "+", SIGN, Anchor::Middle).fill(Paint::Ink)),
+            false => sheet.name_disc(address, &Label::of_address(server.node), center, 2.0 * radius - 2.0),
+        }
+        let is_paused = sheet.party(address).is_some_and(|party| party.paused);
+        if sheet.is_down {
+            sheet.push(machine::crash_mark((center.0 + 0.75 * radius, center.1 - 0.75 * radius)));
+        } else if !server.is_member {
+            sheet.push(body.item().stroke(Paint::line(tone), 1.5).dash(3.5, 2.5));
+        } else if !is_paused {
+            sheet.items.iter_mut().skip(before).for_each(|name| name.style.fill = Some(Paint::Raised));
+        }
+    });
+    // A partition's tag would cover the keys. The band around the disc shows its side.
+    sheet.items.last_mut().into_iter().for_each(machine::remove_side_tag);
+    let Some(button) = button else { return };
+    let key = server.node.to_string();
+    if is_plus {
+        return sheet.place_input(key, Rect::around(center, TARGET, TARGET), button);
+    }
+    // The disc itself opens the server's menu, so this is beside it.
+    let badge = turn::at(center, radius + 5.0, turns(server.position) + 0.5 + 0.11);
+    sheet.push(Item::circle(badge, 8.0).fill(Paint::Raised).stroke(Paint::Muted, 1.0));
+    sheet.push(Item::line((badge.0 - 3.5, badge.1), (badge.0 + 3.5, badge.1)).stroke(Paint::Ink, 1.6));
+    let target = turn::at(center, radius + 9.0, turns(server.position) + 0.5 + 0.11);
+    sheet.place_input(key, Rect::around(target, TARGET_MIN, TARGET_MIN), button);
+}
+
+/// One that would hide behind another steps inside the ring. Without room there, only its range shows it.
+fn virtual_nodes(sheet: &mut Sheet<'_>, ring: &KeyRing, geometry: Geometry, taken: &mut Vec<Area>) {
+    let is_in = |turns: fn(&RingWalk) -> &Vec<Turn>, position| {
+        ring.walk.as_ref().is_some_and(|walk| turns(walk).contains(&position))
+    };
+    for &(position, node) in &ring.virtual_nodes {
+        let radii = (0..14).map(|steps| geometry.radius - 3.0 * f64::from(steps));
+        let mut spots = radii.map(|radius| Area::circle(geometry.at(position, radius), VIRTUAL_RADIUS));
+        let Some(disc) = spots.find(|spot| taken.iter().all(|other| other.gap(*spot) >= 0.0)) else {
+            continue;
+        };
+        let (is_skipped, tone) = (is_in(|walk| &walk.skips, position), Tone::Owner(node.0));
+        if is_in(|walk| &walk.hits, position) {
+            sheet.push(disc.grown(2.0).item().stroke(Paint::Amber, 4.0));
+        }
+        let (body, ink) = match is_skipped {
+            true => {
+                (disc.item().fill(Paint::Paper).stroke(Paint::line(tone), 1.5).dash(3.0, 2.0), Paint::Muted)
+            }
+            false => (disc.item().fill(Paint::soft(tone)).stroke(color(sheet, node), 2.0), Paint::Ink),
+        };
+        sheet.push(body.class("virtual-node"));
+        let usual = Label::of_address(node);
+        let name =
+            whole(sheet.given_name(&[node.into()]).unwrap_or(&usual), TEXT, 2.0 * VIRTUAL_RADIUS - 1.0);
+        sheet.items.extend(name.map(|name| line(disc.centre, name, TEXT, Anchor::Middle).fill(ink)));
+        taken.push(disc);
+    }
+}

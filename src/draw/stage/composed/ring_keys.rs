@@ -1,0 +1,142 @@
+//! The keys outside a hash ring. Crowding drops their names, and many keys become a density band.
+
+use super::key_ring::{Geometry, color, turns};
+use super::rect::{Rect, within};
+use super::sheet::{BOLD, Sheet, TEXT, line};
+use crate::area::Area;
+use crate::kit::picture::key_ring::{KeyRing, KeyState, RingKey, RingWalk, Turn};
+use crate::list::{Anchor, Item};
+use crate::palette::Paint;
+use crate::path::{Path, Point};
+use crate::turn;
+
+const NAME_WIDTH_MAX: f64 = 96.0;
+const NAME_HEIGHT: f64 = 13.0;
+/// How far a name is tried to each side of its key, in units along the ring.
+const SHIFTS: [f64; 9] = [0.0, -4.0, 4.0, -8.0, 8.0, -12.0, 12.0, -17.0, 17.0];
+/// The width of a pile in the density band.
+const PILE_PITCH: f64 = 4.0;
+
+/// `taken` has what is on the ring already.
+pub(super) fn draw(sheet: &mut Sheet<'_>, ring: &KeyRing, geometry: Geometry, taken: &[Area]) {
+    let mut taken = taken.to_vec();
+    let pill = ring.walk.as_ref().map(|walk| cursor(walk, geometry, &mut taken));
+    if ring.keys.iter().all(|key| key.name.is_empty()) {
+        piles(sheet, &ring.keys, geometry);
+    } else {
+        beads(sheet, ring, geometry, &mut taken);
+    }
+    sheet.items.extend(pill);
+}
+
+/// The distance of the beads from the center. They clear a server that is at the same position.
+fn bead_radius(geometry: Geometry) -> f64 {
+    let room = geometry.bounds.height / 2.0 - geometry.radius - 4.0;
+    geometry.radius + room.min(if geometry.is_large() { 28.0 } else { 20.0 })
+}
+
+/// A box of this size beside a bead, on the side away from the ring.
+fn beside(geometry: Geometry, position: Turn, shift: f64, (width, height): Point) -> Rect {
+    let radius = bead_radius(geometry) + 6.0;
+    let at = turns(position) + shift / (std::f64::consts::TAU * radius);
+    let ((x, y), (right, down)) = (turn::at(geometry.center, radius, at), turn::at((0.0, 0.0), 1.7, at));
+    let center = (x + width / 2.0 * right.clamp(-1.0, 1.0), y + height / 2.0 * down.clamp(-1.0, 1.0));
+    Rect::around(center, width, height)
+}
+
+fn beads(sheet: &mut Sheet<'_>, ring: &KeyRing, geometry: Geometry, taken: &mut Vec<Area>) {
+    let size = if geometry.is_large() { 4.2 } else { 3.2 };
+    let bead = |key: &RingKey| geometry.at(key.position, bead_radius(geometry));
+    taken.extend(ring.keys.iter().map(|key| Area::circle(bead(key), size)));
+    // The keys that have moved get their names first.
+    let mut keys = Vec::from_iter(&ring.keys);
+    keys.sort_by_key(|key| key.state == KeyState::Kept);
+    for key in keys {
+        let (center, paint) = (bead(key), color(sheet, key.owner));
+        let pin = Item::line(geometry.at(key.position, geometry.radius + geometry.band / 2.0), center);
+        sheet.zones.push(pin.stroke(paint, 1.0).opacity(0.6));
+        let circle = Item::circle(center, size).tooltip(&key.name);
+        let (circle, font, ink) = match key.state {
+            KeyState::Kept => (circle.fill(paint), TEXT, Paint::Muted),
+            KeyState::Moved => (circle.fill(paint).stroke(Paint::Amber, 3.5), BOLD, Paint::Ink),
+            KeyState::Unavailable => {
+                (Item::path(Path::cross(center, size)).stroke(Paint::Bad, 2.0), BOLD, Paint::Bad)
+            }
+        };
+        let mut items = vec![circle];
+        let text = font.fit(&key.name, NAME_WIDTH_MAX);
+        let is_followed = ring.walk.as_ref().is_some_and(|walk| walk.name == key.name);
+        let spots =
+            SHIFTS.map(|shift| beside(geometry, key.position, shift, (font.width(&text), NAME_HEIGHT)));
+        let is_free = |spot: &Rect| {
+            geometry.bounds.inset(-8.0, -6.0).contains(*spot)
+                && taken.iter().all(|it| it.gap(spot.area(0.0)) >= 0.5)
+        };
+        if let Some(spot) = spots.into_iter().find(is_free).filter(|_| !is_followed) {
+            items.push(line(spot.center(), text, font, Anchor::Middle).class("value").fill(ink));
+            taken.push(spot.area(0.0));
+        }
+        sheet.push(Item::group(items).key(format!("key {}", key.name)).class("ring-key"));
+    }
+}
+
+/// One pile for each narrow sector. Its height is its number of keys, and its first key gives it its color.
+fn piles(sheet: &mut Sheet<'_>, keys: &[RingKey], geometry: Geometry) {
+    let sectors = (std::f64::consts::TAU * geometry.radius / PILE_PITCH).floor();
+    let sector = |key: &RingKey| (turns(key.position) * sectors).floor();
+    let piles = || keys.chunk_by(|one, next| sector(one) == sector(next));
+    let foot = geometry.radius + geometry.band / 2.0 + 5.0;
+    let room = (geometry.bounds.height / 2.0 - foot + 4.0).clamp(4.0, 34.0);
+    let unit = (room / piles().map(<[_]>::len).max().unwrap_or(1) as f64).min(6.0);
+    let mut paths: Vec<(Paint, Path)> = Vec::new();
+    for pile in piles() {
+        let Some(first) = pile.first() else { continue };
+        let paint = match first.state {
+            KeyState::Kept => color(sheet, first.owner),
+            KeyState::Moved => Paint::Amber,
+            KeyState::Unavailable => Paint::Bad,
+        };
+        let at = (sector(first) + 0.5) / sectors;
+        let ends =
+            [foot, foot + unit * pile.len() as f64].map(|radius| turn::at(geometry.center, radius, at));
+        match paths.iter_mut().find(|(known, _)| *known == paint) {
+            Some((_, path)) => path.polyline(ends),
+            None => paths.push((paint, Path::through(ends))),
+        }
+    }
+    let band = |(paint, path): (Paint, Path)| {
+        Item::path(path).key(format!("keys {}", paint.name())).class("piles").stroke(paint, 0.7 * PILE_PITCH)
+    };
+    sheet.zones.extend(paths.into_iter().map(band));
+}
+
+/// The followed key's name, the line to its position, and an arrow that shows the direction of the walk.
+fn cursor(walk: &RingWalk, geometry: Geometry, taken: &mut Vec<Area>) -> Item {
+    let text = BOLD.fit(&walk.name, NAME_WIDTH_MAX);
+    let spot = beside(geometry, walk.from, 0.0, (BOLD.width(&text) + 14.0, 20.0));
+    let bounds = geometry.bounds.inset(-8.0, -6.0);
+    let x = within(spot.x, bounds.x, bounds.right() - spot.width);
+    let spot = Rect { x, y: within(spot.y, bounds.y, bounds.bottom() - spot.height), ..spot };
+    let (start, bead) =
+        (geometry.at(walk.from, geometry.radius), geometry.at(walk.from, bead_radius(geometry)));
+    let mut items = vec![
+        Item::line(bead, start).stroke(Paint::Amber, 3.0).round(),
+        Item::circle(bead, 5.0).fill(Paint::Amber).stroke(Paint::AmberText, 1.0),
+    ];
+    let length = walk.to.wrapping_sub(walk.from);
+    let middle = walk.from.wrapping_add(length / 2);
+    let tip = geometry.at(middle, geometry.radius);
+    if taken.iter().all(|other| other.gap(Area::circle(tip, 6.0)) > 0.0) && length > Turn::MAX / 60 {
+        let back = turns(middle) - geometry.band / (std::f64::consts::TAU * geometry.radius);
+        let wing = |side: f64| turn::at(geometry.center, geometry.radius + 0.7 * geometry.band * side, back);
+        let head = Path::through([wing(1.0), tip, wing(-1.0), wing(1.0)]);
+        items.push(Item::path(head).fill(Paint::Amber).stroke(Paint::AmberText, 1.0));
+    }
+    // On a small ring, the name would cover a server. The box and the headline have it too.
+    if taken.iter().all(|other| other.gap(spot.area(0.0)) >= -3.0) {
+        items.push(spot.item(10.0).fill(Paint::Amber));
+        items.push(line(spot.center(), text, BOLD, Anchor::Middle).class("value").fill(Paint::OnAmber));
+        taken.push(spot.area(0.0));
+    }
+    Item::group(items).key("cursor").class("cursor")
+}

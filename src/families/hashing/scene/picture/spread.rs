@@ -1,0 +1,178 @@
+//! All keys on the ring, beside each server's load under the store's algorithm and under another one.
+
+use std::rc::Rc;
+
+use lamplight_protocol::NodeSet;
+use lamplight_scene::circle::Placed;
+use lamplight_scene::control::Value;
+use lamplight_scene::model::Tone;
+use lamplight_scene::moment::Moment;
+use lamplight_scene::picture::{Block, Fill, Part, Picture, Symbol};
+use lamplight_scene::{say, word};
+use lamplight_sim::Intervention;
+
+use super::assignment::{Assignment, Change, Replicas};
+use super::{bars, halves, headline, inputs, ring};
+use crate::protocol::store::{Dynamo, Operation, Options};
+use crate::scenario::STAGING_US;
+use crate::scene::adjusting::{self, COMPARISON, KEY, VIRTUAL_NODES};
+
+/// What the picture answers.
+#[derive(Clone, Copy, PartialEq)]
+pub(super) enum Focus<'a> {
+    Balance,
+    /// Where a key belongs. The reader has sent a command for it, or is still typing it.
+    Key {
+        name: &'a str,
+        is_sent: bool,
+    },
+    /// What the latest join or leave moves.
+    Change,
+}
+
+pub(super) struct Spread<'a> {
+    pub moment: &'a Moment<'a, Dynamo>,
+    pub placed: &'a Placed,
+    pub focus: Focus<'a>,
+    /// The store's own placement, or the one that the slider previews.
+    pub own: Rc<Assignment>,
+    /// For each key, the nodes that have it on disk. In a preview, these are its replicas.
+    pub holders: Vec<NodeSet>,
+    pub running: NodeSet,
+}
+
+pub(super) fn picture(moment: &Moment<'_, Dynamo>) -> Picture {
+    let lang = moment.lang;
+    let nothing = Placed::default();
+    let Some(spread) = Spread::of(moment, moment.circle.map_or(&nothing, |circle| &circle.placed)) else {
+        let text = say!(lang, "The ring has no members.", "环上没有成员。");
+        let (text, tone) = headline::not_running(moment).unwrap_or((text, Tone::Bad));
+        return Picture::new(Part::Space.into()).headline(text, tone, headline::detail(moment));
+    };
+    let compared = moment.shows("comparison").then(|| spread.compared_options());
+    let other =
+        compared.as_ref().and_then(|options| Assignment::of(spread.placed, options, spread.own.change));
+    let panels = Block::row(bars::panels(&spread, compared.as_ref(), other.as_deref())).gaps(12, 0);
+    let mut side = vec![panels];
+    if moment.shows("controls") {
+        side.push(Block::from(Part::Inputs(inputs::groups(&spread))).with_controls_or(Part::Space.into()));
+    }
+    let root = halves(Part::KeyRing(ring::of(&spread)).into(), Block::column(side).gaps(0, 4));
+    let mut picture = Picture::new(root);
+    if moment.shows("moves") || spread.focus == Focus::Change {
+        picture = picture
+            .explain(Symbol::Tile(Fill::Solid, Tone::Leader), word!(lang, "moves", "迁移"))
+            .explain(Symbol::Tile(Fill::Outlined, Tone::Leader), word!(lang, "yet to arrive", "尚未到达"));
+    }
+    let (text, tone) = headline::of_spread(&spread, other.as_deref());
+    picture.headline(text, tone, headline::detail(moment))
+}
+
+impl<'a> Spread<'a> {
+    fn of(moment: &'a Moment<'a, Dynamo>, placed: &'a Placed) -> Option<Spread<'a>> {
+        let mut options = moment.options().clone();
+        let initial = moment.node_ids().filter(|node| options.is_initial_member(*node)).collect();
+        let members =
+            if moment.circle.is_some() { placed.members.then.iter().copied().collect() } else { initial };
+        let (mut focus, before) = latest_action(moment, initial, members);
+        if placed.members.now != placed.members.then && before != members {
+            focus = Focus::Change;
+        }
+        if let [name] = typed_words(moment)[..] {
+            focus = Focus::Key { name, is_sent: false };
+        }
+        if let Some(Value::Number(count)) = moment.preview(VIRTUAL_NODES) {
+            (options.virtual_nodes, focus) = (*count, Focus::Balance);
+        }
+        let change = Change { before: if focus == Focus::Change { before } else { members }, after: members };
+        let own = Assignment::of(placed, &options, change)?;
+        let holders = match options == *moment.options() {
+            true => holders(moment, placed),
+            false => own.keys.iter().map(|key| key.after).collect(),
+        };
+        let running = moment.node_ids().filter(|node| moment.cluster.node(*node).is_some()).collect();
+        Some(Spread { moment, placed, focus, own, holders, running })
+    }
+
+    fn compared_options(&self) -> Options {
+        let choices = adjusting::compared_with(self.own.options.algorithm);
+        let chosen = match self.moment.preview(COMPARISON) {
+            Some(Value::Number(index)) => choices.get(*index as usize),
+            _ => None,
+        };
+        let algorithm = chosen.or(choices.first()).copied().unwrap_or(self.own.options.algorithm);
+        Options { algorithm, virtual_nodes: 0, ..self.own.options.clone() }
+    }
+
+    /// Whether every copy that the change creates is on disk, and the members have changed.
+    pub(super) fn has_arrived(&self) -> bool {
+        let is_there = |(key, holders): (&Replicas, &NodeSet)| key.new_ones().without(*holders).is_empty();
+        self.placed.members.now == self.placed.members.then
+            && self.own.keys.iter().zip(&self.holders).all(is_there)
+    }
+
+    /// Whether only crashed nodes have a key.
+    pub(super) fn is_unavailable(&self, key: usize) -> bool {
+        let owners = self.own.keys.get(key).map(|key| key.before.union(key.after)).unwrap_or_default();
+        let has_none_running = |nodes: NodeSet| nodes.without(self.running) == nodes;
+        !owners.without(self.running).is_empty()
+            && self.holders.get(key).is_some_and(|it| has_none_running(*it))
+    }
+}
+
+/// What is in the key box, unless that still has its suggestion.
+pub(super) fn typed_words<'a>(moment: &'a Moment<'_, Dynamo>) -> Vec<&'a str> {
+    match moment.preview(KEY) {
+        Some(Value::Text(text)) => adjusting::words(text),
+        _ => Vec::new(),
+    }
+}
+
+/// What the latest command or membership change is about, and the members before the latest change. An operation that
+/// the store has refused does not lead to its present `members`, and is passed over.
+fn latest_action<'a>(
+    moment: &'a Moment<'_, Dynamo>,
+    initial: NodeSet,
+    members: NodeSet,
+) -> (Focus<'a>, NodeSet) {
+    let mut latest = (Focus::Balance, members);
+    let mut expected = initial;
+    for (at_us, action) in moment.past_actions() {
+        let before = expected;
+        match action {
+            Intervention::Operation { node, operation: Operation::Join } => _ = expected.insert(*node),
+            Intervention::Operation { operation: Operation::Leave, .. }
+                if expected.len() <= moment.options().replicas => {}
+            Intervention::Operation { node, operation: Operation::Leave }
+            | Intervention::Operation { operation: Operation::Remove { node }, .. } => expected.remove(*node),
+            Intervention::Command { command, .. } if at_us != STAGING_US => {
+                latest.0 = Focus::Key { name: command.key(), is_sent: true };
+            }
+            Intervention::Crash { .. } if latest.0 == Focus::Change => latest.0 = Focus::Balance,
+            _ => {}
+        }
+        if before != expected && expected == members && at_us != STAGING_US {
+            latest = (Focus::Change, before);
+        }
+    }
+    latest
+}
+
+/// Each node's keys are sorted by position, so one pass finds them all.
+fn holders(moment: &Moment<'_, Dynamo>, placed: &Placed) -> Vec<NodeSet> {
+    let mut holders = vec![NodeSet::default(); placed.keys.len()];
+    let position = |index: &u32| placed.keys.get(*index as usize).map(|key| key.position);
+    for (id, node) in moment.node_ids().filter_map(|id| Some((id, moment.state(id)?))) {
+        let mut keys = placed.by_position.iter().peekable();
+        // A crashed or recovering node has read its keys from disk, but has not marked them as durable.
+        for (place, _) in node.data().filter(|(_, held)| node.is_recovering() || !held.durable.is_empty()) {
+            while keys.next_if(|index| position(index) < Some(place.position)).is_some() {}
+            let found = keys.peek().filter(|index| position(index) == Some(place.position));
+            found
+                .and_then(|index| holders.get_mut(**index as usize))
+                .into_iter()
+                .for_each(|it| _ = it.insert(id));
+        }
+    }
+    holders
+}

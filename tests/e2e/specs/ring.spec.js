@@ -1,0 +1,95 @@
+// The hash ring in Watch and in a figure: its key box, its buttons, its slider and its list.
+
+import { dragSlider } from "../support/figure.js";
+import { LOADER, openMarkup, placeOf } from "../support/host-pages.js";
+import { addressWritten, expect, expectNoAxeViolations, openPage, settled, test } from "../support/lamplight.js";
+
+test.use({ startsInInspect: false, viewport: { width: 1366, height: 650 }, reducedMotion: "reduce", hasTouch: true });
+
+const button = (page, name) => page.getByRole("button", { name, exact: true });
+const keyBox = (page) => page.getByRole("textbox", { name: "A key, or a list of keys" });
+const slider = (page) => page.getByRole("slider", { name: "Virtual nodes per server" });
+const headline = (page) => page.locator(".headline");
+const stage = (page) => page.locator(".stage");
+
+test("a reader finds a key, adds a server and compares algorithms, all on the tour", { tag: "@journey" }, async ({ page }) => {
+  await openPage(page, "./?tour=consistent-hashing&stop=7");
+  await keyBox(page).click();
+  await page.keyboard.type("user:42");
+  await expect(headline(page)).toHaveText(/^“user:42” belongs to n\d\.$/);
+  await expect(stage(page)).toContainText("next clockwise");
+  await button(page, "Add n5").click();
+  await expect(headline(page)).toHaveText("n5 joins, so 6 of 24 keys move.");
+  await button(page, "Next").click();
+  await expect(headline(page)).toHaveText("The ring moved 6 of 24 keys. Mod N would move 18.");
+  await page.getByRole("combobox", { name: "Algorithm to compare with" }).selectOption({ label: "Rendezvous" });
+  await expect(headline(page)).toContainText("Rendezvous would move");
+  await expect(button(page, "Back to the tour")).toBeHidden();
+  await expectNoAxeViolations(page);
+});
+
+for (const [by, viewport] of [["mouse", { width: 1366, height: 650 }], ["touch", { width: 375, height: 667 }]]) {
+  test(`by ${by}, the slider evens the load out in a new run, which the address keeps`, async ({ page }) => {
+    await page.setViewportSize(viewport);
+    await openPage(page, "./?tour=consistent-hashing&stop=14");
+    await expect(headline(page)).toContainText("1.86 times the mean");
+    await dragSlider(slider(page), 1, by);
+    await expect(button(page, "Back to the tour")).toBeVisible();
+    await expect(slider(page)).toHaveAttribute("aria-valuetext", "200");
+    await expect(headline(page)).toContainText(/1\.0\d times the mean/);
+    await expect(page.locator(".caption")).toContainText("even out");
+    await addressWritten(page);
+    await page.reload();
+    await expect(slider(page)).toHaveAttribute("aria-valuetext", "200");
+    await button(page, "Back to the tour").click();
+    await expect(headline(page)).toContainText("1.86 times the mean");
+  });
+}
+
+test("the keyboard changes the setup, and a pasted list stays text or is refused", async ({ page }) => {
+  await openPage(page, "./#consistent-hashing/fruit?step=200");
+  await slider(page).focus();
+  for (const count of ["2", "3"]) {
+    await page.keyboard.press("ArrowRight");
+    await expect(slider(page)).toHaveAttribute("aria-valuetext", count);
+  }
+  await page.keyboard.press("End");
+  await expect(headline(page)).toContainText("24 keys are too few to even out");
+  await button(page, "replicas: 3").press("Enter");
+  await expect(button(page, "replicas: 3")).toHaveAttribute("aria-pressed", "true");
+  await expect(button(page, "replicas: 3")).toBeFocused();
+  await expect(button(page, "Remove a server")).toHaveCount(0);
+
+  const paste = async (text) => {
+    await keyBox(page).fill(text);
+    await expect(button(page, "Use")).toBeVisible();
+    await keyBox(page).press("Enter");
+    await settled(page);
+  };
+  await paste("<b>x</b>, cart:7");
+  await expect(stage(page).locator(".ring-key")).toHaveCount(2);
+  await expect(stage(page)).toContainText("<b>x</b>");
+  await paste(Array.from({ length: 201 }, (_, number) => `k${number}`).join(" "));
+  await expect(page.locator(".toast")).toContainText("the limit is 200");
+  await expect(stage(page).locator(".ring-key")).toHaveCount(2);
+});
+
+test("a figure has the same controls, and Undo takes a new run back", async ({ page }) => {
+  await page.setViewportSize({ width: 760, height: 900 });
+  await openMarkup(page, `${LOADER}<lamplight-cluster scenario="consistent-hashing/fruit" start="answers >= 24" controls="faults"></lamplight-cluster>`);
+  const figure = page.locator("lamplight-cluster");
+  const picture = figure.locator("[part=stage]");
+  await placeOf(figure);
+  await keyBox(page).fill("melon");
+  await expect(picture).toContainText("“melon” belongs to n3.");
+  await button(page, "keys: 1000").click();
+  await expect(picture).toContainText("1.86×");
+  await dragSlider(slider(page), 1, "mouse");
+  await expect(figure.locator("[part=sentence]")).toContainText("even out");
+  await expect(picture).not.toContainText("1.86×");
+  await expectNoAxeViolations(page, "lamplight-cluster");
+  await button(page, "Undo").click();
+  await expect(picture).toContainText("1.86×");
+  await button(page, "Add n5").click();
+  await expect(picture).toContainText("n5 joins, so 315 of 1000 keys move.");
+});
