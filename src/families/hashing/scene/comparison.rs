@@ -12,6 +12,7 @@ use lamplight_scene::circle::{Members, Placed};
 use lamplight_scene::model::{Cell, Row, Table, Tone};
 use lamplight_scene::{say, word};
 
+use super::findings::{Finding, remembered};
 use super::tables::algorithm_text;
 use crate::protocol::measure::{Balance, ideal_share};
 use crate::protocol::store::Options;
@@ -195,8 +196,8 @@ pub(super) fn table(placed: &Placed, options: &Options, with_rows: bool, lang: L
     if !with_rows {
         return table;
     }
-    let Some(findings) = Findings::of(placed) else { return table };
-    let comparison = findings.comparison.get_or_init(|| Comparison::of(placed, options));
+    let Some(known) = known_comparison(placed) else { return table };
+    let comparison = known.get_or_init(|| Comparison::of(placed, options));
     let (keys, (from, to)) = (comparison.keys, comparison.members);
     let ideal = (comparison.ideal + 0.5) as usize;
     table.note = if comparison.is_assumed {
@@ -249,21 +250,12 @@ fn table_row(row: &Compared, ideal: usize, lang: Lang) -> Row {
     Row { name, address: None, faint: false, key: None, is_current: row.is_current, cells }
 }
 
-/// What has been computed about one set of keys.
-#[derive(Default)]
-pub(super) struct Findings {
-    comparison: std::cell::OnceCell<Comparison>,
-    pub assignments: super::picture::Assignments,
-}
-
-impl Findings {
-    pub(super) fn of(placed: &Placed) -> Option<&Findings> {
-        placed.findings.get_or_init(|| Box::new(Findings::default())).downcast_ref()
-    }
+fn known_comparison(placed: &Placed) -> Option<&std::cell::OnceCell<Comparison>> {
+    remembered(placed, Finding::Comparison)
 }
 
 /// Times the lookups of all algorithms, if the comparison has been asked for and they have not been timed yet.
 pub(super) fn time_lookups(placed: &Placed, clock: &dyn Fn() -> f64) -> bool {
-    let comparison = Findings::of(placed).and_then(|findings| findings.comparison.get());
+    let comparison = known_comparison(placed).and_then(|known| known.get());
     comparison.is_some_and(|comparison| comparison.time_lookups(placed, clock))
 }

@@ -7,6 +7,7 @@ mod broken_reasons;
 mod circle;
 pub mod comparison;
 mod facts;
+mod findings;
 pub mod headline;
 mod key;
 mod messages;

@@ -11,7 +11,7 @@ use crate::protocol::store::Options;
 use crate::protocol::store::ring::build;
 use crate::protocol::{Circle, Disruption, Placement};
 use crate::scene::circle::has_ranges;
-use crate::scene::comparison::Findings;
+use crate::scene::findings::{Finding, remembered};
 
 /// Two panels, each with its own value and with a preview.
 const REMEMBERED_MAX: usize = 4;
@@ -57,8 +57,7 @@ pub(super) struct Assignment {
 }
 
 /// The latest assignments of one set of keys. Placing 10,000 keys anew for each step would be slow.
-#[derive(Default)]
-pub(in crate::scene) struct Assignments(RefCell<Vec<Rc<Assignment>>>);
+type Assignments = RefCell<Vec<Rc<Assignment>>>;
 
 pub(super) fn turn(position: u64) -> Turn {
     (position >> 32) as Turn
@@ -67,7 +66,7 @@ pub(super) fn turn(position: u64) -> Turn {
 impl Assignment {
     /// `None` if the algorithm cannot place these members, as some cannot with weights.
     pub(super) fn of(placed: &Placed, options: &Options, change: Change) -> Option<Rc<Assignment>> {
-        let mut known = Findings::of(placed)?.assignments.0.try_borrow_mut().ok()?;
+        let mut known = remembered::<Assignments>(placed, Finding::Assignments)?.try_borrow_mut().ok()?;
         let found = known.iter().position(|it| it.change == change && it.options == *options);
         let assignment = match found {
             Some(at) => known.remove(at),

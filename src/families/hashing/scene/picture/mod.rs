@@ -20,7 +20,6 @@ use lamplight_scene::moment::Moment;
 use lamplight_scene::picture::{Block, Picture};
 use lamplight_sim::Intervention;
 
-pub(super) use self::assignment::Assignments;
 use crate::protocol::store::{Dynamo, Place, key_name};
 use crate::scenario::STAGING_US;
 
