@@ -140,7 +140,13 @@ impl Input {
             Some(_) if is_touch => {}
             Some(target) => self.select(target),
             None if is_touch => {}
-            None => self.drag.set(Some((point, point))),
+            None => {
+                // The line may end on a control of the picture, which is another element.
+                let stage =
+                    self.frame.cast::<Element>().and_then(|it| it.query_selector("svg.stage").ok()?);
+                let _ = stage.map(|stage| stage.set_pointer_capture(event.pointer_id()));
+                self.drag.set(Some((point, point)));
+            }
         }
     }
 
