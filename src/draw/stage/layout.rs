@@ -388,7 +388,10 @@ impl StageLayout {
 
     /// The position of the key at a point of the hash ring.
     pub fn key_at(&self, circle: &Circle, point: Point) -> Option<u64> {
-        self.ring?.key_at(circle, point)
+        match &self.composed {
+            Some(composed) => composed.key_at(point),
+            None => self.ring?.key_at(circle, point),
+        }
     }
 
     /// The nodes on the side of a line that has fewer of them.

@@ -32,7 +32,9 @@ pub(super) fn CommandBox(Props { ui, control, scale, is_on_fork }: &Props) -> Ht
     // The text that the reader has not sent yet.
     let is_edited = use_mut_ref(|| false);
     use_place(&form, control.at, control.size, *scale);
-    use_effect_with((input.clone(), control.suggestion.clone(), *is_on_fork), {
+    // A list of keys that has been accepted leaves the suggestion as it was, and must go too.
+    let is_setting = control.live.as_ref().is_some_and(|live| live.is_setting);
+    use_effect_with((input.clone(), control.suggestion.clone(), (*is_on_fork, is_setting)), {
         let is_edited = is_edited.clone();
         move |(input, suggestion, _)| {
             if let Some(input) = input.cast::<HtmlInputElement>().filter(|_| !*is_edited.borrow()) {

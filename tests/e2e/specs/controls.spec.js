@@ -492,11 +492,19 @@ test.describe("on a phone", () => {
 
   test("in Watch, a finger selects a key, uses the Fault menu and dismisses it", { tag: "@journey" }, async ({ page }) => {
     await openPage(page, "./?view=watch#consistent-hashing/ring?step=30");
-    const [point, details] = [await firstKey(page), page.getByRole("region", { name: "Inspector" })];
+    const details = page.getByRole("region", { name: "Inspector" });
+    // On so small a ring, a server covers the first key.
+    await firstKey(page);
+    for (let number = 11; number <= 71; number += 10) {
+      await page.keyboard.press("PageDown");
+      await expect(page.locator(".circle-slider")).toHaveAttribute("aria-valuenow", String(number));
+    }
+    await settled(page);
+    const [point, [title]] = [await pointIn(page.locator(".circle-key")), (await details.innerText()).match(/key “user:\d+”/)];
     await button(details, "Close").tap();
     await expect(details).toHaveCount(0);
     await page.touchscreen.tap(point.x, point.y);
-    await expect(details).toContainText("key “user:1”");
+    await expect(details).toContainText(title);
     const panel = await details.boundingBox();
     softly(panel.y > point.y || panel.y + panel.height < point.y, "the panel leaves the key in view").toBe(true);
     await button(details, "Close").tap();

@@ -108,9 +108,9 @@ test("figures in a grid show their own runs and views, and a ring shows each nod
   await openHostPage(page, "ring-colours.html");
   const ring = page.locator("lamplight-cluster");
   await placeOf(ring);
-  // The fifth node is joining, and has the highlight colour.
+  // The fifth node is joining, and its ranges already have its colour.
   const strokes = await ring.locator('path[stroke^="var(--owner"]').evaluateAll((all) => all.map((path) => getComputedStyle(path).stroke));
-  expect([...new Set(strokes)].sort()).toEqual(["rgb(109, 132, 198)", "rgb(190, 124, 161)", "rgb(45, 163, 110)", "rgb(83, 54, 138)"]);
+  expect([...new Set(strokes)].sort()).toEqual(["rgb(109, 132, 198)", "rgb(149, 60, 47)", "rgb(190, 124, 161)", "rgb(45, 163, 110)", "rgb(83, 54, 138)"]);
 });
 
 test.describe("without light-dark()", () => {

@@ -106,8 +106,8 @@ for (const name of sampleProtocols(2)) {
 test("ring arcs have the colours of their nodes, and survive steps and resizing", async ({ page, embed }) => {
   const widget = await embed('scenario="consistent-hashing/ring"');
   await widget.evaluate((element) => element.step(3));
-  // The bars below the ring have the colours of their nodes. n5 has not joined yet.
-  const colours = new Set(await strokes(widget.locator('[data-key=parties] [stroke^="var(--owner"]')));
+  // The servers have the colours of their ranges. n5 has not joined yet, and has a dashed outline.
+  const colours = new Set(await strokes(widget.locator('[data-key=parties] [stroke^="var(--owner"]:not([stroke-dasharray])')));
   expect(colours.size).toBe(4);
   expect(new Set(await strokes(widget.locator(".ranges")))).toEqual(colours);
   const arcs = await widget.locator(".ranges").first().getAttribute("d");

@@ -69,6 +69,7 @@ test("the keyboard changes the setup, and a pasted list stays text or is refused
   await paste("<b>x</b>, cart:7");
   await expect(stage(page).locator(".ring-key")).toHaveCount(2);
   await expect(stage(page)).toContainText("<b>x</b>");
+  await expect(keyBox(page)).toHaveValue("user:42");
   await paste(Array.from({ length: 201 }, (_, number) => `k${number}`).join(" "));
   await expect(page.locator(".toast")).toContainText("the limit is 200");
   await expect(stage(page).locator(".ring-key")).toHaveCount(2);

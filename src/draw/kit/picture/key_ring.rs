@@ -53,6 +53,8 @@ pub struct RingServer {
 pub struct RingKey {
     /// A user's text.
     pub name: String,
+    /// Its whole hash, by which a reader selects it.
+    pub hash: u64,
     pub position: Turn,
     pub owner: NodeId,
     pub state: KeyState,

@@ -85,6 +85,7 @@ fn chart(sheet: &mut Sheet<'_>, bars: &Bars, mut rect: Rect) {
     sheet.push(
         Item::line((plot.x, plot.bottom() + 0.5), (right, plot.bottom() + 0.5)).stroke(Paint::Edge, 1.0),
     );
+    let widest = TEXT.width(&bars.bars.iter().map(|bar| bar.kept + bar.moved).max().unwrap_or(0).to_string());
     let mut labels = Vec::new();
     for (node, bar) in (0..).map(NodeId).zip(&bars.bars) {
         let x = plot.x + pitch * (f64::from(node.0) + 0.5);
@@ -98,7 +99,7 @@ fn chart(sheet: &mut Sheet<'_>, bars: &Bars, mut rect: Rect) {
         labels
             .extend(name.map(|name| line((x, rect.center().1 + 1.0), name, font, Anchor::Middle).fill(ink)));
         let count = (bar.kept + bar.moved).to_string();
-        if (bar.is_member || bar.kept + bar.moved > 0) && TEXT.width(&count) <= pitch {
+        if (bar.is_member || bar.kept + bar.moved > 0) && widest + 3.0 <= pitch {
             let height = (unit * f64::from(bar.kept + bar.moved + bar.awaited)).min(plot.height);
             let center = (x, plot.bottom() - height - NUMBER_HEIGHT / 2.0);
             let ground = if sheet.is_inside || plot.height > 90.0 { Paint::Raised } else { Paint::Paper };

@@ -104,6 +104,7 @@ pub(super) struct Composed {
     timers: Vec<Item>,
     parts: Vec<Item>,
     key: Vec<Item>,
+    ring_keys: Vec<(Point, u64)>,
     pub scales: Vec<Scale>,
     pub controls: Vec<Control>,
     pub inputs: Vec<PlacedInput>,
@@ -207,6 +208,7 @@ impl Composed {
             scales: take(&mut sheet.scales),
             controls: take(&mut sheet.controls),
             inputs: take(&mut sheet.inputs),
+            ring_keys: take(&mut sheet.ring_keys),
         };
         super::screen_time::retime(&mut composed.timers, traffic);
         composed.walls = composed.place_walls(&frame.stage, &composed.sides);
@@ -262,6 +264,11 @@ impl Composed {
         }
     }
 
+    /// The hash of the ring's key at a point.
+    pub(super) fn key_at(&self, point: Point) -> Option<u64> {
+        ring_keys::nearest(&self.ring_keys, point)
+    }
+
     pub(super) fn message_layer(&self) -> Layer {
         self.messages.layer.clone()
     }
@@ -288,6 +295,7 @@ impl Composed {
     /// The layers, back to front. Arrows pass behind the parts, and tokens in front of them.
     pub(super) fn layers(&self, frame: &Frame, view: &View) -> Vec<Layer> {
         let mut labels = Vec::from_iter(view.partition_line.map(super::marks::partition_line));
+        labels.extend(ring_keys::highlight(&self.ring_keys, view));
         if frame.annotations.violated().is_some() {
             let border = Rect::new(0.0, 0.0, self.size.0, self.size.1).inset(1.0, 1.0);
             labels.push(border.item(9.0).key("border").stroke(Paint::Bad, 2.0));

@@ -7,8 +7,9 @@ use crate::area::Area;
 use crate::kit::picture::key_ring::{KeyRing, KeyState, RingKey, RingWalk, Turn};
 use crate::list::{Anchor, Item};
 use crate::palette::Paint;
-use crate::path::{Path, Point};
-use crate::turn;
+use crate::path::{Path, Point, distance};
+use crate::view::View;
+use crate::{Selection, turn};
 
 const NAME_WIDTH_MAX: f64 = 96.0;
 const NAME_HEIGHT: f64 = 13.0;
@@ -16,17 +17,40 @@ const NAME_HEIGHT: f64 = 13.0;
 const SHIFTS: [f64; 9] = [0.0, -4.0, 4.0, -8.0, 8.0, -12.0, 12.0, -17.0, 17.0];
 /// The width of a pile in the density band.
 const PILE_PITCH: f64 = 4.0;
+/// A pointer this close to a key selects it.
+const REACH: f64 = 12.0;
 
 /// `taken` has what is on the ring already.
 pub(super) fn draw(sheet: &mut Sheet<'_>, ring: &KeyRing, geometry: Geometry, taken: &[Area]) {
     let mut taken = taken.to_vec();
     let pill = ring.walk.as_ref().map(|walk| cursor(walk, geometry, &mut taken));
-    if ring.keys.iter().all(|key| key.name.is_empty()) {
+    let radius = if ring.keys.iter().all(|key| key.name.is_empty()) {
         piles(sheet, &ring.keys, geometry);
+        pile_radius(geometry) + 2.0
     } else {
         beads(sheet, ring, geometry, &mut taken);
-    }
+        bead_radius(geometry)
+    };
+    sheet.ring_keys.extend(ring.keys.iter().map(|key| (geometry.at(key.position, radius), key.hash)));
     sheet.items.extend(pill);
+}
+
+pub(super) fn nearest(keys: &[(Point, u64)], point: Point) -> Option<u64> {
+    let near = keys.iter().map(|(at, hash)| (distance(*at, point), *hash)).filter(|(away, _)| *away < REACH);
+    near.min_by(|a, b| a.0.total_cmp(&b.0)).map(|(_, hash)| hash)
+}
+
+/// The mark of the key that is under the pointer, or else of the selected one.
+pub(super) fn highlight(keys: &[(Point, u64)], view: &View) -> Option<Item> {
+    let selected = if let Some(Selection::Key(hash)) = view.selection { Some(hash) } else { None };
+    let wanted = view.hovered_key.or(selected)?;
+    let (center, _) = keys.iter().find(|(_, hash)| *hash == wanted)?;
+    Some(Item::circle(*center, 6.5).key("chosen key").class("circle-key").stroke(Paint::Ink, 2.0))
+}
+
+/// The distance from the center at which the piles start.
+fn pile_radius(geometry: Geometry) -> f64 {
+    geometry.radius + geometry.band / 2.0 + 5.0
 }
 
 /// The distance of the beads from the center. They clear a server that is at the same position.
@@ -85,7 +109,7 @@ fn piles(sheet: &mut Sheet<'_>, keys: &[RingKey], geometry: Geometry) {
     let sectors = (std::f64::consts::TAU * geometry.radius / PILE_PITCH).floor();
     let sector = |key: &RingKey| (turns(key.position) * sectors).floor();
     let piles = || keys.chunk_by(|one, next| sector(one) == sector(next));
-    let foot = geometry.radius + geometry.band / 2.0 + 5.0;
+    let foot = pile_radius(geometry);
     let room = (geometry.bounds.height / 2.0 - foot + 4.0).clamp(4.0, 34.0);
     let unit = (room / piles().map(<[_]>::len).max().unwrap_or(1) as f64).min(6.0);
     let mut paths: Vec<(Paint, Path)> = Vec::new();

@@ -66,6 +66,8 @@ pub(super) struct Sheet<'a> {
     pub scales: Vec<Scale>,
     pub controls: Vec<Control>,
     pub inputs: Vec<PlacedInput>,
+    /// Where each key of a hash ring is, with its hash.
+    pub ring_keys: Vec<(Point, u64)>,
 }
 
 impl<'a> Sheet<'a> {
@@ -98,6 +100,7 @@ impl<'a> Sheet<'a> {
             scales: Vec::new(),
             controls: Vec::new(),
             inputs: Vec::new(),
+            ring_keys: Vec::new(),
         }
     }
 

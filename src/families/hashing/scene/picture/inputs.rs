@@ -18,13 +18,17 @@ use crate::scene::tables::algorithm_text;
 const VIRTUAL_NODE_COUNTS: [u32; 22] =
     [1, 2, 3, 4, 5, 6, 8, 10, 12, 16, 20, 25, 30, 40, 50, 60, 80, 100, 125, 150, 175, 200];
 
+/// What the key box suggests until the client has a command.
+const EXAMPLE_KEY: &str = "user:42";
+
 /// Enter reads a key that the store has, writes any other, and replaces the stored keys by a list of several.
 pub(super) fn key_box(spread: &Spread<'_>) -> Option<CommandBox> {
     let (moment, lang) = (spread.moment, spread.moment.lang);
     let client = moment.cluster.clients().first()?.id;
-    let offered = moment.next_command(client).or(moment.last_command(client)).map(Command::key);
+    let known = moment.next_command(client).or(moment.last_command(client));
+    let offered = known.map_or(EXAMPLE_KEY, |command| &**command.key());
     let words = typed_words(moment);
-    let key = words.first().copied().or(offered.map(|key| &**key)).unwrap_or_default();
+    let key = words.first().copied().unwrap_or(offered);
     let is_stored = spread.placed.find(Place::of(&key.into()).position).is_some();
     let (before, after, button) = match is_stored {
         _ if words.len() > 1 => ("", "", word!(lang, "Use", "使用")),
@@ -44,7 +48,7 @@ pub(super) fn key_box(spread: &Spread<'_>) -> Option<CommandBox> {
         is_setting: words.len() > 1,
     };
     Some(CommandBox {
-        suggestion: offered.map(ToString::to_string).unwrap_or_default(),
+        suggestion: offered.to_owned(),
         argument: Some(argument),
         live: Some(live),
         shows_response: false,

@@ -81,6 +81,7 @@ fn keys(spread: &Spread<'_>) -> Vec<RingKey> {
     let keys = keys.step_by(placed.keys.len().div_ceil(DRAWN_KEYS_MAX).max(1));
     keys.map(|(index, ((key, replicas), holders))| RingKey {
         name: if placed.keys.len() <= NAMED_KEYS_MAX { key.name.to_string() } else { String::new() },
+        hash: key.position,
         position: (key.turn * (f64::from(Turn::MAX) + 1.0)) as Turn,
         // A key takes its new color when it lands.
         owner: if holders.contains(replicas.primary) { replicas.primary } else { replicas.old_primary },

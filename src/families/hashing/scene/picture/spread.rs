@@ -81,7 +81,9 @@ impl<'a> Spread<'a> {
         if let [name] = typed_words(moment)[..] {
             focus = Focus::Key { name, is_sent: false };
         }
-        if let Some(Value::Number(count)) = moment.preview(VIRTUAL_NODES) {
+        if let Some(Value::Number(count)) = moment.preview(VIRTUAL_NODES)
+            && *count != options.virtual_nodes
+        {
             (options.virtual_nodes, focus) = (*count, Focus::Balance);
         }
         let change = Change { before: if focus == Focus::Change { before } else { members }, after: members };
