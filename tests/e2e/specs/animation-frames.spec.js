@@ -49,13 +49,19 @@ async function planMoments(stills) {
   const key = Symbol.for("lamplight.advance");
   const advance = figure.cluster[key].bind(figure.cluster);
   let shot;
-  figure.cluster[key] = async (request) => (shot = await advance(request));
+  figure.cluster[key] = async (request) => {
+    const reply = await advance(request);
+    shot = reply.shot;
+    return reply;
+  };
   const { shadowRoot } = document.querySelector("lamplight-cluster");
   const places = () => [...shadowRoot.querySelectorAll("[transform]")].map((it) => it.getCTM());
   window.moments = (async function* () {
     for (const [index, { start, end }] of stills.entries()) {
       yield { name: `stop ${index + 1}`, ms: (start + end) / 2 };
       const arrived = figure.next();
+      // The engine replies to Next during the first frame, and the second one starts the figure's clock.
+      await window.frame(0);
       await window.frame(0);
       const originUs = shot?.from.screen_us;
       while (shot) {
