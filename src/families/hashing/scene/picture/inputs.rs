@@ -9,7 +9,7 @@ use lamplight_sim::Intervention;
 
 use super::spread::{Spread, typed_words};
 use crate::protocol::Algorithm;
-use crate::protocol::store::{Command, Dynamo, Operation, Place};
+use crate::protocol::store::{Dynamo, Operation, Place};
 use crate::scenario::FRUIT;
 use crate::scene::adjusting::{self, COMPARISON, KEY, KEYS, MANY_KEYS, REPLICAS, VIRTUAL_NODES};
 use crate::scene::tables::algorithm_text;
