@@ -142,7 +142,9 @@ test("a partition is one wall or marked sides on a laptop and a phone, and a sma
     for (const [width, height] of [[1366, 650], [375, 667]]) {
       await page.setViewportSize({ width, height });
       await expect(page.locator(".stage")).toHaveAttribute("width", new RegExp(`^${String(width)[0]}`));
-      const [walls, bands] = [await page.locator(".is-cut .wall").count(), await page.locator(".side-band").count()];
+      // One reading, because a redraw between two could replace the bands with a wall.
+      await settled(page);
+      const [walls, bands] = await page.evaluate(() => [".is-cut .wall", ".side-band"].map((it) => document.querySelectorAll(it).length));
       expect(walls === 1 || (walls === 0 && bands > 0), `${run} at ${width} px: ${walls} walls, ${bands} bands`).toBe(true);
       if (run === "paxos/calm") expect(walls).toBe(1);
     }
