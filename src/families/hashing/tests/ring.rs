@@ -192,7 +192,7 @@ fn a_new_run_keeps_the_keys_of_a_crashed_server() {
     let mut player = open();
     let crash = Action::Crash { node: NodeId(1), unsynced: lamplight_sim::Unsynced::Torn, unsent: 0 };
     player.bench_mut().act(crash, Lang::En).ok().unwrap();
-    assert_eq!(shown(&player).headline, "No running node holds 16 of the 24 keys.");
+    assert_eq!(shown(&player).headline, "Every copy is down for 16 of the 24 keys.");
     adjust(&mut player, "virtual-nodes", Value::Number(2), true).unwrap();
     assert_eq!(stored(&player).iter().sum::<u32>(), 24);
 }

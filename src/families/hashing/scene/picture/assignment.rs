@@ -56,7 +56,7 @@ pub(super) struct Assignment {
     pub ranges: Vec<RingRange>,
 }
 
-/// The latest assignments of one set of keys. Placing 10,000 keys anew for each step would be slow.
+/// The latest assignments of one set of keys. Recomputing the placement of 10,000 keys at each step would be slow.
 type Assignments = RefCell<Vec<Rc<Assignment>>>;
 
 pub(super) fn turn(position: u64) -> Turn {

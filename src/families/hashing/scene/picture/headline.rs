@@ -52,7 +52,7 @@ fn missing_keys(spread: &Spread<'_>) -> Option<String> {
     if lost > 0 {
         return Some(say!(
             lang,
-            "No running node holds {lost} of the {keys} keys.",
+            "Every copy is down for {lost} of the {keys} keys.",
             "{keys} 个键中有 {lost} 个没有可用副本。"
         ));
     }
