@@ -4,7 +4,7 @@ use std::sync::LazyLock;
 
 use lamplight::lang::Lang;
 use lamplight::protocol::atomic_commit::{ThreePhaseCommit, TwoPhaseCommit};
-use lamplight::protocol::consistent_hashing::store::Dynamo;
+use lamplight::protocol::consistent_hashing::store::Server;
 use lamplight::protocol::paxos::multi::MultiPaxos;
 use lamplight::protocol::paxos::synod::Synod;
 use lamplight::protocol::raft::Raft;
@@ -158,12 +158,12 @@ fn the_options_of_consistent_hashing_are_read_and_refused_as_the_schema_says() {
     for options in &right {
         let file = with_options("consistent-hashing", options);
         assert_eq!(faults_of(&file), Vec::<String>::new(), "{file}");
-        assert!(json::read::<Dynamo>(&file.to_string()).is_ok(), "the program refuses {file}");
+        assert!(json::read::<Server>(&file.to_string()).is_ok(), "the program refuses {file}");
     }
     for options in &wrong {
         let file = with_options("consistent-hashing", options);
         assert_ne!(faults_of(&file), Vec::<String>::new(), "the schema allows {file}");
-        assert!(json::read::<Dynamo>(&file.to_string()).is_err(), "the program allows {file}");
+        assert!(json::read::<Server>(&file.to_string()).is_err(), "the program allows {file}");
     }
 }
 

@@ -55,6 +55,7 @@ class CommandBox {
   }
 
   show(control: Control, unit: number, lang: string): void {
+    if (this.#control?.live?.has_text && !control.live?.has_text) this.#isEdited = false;
     this.#control = control;
     const { argument, live, suggestion } = control;
     place(this.element, control, unit);

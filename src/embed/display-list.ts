@@ -21,7 +21,7 @@ export interface Control {
   suggestion: string;
   stops_load: boolean;
   argument: { before: string; after: string; label: string; button: string; is_number: boolean } | null;
-  live: { setting: string; placeholder: string; is_setting: boolean } | null;
+  live: { setting: string; placeholder: string; is_setting: boolean; has_text: boolean } | null;
 }
 
 /** `PlacedInput` in the same file. */

@@ -561,15 +561,23 @@ export interface Settings {
   "options.gossip_interval_us"?: number;
   "options.handoff_interval_us"?: number;
   "options.hinted_keys_max"?: number;
+  [path: `options.initial_data.${number}.key`]: string;
+  [path: `options.initial_data.${number}.value`]: string;
   "options.initial_keys"?: number;
   "options.initial_members"?: number;
+  [path: `options.key_tokens.${number}.key`]: string;
+  [path: `options.key_tokens.${number}.token`]: number;
   "options.read_load_factor_thousandths"?: number;
   "options.read_quorum"?: number;
   "options.read_repair"?: boolean;
   "options.replica_timeout_us"?: number;
   "options.replicas"?: number;
+  [path: `options.server_names.${number}`]: string;
   "options.sloppy_quorum"?: boolean;
+  [path: `options.spares.${number}`]: number;
   "options.suspect_after_us"?: number;
+  "options.token_range"?: number;
+  [path: `options.tokens.${number}`]: number;
   "options.tombstone_grace_us"?: number;
   "options.vector_entries_max"?: number;
   "options.virtual_nodes"?: number;
@@ -5049,15 +5057,36 @@ export interface StoreOptions {
   gossip_interval_us?: number;
   handoff_interval_us?: number;
   hinted_keys_max?: number;
+  /**
+   * @maxItems 200
+   */
+  initial_data?: {
+    key: string;
+    value: string;
+  }[];
   initial_keys?: number;
   initial_members?: number;
+  /**
+   * @maxItems 1000
+   */
+  key_tokens?: {
+    key: string;
+    token: number;
+  }[];
   read_load_factor_thousandths?: number;
   read_quorum?: number;
   read_repair?: boolean;
   replica_timeout_us?: number;
   replicas?: number;
+  server_names?: string[];
   sloppy_quorum?: boolean;
+  spares?: NodeId[];
   suspect_after_us?: number;
+  token_range?: number;
+  /**
+   * @maxItems 1000
+   */
+  tokens?: number[];
   tombstone_grace_us?: number;
   vector_entries_max?: number;
   virtual_nodes?: number;

@@ -58,6 +58,8 @@ figcaption:empty { display: none; }
 
 .loading { position: absolute; z-index: 1; inset-block-end: 0.5rem; inset-inline-end: 0.5rem; display: flex; gap: 0.5em; align-items: center; padding: 0.1em 0.7em; font-size: 0.85em; border: 1px solid var(--lamplight-edge); border-radius: 1em; background: var(--lamplight-raised); }
 .loading::before { content: ""; inline-size: 0.7em; block-size: 0.7em; border: 2px solid var(--lamplight-edge); border-block-start-color: var(--lamplight-accent); border-radius: 50%; animation: spin 1s linear infinite; }
+@keyframes ring-walk { from { stroke-dasharray: 0 3000; } }
+@media (prefers-reduced-motion: no-preference) { .ring-walk { animation: ring-walk 0.7s ease-in-out; } }
 @keyframes spin { to { rotate: 1turn; } }
 @media (prefers-reduced-motion: reduce) { .loading::before { animation: none; } }
 @media print {

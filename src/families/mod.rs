@@ -10,7 +10,7 @@ macro_rules! each_protocol {
             $f::<lamplight_paxos::MultiPaxos>(),
             $f::<lamplight_commit::TwoPhaseCommit>(),
             $f::<lamplight_commit::ThreePhaseCommit>(),
-            $f::<lamplight_hashing::Dynamo>(),
+            $f::<lamplight_hashing::Server>(),
             $f::<lamplight_commit::PaxosCommit>(),
             #[cfg(not(lamplight_without = "zab"))]
             $f::<lamplight_zab::Zab>(),

@@ -166,12 +166,16 @@ function lesson() {
     aside.classList.toggle("has-controls", is);
     // Two runs side by side have no room for a sentence, and take no interventions.
     if (is && !aside.matches(".comparing")) panels.narrate();
-    if (!is) aside.classList.remove("changed-run");
+    if (!is) aside.classList.remove("changed-run", "has-inputs");
     if (hadFocus) (is ? toLesson : next.disabled ? back : next).focus({ preventScroll: true });
   }
 
   shown = runOf(Object.fromEntries(["scenario", "seed", "settings"].map((name) => [name, figure.getAttribute(name)])));
-  figure.addEventListener("intervention", () => setTouched(true));
+  figure.addEventListener("intervention", () => {
+    // A picture with controls of its own needs the room of the fault controls on a phone.
+    if (!isTouched) aside.classList.toggle("has-inputs", Boolean(figure.shadowRoot.querySelector(".picture-input")));
+    setTouched(true);
+  });
   figure.addEventListener("step", async () => {
     if (isTouched) aside.classList.toggle("changed-run", (await figure.ready()).isChanged);
   });

@@ -218,6 +218,55 @@ impl<P: Participant> Effects<P> {
         Self::default()
     }
 
+    /// Lets the code of another participant, which has the same messages, timers, records and reasons, add to this list.
+    #[doc(hidden)]
+    #[inline]
+    pub fn lend<Q, T>(&mut self, borrower: impl FnOnce(&mut Effects<Q>) -> T) -> T
+    where
+        Q: Participant<
+                Message = P::Message,
+                Timer = P::Timer,
+                Record = P::Record,
+                Answer = P::Answer,
+                Reason = P::Reason,
+            >,
+    {
+        let mut lent = std::mem::take(self).retyped();
+        let result = borrower(&mut lent);
+        *self = lent.retyped();
+        result
+    }
+
+    /// Both types of effect have one layout, so the list keeps its allocation.
+    #[inline]
+    fn retyped<Q>(self) -> Effects<Q>
+    where
+        Q: Participant<
+                Message = P::Message,
+                Timer = P::Timer,
+                Record = P::Record,
+                Answer = P::Answer,
+                Reason = P::Reason,
+            >,
+    {
+        let retyped = |Effect { body, why, at }: Effect<P>| {
+            let body = match body {
+                EffectBody::Send { to, message } => EffectBody::Send { to, message },
+                EffectBody::SetTimer { timer, after_us } => EffectBody::SetTimer { timer, after_us },
+                EffectBody::CancelTimer { timer } => EffectBody::CancelTimer { timer },
+                EffectBody::Append { record } => EffectBody::Append { record },
+                EffectBody::Rewrite { records } => EffectBody::Rewrite { records },
+                EffectBody::Sync { sync } => EffectBody::Sync { sync },
+                EffectBody::Reply { client, request, answer } => {
+                    EffectBody::Reply { client, request, answer }
+                }
+                EffectBody::Note => EffectBody::Note,
+            };
+            Effect { body, why, at }
+        };
+        Effects { list: self.list.into_iter().map(retyped).collect(), reached: self.reached }
+    }
+
     /// Growing is a separate path so that the effect is usually built in place. A plain `Vec::push` builds it on the stack
     /// and copies it, and that copy stalls on the stores just before it.
     #[inline]

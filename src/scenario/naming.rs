@@ -27,6 +27,8 @@ const RENAMED: [(&str, &str); 1] = [("寻呼器", "通知器")];
 #[derive(Clone, PartialEq, Eq, Debug, Default, Serialize, Deserialize)]
 pub struct Naming {
     roles: Arc<[NodeRole]>,
+    /// The names from the setup. They count as given, unless the script gives another.
+    hosts: Arc<[(NodeId, String)]>,
     given: Arc<[GivenName]>,
 }
 
@@ -129,16 +131,30 @@ impl Naming {
     pub fn new(nodes: u16, role: &dyn Fn(NodeId, Lang) -> Option<Role>) -> Naming {
         let role =
             |node| Some(NodeRole { node, english: role(node, Lang::En)?, chinese: role(node, Lang::Zh)? });
-        Naming { roles: (0..nodes).map(NodeId).filter_map(role).collect(), given: Arc::default() }
+        Naming { roles: (0..nodes).map(NodeId).filter_map(role).collect(), ..Naming::default() }
+    }
+
+    /// The same roles with the names that the setup gives to nodes.
+    pub fn with_hosts(self, hosts: Arc<[(NodeId, String)]>) -> Naming {
+        Naming { hosts, ..self }.with_given(&[])
+    }
+
+    /// Whether the setups of both give the same names to their nodes.
+    pub fn has_same_hosts(&self, other: &Naming) -> bool {
+        self.hosts == other.hosts
     }
 
     /// The same roles with these names in place of any given ones.
     pub fn with_given(&self, names: &[MachineName]) -> Naming {
         let given = |(name, forms): (&MachineName, _)| GivenName { address: name.address, forms };
-        Naming {
-            roles: self.roles.clone(),
-            given: names.iter().zip(short::forms(names)).map(given).collect(),
-        }
+        let hosts = self.hosts.iter().map(|(node, name)| MachineName {
+            address: Address::Node(*node),
+            name: name.clone(),
+            short: None,
+        });
+        let hosts = hosts.filter(|host| names.iter().all(|name| name.address != host.address));
+        let names = Vec::from_iter(names.iter().cloned().chain(hosts));
+        Naming { given: names.iter().zip(short::forms(&names)).map(given).collect(), ..self.clone() }
     }
 
     /// Lets a machine be found by one more name. Finding needs no short forms, which are slow to compute.
@@ -193,7 +209,7 @@ impl Naming {
         let groups = self.roles.iter().filter_map(|NodeRole { node, english, chinese }| {
             Some(NodeRole { node: *node, english: group(english)?, chinese: group(chinese)? })
         });
-        Naming { roles: groups.collect(), given: Arc::default() }
+        Naming { roles: groups.collect(), ..Naming::default() }
     }
 
     /// Whether every machine goes by its address.

@@ -116,6 +116,9 @@ fn value(scanner: &Scanner<'_>, token: Token<'_>, kinds: FieldKinds) -> Option<S
     let (field, text) = (scanner.field(0), unquote(token.text).trim());
     let is_bare = text == token.text;
     let word = text.to_ascii_lowercase();
+    if kind_of(field, kinds) == Some(FieldKind::Word) && scanner.path().contains("options.") {
+        return (is_bare && text.parse::<serde_json::Value>().is_err()).then(|| quoted(text));
+    }
     if is_bare && matches!(word.as_str(), "null" | "none") {
         return Some("null".to_owned());
     }
@@ -125,7 +128,7 @@ fn value(scanner: &Scanner<'_>, token: Token<'_>, kinds: FieldKinds) -> Option<S
     match kind_of(field, kinds) {
         Some(FieldKind::Choice) => return Some(quoted(&join_words(text, '_'))),
         Some(FieldKind::HyphenatedChoice) => return Some(quoted(&join_words(text, '-'))),
-        Some(FieldKind::Nodes | FieldKind::Text) | None => {}
+        Some(FieldKind::Nodes | FieldKind::Text | FieldKind::Word) | None => {}
     }
     match (field, word.as_str()) {
         ("protocol" | "preset", _) => return Some(quoted(text)),

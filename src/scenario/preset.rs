@@ -31,6 +31,8 @@ pub enum FieldKind {
     Nodes,
     /// The user's own text, which is never reinterpreted. This applies only within a client's command.
     Text,
+    /// An option that holds a name or a key of the user's own. It needs no quotes, unless it looks like a number.
+    Word,
 }
 
 /// A protocol that comes with built-in scenarios.

@@ -18,7 +18,7 @@ const TEXT_BYTES_MAX: usize = 100_000;
 pub type Restated<P> = Result<Option<ClusterSetup<P>>, String>;
 
 /// It also gets each node's process. For a crashed node, that is the one that would start from its disk.
-type Restate<P> = fn(&Cluster<P>, &[Option<P>], &Adjustment, Lang) -> Restated<P>;
+type Restate<P> = fn(&Cluster<P>, &[Option<P>], &Adjustment, &Previews, Lang) -> Restated<P>;
 
 /// How a protocol's picture is adjusted.
 pub struct Adjuster<P: Portray> {
@@ -39,7 +39,8 @@ pub struct Previews {
 }
 
 impl Previews {
-    pub(crate) fn get(&self, setting: &str) -> Option<&Value> {
+    /// What the reader has typed, dragged or chosen for a setting.
+    pub fn get(&self, setting: &str) -> Option<&Value> {
         self.values.get(setting)
     }
 
@@ -49,6 +50,13 @@ impl Previews {
         if is_short && (is_known || self.values.len() < PREVIEWS_MAX) {
             self.values.insert(adjustment.setting.clone(), adjustment.value.clone());
             self.latest = Some((cursor, adjustment));
+        }
+    }
+
+    /// A slider returns to the run's own value. A text stays, so that the reader can correct it.
+    pub(crate) fn refuse(&mut self, adjustment: &Adjustment) {
+        if matches!(adjustment.value, Value::Number(_)) {
+            self.values.remove(&adjustment.setting);
         }
     }
 

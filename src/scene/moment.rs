@@ -38,6 +38,8 @@ pub struct Moment<'a, P: Portray> {
     cache: &'a RecoveryCache<P>,
     /// `None` shows everything.
     parts: Option<&'a Parts>,
+    /// The same, or a choice of only a key.
+    choice: Option<&'a Parts>,
     previews: &'a Previews,
     names: &'a RunNames,
 }
@@ -89,9 +91,15 @@ impl<P: Portray> Moment<'_, P> {
         self.previews.get(setting)
     }
 
-    /// The timed actions and the interventions up to now, each with its time. The latest comes last.
+    /// The key that a script's `follow` line has chosen.
     #[doc(hidden)]
-    pub fn past_actions(&self) -> Vec<(u64, &InterventionOf<P>)> {
+    pub fn followed_key(&self) -> Option<&str> {
+        self.choice?.followed_key()
+    }
+
+    /// The timed actions and the interventions up to now. The latest comes last.
+    #[doc(hidden)]
+    pub fn past_actions(&self) -> impl DoubleEndedIterator<Item = &InterventionOf<P>> {
         let timed = self.cluster.setup().script.iter().map(|line| (line.at_us, &line.act));
         let mut actions = Vec::from_iter(timed.filter(|(at_us, _)| *at_us <= self.cluster.now_us()));
         if let Some(recording) = self.recording {
@@ -101,7 +109,7 @@ impl<P: Portray> Moment<'_, P> {
                 actions.insert(later.unwrap_or(actions.len()), (at_us, act));
             }
         }
-        actions
+        actions.into_iter().map(|(_, action)| action)
     }
 
     /// A label that mentions machines. Where it does not fit, it gets their shorter names.
@@ -224,12 +232,14 @@ pub(crate) fn picture<P: Portray>(
     recording: Option<&Recording<P>>,
     circle: Option<&Circle>,
     cache: &RecoveryCache<P>,
-    (parts, previews): (Option<&Parts>, &Previews),
+    (choice, previews): (Option<&Parts>, &Previews),
     names: &RunNames,
 ) -> Option<Picture> {
     let lang = names.lang();
     let recovered = (0..cluster.setup().nodes).map(|_| OnceCell::new()).collect();
-    let moment = Moment { cluster, recording, circle, lang, recovered, cache, parts, previews, names };
+    let parts = choice.and_then(Parts::choice);
+    let moment =
+        Moment { cluster, recording, circle, lang, recovered, cache, parts, choice, previews, names };
     let mut picture = P::picture(&moment)?;
     if picture.command_row.is_none() && !picture.root.has_controls() {
         picture.command_row = moment.command_row(|last| moment.prompt_after(last));

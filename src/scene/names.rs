@@ -63,9 +63,11 @@ pub fn naming<P: Portray>(nodes: u16, options: &P::Options) -> Naming {
         let name = P::name_of(node, options, lang);
         (name != node.to_string()).then(|| Role::new(name, Form::Verbatim))
     };
+    let hosts = (0..nodes).map(NodeId).filter_map(|node| Some((node, P::host_name(node, options)?)));
     Naming::new(nodes, &|node, lang| {
         P::role(node, Some(nodes), options, lang).or_else(|| own_name(node, lang))
     })
+    .with_hosts(hosts.collect())
 }
 
 /// The names of a run without a script.

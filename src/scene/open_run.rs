@@ -738,17 +738,22 @@ impl<P: Portray> Workbench for OpenRun<P> {
     fn adjust(&mut self, adjustment: Adjustment, lang: Lang) -> Result<Option<Box<dyn Workbench>>, String> {
         let Some(adjuster) = P::ADJUSTER else { return Ok(None) };
         let cluster = self.history.cluster();
-        let restated = adjustment
-            .is_final
-            .then(|| (adjuster.restate)(cluster, &inspect::nodes(cluster), &adjustment, lang));
-        let Some(setup) = restated.transpose()?.flatten() else {
+        let restated = adjustment.is_final.then(|| {
+            (adjuster.restate)(cluster, &inspect::nodes(cluster), &adjustment, &self.previews, lang)
+        });
+        let restated = restated.transpose().inspect_err(|_| self.previews.refuse(&adjustment))?;
+        let Some(setup) = restated.flatten() else {
             self.previews.set(adjustment, self.history.cursor());
             return Ok(None);
         };
         let scenario = Scenario { preset: self.preset, ..Scenario::of_setup(setup, self.seed) };
-        let recording = adjusting::settle(&scenario, adjuster.is_settled, lang)?;
+        let recording = adjusting::settle(&scenario, adjuster.is_settled, lang)
+            .inspect_err(|_| self.previews.refuse(&adjustment))?;
         let mut run = OpenRun::new(&Scenario { cursor: recording.steps(), ..scenario }, recording);
-        (run.naming, run.previews) = (self.naming.clone(), self.previews.after(adjustment, run.cursor()));
+        run.previews = self.previews.after(adjustment, run.cursor());
+        if run.naming.has_same_hosts(&self.naming) {
+            run.naming = self.naming.clone();
+        }
         Ok(Some(Box::new(run)))
     }
 

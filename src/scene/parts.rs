@@ -1,11 +1,12 @@
 //! The parts of a picture that an author has chosen, so that a figure can reveal one thing at a time.
 
-use std::cell::RefCell;
+use std::cell::{Cell, RefCell};
 
 use lamplight_scenario::script::{Stop, StopParts};
 use serde::Deserialize;
 
 use super::picture::{Block, Importance, Shown};
+use super::playback::Tour;
 
 const NAMES_MAX: usize = 64;
 
@@ -19,12 +20,48 @@ pub struct Parts {
     /// A picture declares its parts by asking for them, so no list can disagree with it.
     #[serde(skip)]
     offered: RefCell<Vec<String>>,
+    /// Whether the author has chosen only a key.
+    #[serde(skip)]
+    shows_all: bool,
+    #[serde(skip)]
+    followed: Option<String>,
+    #[serde(skip)]
+    can_follow: Cell<bool>,
 }
 
 impl Parts {
     pub fn of_stop(stop: &Stop) -> Option<Parts> {
-        let StopParts { shown, reserved } = stop.parts.clone()?;
-        Some(Parts { shown, reserved, ..Parts::default() })
+        Parts::new(stop, stop.followed.clone())
+    }
+
+    /// A fork keeps the parts of its stop, so that nothing moves. But it follows the reader's key.
+    pub fn of_tour(tour: &Tour) -> Option<Parts> {
+        let stop = tour.stop()?;
+        Parts::new(stop, stop.followed.clone().filter(|_| tour.fork().is_none()))
+    }
+
+    fn new(stop: &Stop, followed: Option<String>) -> Option<Parts> {
+        match stop.parts.clone() {
+            Some(StopParts { shown, reserved }) => {
+                Some(Parts { shown, reserved, followed, ..Parts::default() })
+            }
+            None => followed.is_some().then(|| Parts { shows_all: true, followed, ..Parts::default() }),
+        }
+    }
+
+    /// `None` if every part is shown.
+    pub(crate) fn choice(&self) -> Option<&Parts> {
+        (!self.shows_all).then_some(self)
+    }
+
+    pub(crate) fn followed_key(&self) -> Option<&str> {
+        self.can_follow.set(true);
+        self.followed.as_deref()
+    }
+
+    /// Whether a picture that was composed with this choice has asked for a key to follow.
+    pub(crate) fn can_follow(&self) -> bool {
+        self.can_follow.get()
     }
 
     /// The parts of the pictures that were composed with this choice.

@@ -314,6 +314,12 @@ pub trait Portray: Presets {
         node.to_string()
     }
 
+    /// The name that the setup gives to a node. It is shown like a script's `name`, which can replace it.
+    #[doc(hidden)]
+    fn host_name(_node: NodeId, _options: &Self::Options) -> Option<String> {
+        None
+    }
+
     /// A node's name by role, as it reads inside a sentence: `broker 2`, `database`. No two nodes have the same one, and
     /// equal peers have none. Scripts and conditions accept it in either language.
     #[doc(hidden)]

@@ -35,5 +35,5 @@ pub(crate) static CORE: &[Subject] = &[
     subject::<lamplight_commit::TwoPhaseCommit>(),
     subject::<lamplight_commit::ThreePhaseCommit>(),
     subject::<lamplight_commit::PaxosCommit>(),
-    subject::<lamplight_hashing::Dynamo>(),
+    subject::<lamplight_hashing::Server>(),
 ];

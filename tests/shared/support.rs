@@ -9,7 +9,7 @@ pub(crate) static PROTOCOLS: &[Protocol] = &[
     line::<lamplight_paxos::MultiPaxos>(),
     line::<lamplight_commit::TwoPhaseCommit>(),
     line::<lamplight_commit::ThreePhaseCommit>(),
-    line::<lamplight_hashing::Dynamo>(),
+    line::<lamplight_hashing::Server>(),
     line::<lamplight_commit::PaxosCommit>(),
 ];
 

@@ -15,7 +15,7 @@ pub mod scenario;
 #[cfg(feature = "scene")]
 pub mod scene;
 
-pub use protocol::store::Dynamo;
+pub use protocol::store::{Dynamo, Server};
 
 #[cfg(feature = "scene")]
-lamplight_scene::family_protocols!(Dynamo);
+lamplight_scene::family_protocols!(Server);

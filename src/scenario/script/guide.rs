@@ -1,4 +1,4 @@
-//! The lines that make a script a guided figure: `say`, `chapter`, `zh`, `show`, `name` and `figure`. None of them changes the run.
+//! The lines that make a script a guided figure: `say`, `chapter`, `zh`, `show`, `follow`, `name` and `figure`. None of them changes the run.
 
 use serde::Serialize;
 
@@ -19,6 +19,7 @@ const STOPS_MAX: usize = 40;
 const CAPTION_CHARS_MAX: usize = 280;
 const TITLE_CHARS_MAX: usize = 32;
 const PARTS_MAX: usize = 64;
+const KEY_CHARS_MAX: usize = 256;
 
 /// How an author presents a run.
 #[derive(Clone, PartialEq, Eq, Debug, Default, Serialize)]
@@ -31,6 +32,9 @@ pub struct Guide {
     /// `None` if the script has no `show`.
     #[serde(skip)]
     parts: Option<Vec<ShownPart>>,
+    /// The latest `follow` line, with its key unless that is `none`.
+    #[serde(skip)]
+    follow: Option<(u32, Option<String>)>,
 }
 
 /// A `say` line.
@@ -47,6 +51,9 @@ pub struct Stop {
     pub highlighted: Vec<Address>,
     /// `None` shows the whole picture.
     pub parts: Option<StopParts>,
+    /// The key that the picture follows, instead of that of the latest command.
+    #[serde(skip)]
+    pub followed: Option<String>,
 }
 
 /// A `chapter` line.
@@ -188,6 +195,41 @@ impl Guide {
         }
     }
 
+    /// Reads what follows `follow`.
+    pub(super) fn read_followed_key(&mut self, words: &mut Words<'_>) -> Parsed<()> {
+        words.example = "follow user:42";
+        let (at, raw) = (*words, words.take_raw());
+        let key = match raw.trim() {
+            "none" => None,
+            text if text.starts_with(['"', '“']) => Some(unquoted(text, at, KEY_CHARS_MAX)?),
+            text if text.is_empty() || text.contains(char::is_whitespace) => {
+                return Err(at.expected(word!(at.lang, "one key, or `none`", "一个键或 `none`")));
+            }
+            text => Some(unquoted(&format!("\"{text}\""), at, KEY_CHARS_MAX)?),
+        };
+        self.follow = Some((at.line(), key));
+        Ok(())
+    }
+
+    /// The last `follow`, if it has no effect. `can_follow` tells whether the stops' pictures have a key to follow.
+    pub fn follow_error(&self, can_follow: bool, lang: Lang) -> Option<ScriptError> {
+        let (line, _) = self.follow.as_ref()?;
+        let (cause, advice) = if self.stops.last().is_none_or(|stop| stop.line < *line) {
+            (
+                say!(lang, "No `say` follows this `follow`.", "这条 `follow` 之后没有 `say`。"),
+                say!(lang, "Move it above the `say` about that key.", "请将它移到讲解该键的 `say` 之前。"),
+            )
+        } else if can_follow {
+            return None;
+        } else {
+            (
+                say!(lang, "This picture cannot follow a key.", "这张图无法跟踪键。"),
+                say!(lang, "Only the hash ring can.", "只有哈希环可以。"),
+            )
+        };
+        Some(*Line::new(*line, "").words(lang).error(cause, advice))
+    }
+
     /// Keeps the stops that the run has reached, and completes them.
     pub(super) fn placed(mut self, reached: Vec<(u32, Vec<Address>)>) -> Guide {
         self.stops.truncate(reached.len());
@@ -260,6 +302,7 @@ impl<'t> Parser<'_, 't> {
         guide.stops.push(Stop {
             line: words.line(),
             text: quoted(words, CAPTION_CHARS_MAX)?,
+            followed: guide.follow.clone().and_then(|(_, key)| key),
             ..Stop::default()
         });
         Ok(Statement::Stop(parties))

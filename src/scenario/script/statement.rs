@@ -118,6 +118,9 @@ pub(super) fn parse<'t>(
             } else if !is_label && words.takes("show") {
                 body.guide.read_parts(&mut words)?;
                 continue;
+            } else if !is_label && !parser.is_party(words) && words.takes("follow") {
+                body.guide.read_followed_key(&mut words)?;
+                continue;
             } else if !is_label && words.takes("say") {
                 vec![parser.stop(&mut words, &mut body.guide)?]
             } else {
@@ -163,6 +166,11 @@ impl<'m, 't> Parser<'m, 't> {
         }
     }
 
+    /// Whether these words start with a machine's name.
+    fn is_party(&self, mut words: Words<'t>) -> bool {
+        matches!(Parser::new(self.machine, self.vocabulary).party(&mut words), Ok(Some(_)))
+    }
+
     /// Reads one statement, and returns all that it stands for.
     pub(super) fn statements(&self, words: &mut Words<'t>) -> Parsed<Vec<Statement>> {
         let last = self.statement(words)?;
@@ -186,7 +194,8 @@ impl<'m, 't> Parser<'m, 't> {
                 say!(start.lang, "Move it above the first action.", "请将它移到第一个操作之前。"),
             ));
         }
-        let verbs = [VERBS.map(|(verb, _)| verb).as_slice(), &["say", "show", "chapter", "whatif"]].concat();
+        let verbs = [VERBS.map(|(verb, _)| verb).as_slice(), &["say", "show", "chapter", "whatif", "follow"]]
+            .concat();
         let index =
             words.choose(&verbs, word!(words.lang, "a statement", "语句")).map_err(|error| {
                 match self

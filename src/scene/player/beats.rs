@@ -45,9 +45,8 @@ impl Player {
     /// The frame at the cursor, with the current beat's tokens and caption.
     #[doc(hidden)]
     pub fn frame(&self, layouts: Layouts, lang: Lang) -> Frame {
-        // A fork keeps the parts of its stop, so that nothing moves.
         let tour = self.tour.as_ref().filter(|_| self.beats.is_some());
-        let mut frame = match tour.and_then(|tour| Parts::of_stop(tour.stop()?)) {
+        let mut frame = match tour.and_then(Parts::of_tour) {
             Some(parts) => self.bench.frame_with(&parts, lang),
             None => self.bench.frame_for(layouts, lang),
         };

@@ -106,7 +106,7 @@ pub(crate) fn run(
         whole.append(&guide, index);
         let unmet = expectations.into_iter().find(|expectation| !expectation.holds);
         let mut run = machine.map(|machine| machine.finish(std::mem::take(&mut notices), unmet));
-        let part_error = || guide.part_error(&offered_parts(run.as_deref_mut()?, &guide, lang), lang);
+        let part_error = || picture_error(run.as_deref_mut()?, &guide, lang);
         report.error = report.error.or(error).or_else(part_error);
         if index > 0 {
             report.later_runs.extend(run);
@@ -120,16 +120,19 @@ pub(crate) fn run(
     report
 }
 
-/// The optional parts of the pictures at the stops, if the script chooses among them.
-fn offered_parts(run: &mut dyn Workbench, guide: &Guide, lang: Lang) -> Vec<String> {
-    let Some(parts) = guide.stops.last().and_then(Parts::of_stop) else { return Vec::new() };
+/// The first `show` or `follow` that the pictures at the stops cannot honor.
+fn picture_error(run: &mut dyn Workbench, guide: &Guide, lang: Lang) -> Option<ScriptError> {
+    let Some(parts) = guide.stops.iter().rev().find_map(Parts::of_stop) else {
+        return guide.part_error(&[], lang).or_else(|| guide.follow_error(true, lang));
+    };
     let cursor = run.cursor();
     for stop in &guide.stops {
         run.seek(stop.step);
         run.frame_with(&parts, lang);
     }
     run.seek(cursor);
-    parts.into_offered()
+    let follow_error = guide.follow_error(parts.can_follow(), lang);
+    guide.part_error(&parts.into_offered(), lang).or(follow_error)
 }
 
 /// Runs a fault plan on a valid setup, and returns the run with its cursor at the last step.

@@ -3,7 +3,7 @@
 use std::collections::BTreeMap;
 
 use lamplight_commit::TwoPhaseCommit;
-use lamplight_hashing::Dynamo;
+use lamplight_hashing::Server as Dynamo;
 use lamplight_raft::Server;
 use lamplight_search::Analyzer;
 use serde_json::{Value, json};

@@ -84,8 +84,9 @@ impl Key<'_> {
                     }
                 }
             }
-            Part::Ring(ring) => {
-                let tiles = ring.stops.iter().flat_map(|stop| &stop.tiles);
+            Part::KeyRing(ring) => {
+                let tiles =
+                    ring.servers.iter().flat_map(|server| &server.status).flat_map(|status| &status.tiles);
                 found.extend(tiles.filter_map(|tile| self.tile(tile, None)));
             }
             Part::Queue(queue) => {

@@ -26,6 +26,8 @@ impl Page {
             .filter(|_| shot.figures.now_us == 0 && shot.annotations.traffic.shot.is_none());
         let aside = self.aside();
         let stop = self.authored_caption();
+        // A new run says how to begin, unless the sentence is about the reader's adjustment instead of a node's start.
+        let sentence = shot.sentence.clone().filter(|it| !shot.is_fresh() || it.address.is_none());
         html! {
             <section class="watch" aria-label={word!(lang, "Stage", "集群图")}>
                 <div class="watch-head">
@@ -47,7 +49,7 @@ impl Page {
                 </div>
                 if let Some(Aside::Fields(selection)) = aside { { self.fields_aside(selection) } }
                 { sliders::row(ui, shot.annotations.sliders()) }
-                <Caption ui={ui.clone()} sentence={shot.sentence.clone().filter(|_| !shot.is_fresh())} last_intervention={shot.last_deed().filter(|_| stop.is_none()).cloned()} stop={stop.cloned()}
+                <Caption ui={ui.clone()} {sentence} last_intervention={shot.last_deed().filter(|_| stop.is_none()).cloned()} stop={stop.cloned()}
                     shot={shot.annotations.traffic.shot.clone()} is_why_open={self.is_why_open} is_narrow={self.layout == Layout::Narrow} />
                 if aside == Some(Aside::Why) {
                     <section class="aside aside-why" aria-label={word!(lang, "Causes and source", "起因与源代码")}>

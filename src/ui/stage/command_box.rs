@@ -32,9 +32,13 @@ pub(super) fn CommandBox(Props { ui, control, scale, is_on_fork }: &Props) -> Ht
     // The text that the reader has not sent yet.
     let is_edited = use_mut_ref(|| false);
     use_place(&form, control.at, control.size, *scale);
-    // A list of keys that has been accepted leaves the suggestion as it was, and must go too.
-    let is_setting = control.live.as_ref().is_some_and(|live| live.is_setting);
-    use_effect_with((input.clone(), control.suggestion.clone(), (*is_on_fork, is_setting)), {
+    // A text that the picture no longer follows must go, even if the suggestion is the same.
+    let has_text = control.live.as_ref().is_some_and(|live| live.has_text);
+    use_effect_with(has_text, {
+        let is_edited = is_edited.clone();
+        move |has_text| *is_edited.borrow_mut() &= *has_text
+    });
+    use_effect_with((input.clone(), control.suggestion.clone(), (*is_on_fork, has_text)), {
         let is_edited = is_edited.clone();
         move |(input, suggestion, _)| {
             if let Some(input) = input.cast::<HtmlInputElement>().filter(|_| !*is_edited.borrow()) {

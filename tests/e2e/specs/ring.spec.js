@@ -7,7 +7,7 @@ import { addressWritten, expect, expectNoAxeViolations, openPage, settled, test 
 test.use({ startsInInspect: false, viewport: { width: 1366, height: 650 }, reducedMotion: "reduce", hasTouch: true });
 
 const button = (page, name) => page.getByRole("button", { name, exact: true });
-const keyBox = (page) => page.getByRole("textbox", { name: "A key, or a list of keys" });
+const keyBox = (page) => page.getByRole("textbox", { name: "A key, or a list of keys or server names" });
 const slider = (page) => page.getByRole("slider", { name: "Virtual nodes per server" });
 const headline = (page) => page.locator(".headline");
 const stage = (page) => page.locator(".stage");
@@ -20,6 +20,7 @@ test("a reader finds a key, adds a server and compares algorithms, all on the to
   await expect(stage(page)).toContainText("next clockwise");
   await button(page, "Add n5").click();
   await expect(headline(page)).toHaveText("n5 joins, so 6 of 24 keys move.");
+  await expect(keyBox(page)).toHaveValue("melon");
   await button(page, "Next").click();
   await expect(headline(page)).toHaveText("The ring moved 6 of 24 keys. Mod N would move 18.");
   await page.getByRole("combobox", { name: "Algorithm to compare with" }).selectOption({ label: "Rendezvous" });
@@ -47,7 +48,7 @@ for (const [by, viewport] of [["mouse", { width: 1366, height: 650 }], ["touch",
 }
 
 test("the keyboard changes the setup, and a pasted list stays text or is refused", async ({ page }) => {
-  await openPage(page, "./#consistent-hashing/fruit?step=200");
+  await openPage(page, "./#consistent-hashing/fruit");
   await slider(page).focus();
   for (const count of ["2", "3"]) {
     await page.keyboard.press("ArrowRight");
@@ -62,7 +63,7 @@ test("the keyboard changes the setup, and a pasted list stays text or is refused
 
   const paste = async (text) => {
     await keyBox(page).fill(text);
-    await expect(button(page, "Use")).toBeVisible();
+    await expect(button(page, "Keys")).toBeVisible();
     await keyBox(page).press("Enter");
     await settled(page);
   };
@@ -75,9 +76,39 @@ test("the keyboard changes the setup, and a pasted list stays text or is refused
   await expect(stage(page).locator(".ring-key")).toHaveCount(2);
 });
 
+test("pasted names become the servers, which the address keeps", async ({ page }) => {
+  await openPage(page, "./#consistent-hashing/fruit");
+  await keyBox(page).fill("cache-a.prod, cache-b.prod, <i>c</i>");
+  await expect(page.locator(".caption")).toContainText("names of the servers");
+  await button(page, "Use as servers").click();
+  await expect(button(page, "Remove <i>c</i>")).toBeVisible();
+  await expect(keyBox(page)).toHaveValue("user:42");
+  await addressWritten(page);
+  await page.reload();
+  await button(page, "Remove cache-a.prod").click();
+  await expect(headline(page)).toContainText("cache-a.prod leaves");
+});
+
+test("a typed key's walk grows along the ring, unless motion is reduced", async ({ page }) => {
+  await openPage(page, "./#consistent-hashing/fruit");
+  await keyBox(page).fill("melon");
+  const walk = stage(page).locator(".ring-walk");
+  await expect(walk).toHaveCSS("animation-name", "none");
+  await page.emulateMedia({ reducedMotion: "no-preference" });
+  await expect(walk).toHaveCSS("animation-name", "ring-walk");
+});
+
+test("in a lesson on a phone, the slider stays in view after a drag", async ({ page }) => {
+  await page.setViewportSize({ width: 375, height: 667 });
+  await page.goto("learn/hashing/2-many-points.html#p2");
+  await dragSlider(slider(page), 0.6, "touch");
+  await expect(button(page, "Return to the lesson")).toBeVisible();
+  await expect(slider(page)).toBeInViewport({ ratio: 0.99 });
+});
+
 test("a figure has the same controls, and Undo takes a new run back", async ({ page }) => {
   await page.setViewportSize({ width: 760, height: 900 });
-  await openMarkup(page, `${LOADER}<lamplight-cluster scenario="consistent-hashing/fruit" start="answers >= 24" controls="faults"></lamplight-cluster>`);
+  await openMarkup(page, `${LOADER}<lamplight-cluster scenario="consistent-hashing/fruit" start="step >= 10" controls="faults"></lamplight-cluster>`);
   const figure = page.locator("lamplight-cluster");
   const picture = figure.locator("[part=stage]");
   await placeOf(figure);

@@ -2,7 +2,7 @@
 
 use serde::{Deserialize, Serialize};
 
-use super::{CommandBox, Label};
+use super::{CommandBox, Label, Tile};
 use crate::kit::control::Input;
 use crate::model::Tone;
 use crate::protocol::NodeId;
@@ -20,6 +20,8 @@ pub struct KeyRing {
     pub servers: Vec<RingServer>,
     /// The servers' other virtual nodes, if they are few.
     pub virtual_nodes: Vec<(Turn, NodeId)>,
+    /// The numbers of the positions that an operator has chosen.
+    pub tokens: Vec<(Turn, String)>,
     /// Clockwise. Many keys have no names, and are drawn as a density band.
     pub keys: Vec<RingKey>,
     pub walk: Option<RingWalk>,
@@ -28,6 +30,17 @@ pub struct KeyRing {
     pub key_box: Option<CommandBox>,
     /// The lines below that: the hash of the walk's key, and the response.
     pub notes: Vec<(Label, Tone)>,
+    /// A button in their place.
+    pub button: Option<Input>,
+    /// What is below the key box when nothing else is.
+    pub hint: Label,
+}
+
+impl KeyRing {
+    /// Whether the room around the ring is for the servers' statuses, instead of for keys.
+    pub fn has_statuses(&self) -> bool {
+        self.servers.iter().any(|server| server.status.is_some())
+    }
 }
 
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize, Deserialize)]
@@ -47,6 +60,17 @@ pub struct RingServer {
     pub is_replica: bool,
     /// The button that adds or removes it.
     pub button: Option<Input>,
+    pub status: Option<ServerStatus>,
+}
+
+/// What a server has of the followed key.
+#[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
+pub struct ServerStatus {
+    /// A line outside the ring, such as `replica 2`.
+    pub caption: Label,
+    pub tone: Tone,
+    /// Up to two tiles below the caption.
+    pub tiles: Vec<Tile>,
 }
 
 #[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]

@@ -20,8 +20,7 @@ use serde::{Deserialize, Serialize};
 
 pub use lanes::{Fill, Lane, Lanes, Pointer, PointerShape, Replicas, Tile};
 pub use parts::{
-    Argument, Card, CardStyle, CommandBox, Figure, Glyph, Group, Live, Peer, Queue, Region, Ring, RingArc,
-    RingStop, Text,
+    Argument, Card, CardStyle, CommandBox, Figure, Glyph, Group, Live, Peer, Queue, Region, Text,
 };
 pub use plot::{Plot, Threshold};
 pub use slots::{Content, Slot, Slots};
@@ -138,11 +137,6 @@ pub enum Symbol {
     /// The box of a [`Queue`]'s worker.
     Worker,
     Bar(BarStyle, Tone),
-    /// A solid or dashed arrow, as on a [`Ring`].
-    Arrow {
-        tone: Tone,
-        dashed: bool,
-    },
 }
 
 /// A text with a shorter form for where it does not fit.
@@ -249,7 +243,6 @@ pub enum Part {
     /// Its kinds of bar join the key. The first field is a title.
     Timeline(Label, Timeline),
     Tree(TreeView),
-    Ring(Ring),
     KeyRing(key_ring::KeyRing),
     Bars(key_ring::Bars),
     /// Buttons and sliders in a row. Only a host with controls can show them.
@@ -337,7 +330,7 @@ macro_rules! blocks_from {
     )*};
 }
 
-blocks_from!(Card, Text, Figure, Lanes, Slots, Queue, Plot, Ring);
+blocks_from!(Card, Text, Figure, Lanes, Slots, Queue, Plot);
 
 impl Block {
     /// Blocks side by side.

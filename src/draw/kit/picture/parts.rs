@@ -2,7 +2,7 @@
 
 use serde::{Deserialize, Serialize};
 
-use super::{Block, Label, Tile};
+use super::{Block, Label};
 use crate::model::Tone;
 use crate::sim::Address;
 
@@ -124,6 +124,8 @@ pub struct Live {
     pub placeholder: String,
     /// Whether Enter makes that final, instead of sending a command.
     pub is_setting: bool,
+    /// Whether the picture follows a text. When that ends, the box returns to its suggestion.
+    pub has_text: bool,
 }
 
 /// The one word of a command that the reader types.
@@ -241,41 +243,4 @@ pub struct Queue {
     pub capacity: u16,
     /// One for each worker, up to four.
     pub serving: Vec<Option<(Glyph, Tone)>>,
-}
-
-/// A hash ring with a few labeled places, 230 to 440 px high. Positions are in 65,536ths of a turn, clockwise from the top.
-#[doc(hidden)]
-#[derive(Clone, PartialEq, Eq, Debug, Default, Serialize, Deserialize)]
-pub struct Ring {
-    /// Back to front.
-    pub arcs: Vec<RingArc>,
-    /// In order of importance: a label that has no room is left out. Stops that would overlap move apart, keeping their order.
-    pub stops: Vec<RingStop>,
-    /// Up to four lines in the middle. The first is bold.
-    pub center: Vec<(Label, Tone)>,
-}
-
-#[doc(hidden)]
-#[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
-pub struct RingArc {
-    pub from: u16,
-    pub to: u16,
-    pub tone: Tone,
-    /// An arrow inside the ring, instead of a band on it.
-    pub arrow: bool,
-    pub dashed: bool,
-}
-
-#[doc(hidden)]
-#[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
-pub struct RingStop {
-    pub position: u16,
-    /// A machine is a disc with its name inside. Anything else, such as a key, is a diamond with its name outside.
-    pub address: Option<Address>,
-    pub name: Label,
-    pub tone: Tone,
-    /// A line outside the ring, such as `replica 2`.
-    pub caption: Label,
-    /// Up to two tiles below the caption.
-    pub tiles: Vec<Tile>,
 }

@@ -63,7 +63,6 @@ fn general(symbol: &Symbol) -> Symbol {
     match symbol {
         Symbol::Tile(fill, Tone::Era(_)) => Symbol::Tile(*fill, Tone::Era(0)),
         Symbol::Tile(fill, Tone::Owner(_)) => Symbol::Tile(*fill, Tone::Owner(0)),
-        Symbol::Arrow { dashed, .. } => Symbol::Arrow { tone: Tone::Plain, dashed: *dashed },
         other => other.clone(),
     }
 }

@@ -77,7 +77,7 @@ fn has_machine(sheet: &Sheet<'_>, block: &Block) -> bool {
         Part::Row(blocks) | Part::Column(blocks) | Part::Wrap { blocks, .. } => any(blocks),
         Part::Card(card) => !card.addresses.is_empty() || any(&card.body),
         Part::Lanes(lanes) => lanes.machines,
-        Part::Peers(_) | Part::Ring(_) => true,
+        Part::Peers(_) | Part::KeyRing(_) => true,
         _ => false,
     }
 }

@@ -1,6 +1,6 @@
 //! The key below a picture. Its entries keep their places during a run; those whose marks are absent are faint.
 
-use super::arrows::{arrowhead, lost_arrow};
+use super::arrows::lost_arrow;
 use super::containers::shown;
 use super::rect::Rect;
 use super::sheet::whole;
@@ -205,12 +205,6 @@ fn entry(sheet: &Sheet<'_>, symbol: &Symbol, meaning: &Label) -> Entry {
             Item::path(arc).stroke(Paint::Member, 2.5)
         }
         Symbol::Bar(style, tone) => bar(&BarKind::new("", "", *style, *tone), (-half, 0.0), SYMBOL, 12.0),
-        Symbol::Arrow { tone, dashed } => {
-            let (ends, paint) = ([(-half, 0.0), (half, 0.0)], Paint::line(*tone));
-            let shaft = Item::path(Path::through(ends)).stroke(paint, 1.8);
-            let shaft = if *dashed { shaft.dash(3.0, 2.0) } else { shaft };
-            Item::group(std::iter::once(shaft).chain(arrowhead(&ends, paint)).collect())
-        }
     };
     Entry::new("", item, width, meaning.clone())
 }

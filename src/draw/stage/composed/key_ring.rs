@@ -3,10 +3,10 @@
 use super::machine::{self, Look};
 use super::rect::{Extent, Rect};
 use super::sheet::{BOLD, LINE, Sheet, TEXT, line, whole};
-use super::{command_box, ring_keys};
+use super::{command_box, ring_keys, ring_labels};
 use crate::area::Area;
-use crate::kit::picture::Label;
 use crate::kit::picture::key_ring::{KeyRing, RingServer, RingWalk, Turn};
+use crate::kit::picture::{Glyph, Label, Symbol};
 use crate::list::{Anchor, Font, Item};
 use crate::model::Tone;
 use crate::palette::Paint;
@@ -61,24 +61,42 @@ pub(super) fn color(sheet: &Sheet<'_>, node: NodeId) -> Paint {
     Paint::line(if is_down { Tone::Absent } else { Tone::Owner(node.0) })
 }
 
-pub(super) fn extent(width: f64, is_tight: bool) -> Extent {
-    let least = if is_tight { 186.0 } else { 230.0 };
+pub(super) fn extent(ring: &KeyRing, width: f64, is_tight: bool) -> Extent {
+    let least = match (is_tight, ring.has_statuses()) {
+        (true, false) => 186.0,
+        (true, true) => 210.0,
+        (false, _) => 230.0,
+    };
     Extent::new(least, (0.92 * width).clamp(least, 2.0 * RADIUS_MAX + 80.0))
 }
 
 pub(super) fn draw(sheet: &mut Sheet<'_>, ring: &KeyRing, rect: Rect) {
     // The keys are outside, and their names need more room at the sides.
-    let above = (0.13 * rect.height - 7.0).clamp(17.0, 40.0);
-    let radius = (rect.height / 2.0 - above).min(0.36 * rect.width).clamp(20.0, RADIUS_MAX);
+    let (above, beside) = match ring.has_statuses() {
+        true => (if sheet.is_wide { 58.0 } else { 50.0 }, 68.0),
+        false => ((0.13 * rect.height - 7.0).clamp(17.0, 40.0), 0.14 * rect.width),
+    };
+    let radius = (rect.height / 2.0 - above).min(rect.width / 2.0 - beside).clamp(40.0, RADIUS_MAX);
     let band = if radius >= LARGE_MIN { 13.0 } else { 9.0 };
     let geometry = Geometry { center: rect.center(), radius, band, bounds: rect };
-    sheet.marks.is_incomplete = true;
+    sheet.marks.is_incomplete |= !ring.has_statuses();
     ranges(sheet, ring, geometry);
     let mut taken = client(sheet, ring, geometry);
     let discs: Vec<Area> =
         ring.servers.iter().map(|server| place(ring, server, geometry, &mut taken)).collect();
     virtual_nodes(sheet, ring, geometry, &mut taken);
-    ring_keys::draw(sheet, ring, geometry, &taken);
+    hits(sheet, ring, geometry, &taken);
+    ring_labels::tokens(sheet, &ring.tokens, geometry, &mut taken);
+    let cursor = ring.walk.as_ref().map(|walk| ring_keys::cursor(walk, geometry, &mut taken));
+    taken.extend(ring_keys::areas(ring, geometry));
+    // The replicas' labels get the best places.
+    let mut labeled = Vec::from_iter(ring.servers.iter().zip(&discs));
+    labeled.sort_by_key(|(server, _)| !server.is_replica);
+    for (server, disc) in labeled {
+        ring_labels::server(sheet, server, (*disc, &discs), geometry, &mut taken);
+    }
+    ring_keys::draw(sheet, ring, geometry, &mut taken);
+    sheet.items.extend(cursor);
     for (server, disc) in ring.servers.iter().zip(discs) {
         draw_server(sheet, server, disc, geometry, !ring.ranges.is_empty());
     }
@@ -110,7 +128,10 @@ fn ranges(sheet: &mut Sheet<'_>, ring: &KeyRing, geometry: Geometry) {
     if let Some(walk) = ring.walk.as_ref().filter(|walk| walk.from != walk.to) {
         let mut path = Path::default();
         geometry.arc(&mut path, walk.from, walk.to);
-        sheet.zones.push(Item::path(path).class("walk").stroke(Paint::Amber, 0.45 * geometry.band));
+        // The hosts' styles let the one dash grow whenever the key changes.
+        let length = std::f64::consts::TAU * geometry.radius * turns(walk.to.wrapping_sub(walk.from));
+        let item = Item::path(path).key(format!("walk {}", walk.name)).class("ring-walk");
+        sheet.push(item.stroke(Paint::Amber, 0.45 * geometry.band).dash(length + 1.0, length));
     }
 }
 
@@ -147,7 +168,17 @@ fn client(sheet: &mut Sheet<'_>, ring: &KeyRing, geometry: Geometry) -> Vec<Area
         key_box.into_iter().for_each(|part| command_box::place(sheet, part, rect));
         taken.push(rect.area(machine::CORNER));
     }
-    for (row, (note, tone)) in (0..).zip(&ring.notes) {
+    if let Some(button) = ring.button.as_ref().filter(|_| key_box.is_some()) {
+        let place = Rect::around((x, rect.bottom() + TARGET / 2.0), BOLD.width(&button.label) + 16.0, TARGET);
+        let face = place.inset(0.0, 7.0);
+        sheet.push(face.item(9.0).fill(Paint::Raised).stroke(Paint::Muted, 1.2));
+        sheet.push(line(face.center(), &button.label, BOLD, Anchor::Middle).fill(Paint::Ink));
+        sheet.place_input("names".to_owned(), place, button);
+        taken.push(face.area(9.0));
+        return taken;
+    }
+    let hint = (key_box.is_some() && ring.notes.is_empty()).then(|| (ring.hint.clone(), Tone::Plain));
+    for (row, (note, tone)) in (0..).zip(ring.notes.iter().chain(&hint)) {
         let center = (x, rect.bottom() + 11.0 + LINE * f64::from(row));
         let (font, room) = (if *tone == Tone::Plain { TEXT } else { BOLD }, 1.4 * geometry.radius);
         let text = whole(note, font, room).map_or_else(|| font.fit(note.shortest(), room), str::to_owned);
@@ -178,7 +209,8 @@ fn place(ring: &KeyRing, server: &RingServer, geometry: Geometry, taken: &mut Ve
     let usual = Area::circle(geometry.at(server.position, geometry.radius), radius);
     // The lines below the client come and go, and must not move a server.
     let is_free = |spot: &Area| {
-        let is_clear = spot.gap(Area::rect(geometry.center, 1.3 * geometry.radius, 78.0)) >= 0.0;
+        let is_clear = ring.clients.is_empty()
+            || spot.gap(Area::rect(geometry.center, 1.3 * geometry.radius, 78.0)) >= 0.0;
         (is_clear || *spot == usual)
             && taken.iter().filter(|it| it.is_circle()).all(|it| it.gap(*spot) >= 2.0)
     };
@@ -232,6 +264,17 @@ fn draw_server(sheet: &mut Sheet<'_>, server: &RingServer, disc: Area, geometry:
     sheet.push(Item::line((badge.0 - 3.5, badge.1), (badge.0 + 3.5, badge.1)).stroke(Paint::Ink, 1.6));
     let target = turn::at(center, radius + 9.0, turns(server.position) + 0.5 + 0.11);
     sheet.place_input(key, Rect::around(target, TARGET_MIN, TARGET_MIN), button);
+}
+
+/// Marks where the walk meets a replica's virtual node, if there are too many to draw them all.
+fn hits(sheet: &mut Sheet<'_>, ring: &KeyRing, geometry: Geometry, taken: &[Area]) {
+    let hits = ring.walk.iter().flat_map(|walk| &walk.hits).filter(|_| ring.virtual_nodes.is_empty());
+    for spot in hits.map(|position| Area::circle(geometry.at(*position, geometry.radius), 2.8)) {
+        if taken.iter().all(|other| other.gap(spot) > 0.0) {
+            sheet.marks.add(Symbol::Glyph(Glyph::Dot, Tone::Plain));
+            sheet.push(spot.item().class("hit").fill(Paint::Ink).stroke(Paint::Amber, 1.5));
+        }
+    }
 }
 
 /// One that would hide behind another steps inside the ring. Without room there, only its range shows it.

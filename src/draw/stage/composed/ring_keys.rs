@@ -21,18 +21,15 @@ const PILE_PITCH: f64 = 4.0;
 const REACH: f64 = 12.0;
 
 /// `taken` has what is on the ring already.
-pub(super) fn draw(sheet: &mut Sheet<'_>, ring: &KeyRing, geometry: Geometry, taken: &[Area]) {
-    let mut taken = taken.to_vec();
-    let pill = ring.walk.as_ref().map(|walk| cursor(walk, geometry, &mut taken));
+pub(super) fn draw(sheet: &mut Sheet<'_>, ring: &KeyRing, geometry: Geometry, taken: &mut Vec<Area>) {
     let radius = if ring.keys.iter().all(|key| key.name.is_empty()) {
         piles(sheet, &ring.keys, geometry);
         pile_radius(geometry) + 2.0
     } else {
-        beads(sheet, ring, geometry, &mut taken);
+        beads(sheet, ring, geometry, taken);
         bead_radius(geometry)
     };
     sheet.ring_keys.extend(ring.keys.iter().map(|key| (geometry.at(key.position, radius), key.hash)));
-    sheet.items.extend(pill);
 }
 
 pub(super) fn nearest(keys: &[(Point, u64)], point: Point) -> Option<u64> {
@@ -68,10 +65,19 @@ fn beside(geometry: Geometry, position: Turn, shift: f64, (width, height): Point
     Rect::around(center, width, height)
 }
 
+fn bead_size(geometry: Geometry) -> f64 {
+    if geometry.is_large() { 4.2 } else { 3.2 }
+}
+
+/// Where the named keys are, which no label may cover.
+pub(super) fn areas(ring: &KeyRing, geometry: Geometry) -> impl Iterator<Item = Area> {
+    let named = ring.keys.iter().filter(|key| !key.name.is_empty());
+    named.map(move |key| Area::circle(geometry.at(key.position, bead_radius(geometry)), bead_size(geometry)))
+}
+
 fn beads(sheet: &mut Sheet<'_>, ring: &KeyRing, geometry: Geometry, taken: &mut Vec<Area>) {
-    let size = if geometry.is_large() { 4.2 } else { 3.2 };
+    let size = bead_size(geometry);
     let bead = |key: &RingKey| geometry.at(key.position, bead_radius(geometry));
-    taken.extend(ring.keys.iter().map(|key| Area::circle(bead(key), size)));
     // The keys that have moved get their names first.
     let mut keys = Vec::from_iter(&ring.keys);
     keys.sort_by_key(|key| key.state == KeyState::Kept);
@@ -135,12 +141,7 @@ fn piles(sheet: &mut Sheet<'_>, keys: &[RingKey], geometry: Geometry) {
 }
 
 /// The followed key's name, the line to its position, and an arrow that shows the direction of the walk.
-fn cursor(walk: &RingWalk, geometry: Geometry, taken: &mut Vec<Area>) -> Item {
-    let text = BOLD.fit(&walk.name, NAME_WIDTH_MAX);
-    let spot = beside(geometry, walk.from, 0.0, (BOLD.width(&text) + 14.0, 20.0));
-    let bounds = geometry.bounds.inset(-8.0, -6.0);
-    let x = within(spot.x, bounds.x, bounds.right() - spot.width);
-    let spot = Rect { x, y: within(spot.y, bounds.y, bounds.bottom() - spot.height), ..spot };
+pub(super) fn cursor(walk: &RingWalk, geometry: Geometry, taken: &mut Vec<Area>) -> Item {
     let (start, bead) =
         (geometry.at(walk.from, geometry.radius), geometry.at(walk.from, bead_radius(geometry)));
     let mut items = vec![
@@ -150,17 +151,32 @@ fn cursor(walk: &RingWalk, geometry: Geometry, taken: &mut Vec<Area>) -> Item {
     let length = walk.to.wrapping_sub(walk.from);
     let middle = walk.from.wrapping_add(length / 2);
     let tip = geometry.at(middle, geometry.radius);
-    if taken.iter().all(|other| other.gap(Area::circle(tip, 6.0)) > 0.0) && length > Turn::MAX / 60 {
+    if taken.iter().all(|other| other.gap(Area::circle(tip, 6.0)) > 0.0)
+        && turns(length) * std::f64::consts::TAU * geometry.radius > 3.0 * geometry.band + 8.0
+    {
         let back = turns(middle) - geometry.band / (std::f64::consts::TAU * geometry.radius);
         let wing = |side: f64| turn::at(geometry.center, geometry.radius + 0.7 * geometry.band * side, back);
         let head = Path::through([wing(1.0), tip, wing(-1.0), wing(1.0)]);
         items.push(Item::path(head).fill(Paint::Amber).stroke(Paint::AmberText, 1.0));
     }
-    // On a small ring, the name would cover a server. The box and the headline have it too.
-    if taken.iter().all(|other| other.gap(spot.area(0.0)) >= -3.0) {
+    let bounds = geometry.bounds.inset(-8.0, -6.0);
+    let place = |(width_max, shift): (f64, f64)| {
+        let text = BOLD.fit(&walk.name, width_max);
+        let spot = beside(geometry, walk.from, shift, (BOLD.width(&text) + 14.0, 20.0));
+        let x = within(spot.x, bounds.x, bounds.right() - spot.width);
+        (text, Rect { x, y: within(spot.y, bounds.y, bounds.bottom() - spot.height), ..spot })
+    };
+    let ring = [Area::circle(geometry.center, geometry.radius), Area::circle(bead, 5.0)];
+    let is_free = |spot: &Rect| taken.iter().chain(&ring).all(|other| other.gap(spot.area(0.0)) >= -3.0);
+    let tries = [1.5, 1.0, 0.6]
+        .into_iter()
+        .flat_map(|it| [0.0, -16.0, 16.0].map(|shift| (it * NAME_WIDTH_MAX, shift)));
+    // On a small ring, the name may find no room. The box and the headline have it too.
+    if let Some((text, spot)) = tries.map(place).find(|(_, spot)| is_free(spot)) {
         items.push(spot.item(10.0).fill(Paint::Amber));
         items.push(line(spot.center(), text, BOLD, Anchor::Middle).class("value").fill(Paint::OnAmber));
         taken.push(spot.area(0.0));
     }
+    taken.push(Area::circle(bead, 5.0));
     Item::group(items).key("cursor").class("cursor")
 }

@@ -1,3 +1,3 @@
 //! The checker module for the consistent hashing store.
 
-lamplight_search::checker_module!(lamplight_hashing::Dynamo);
+lamplight_search::checker_module!(lamplight_hashing::Server);

@@ -1,3 +1,3 @@
 //! The engine of the store on consistent hashing, a WebAssembly module of its own.
 
-lamplight_wire::engine_module!(lamplight_hashing::Dynamo);
+lamplight_wire::engine_module!(lamplight_hashing::Server);

@@ -6,7 +6,9 @@ use lamplight_check::audit::Audit;
 use lamplight_protocol::{EffectBody, NodeId};
 use lamplight_sim::{Cluster, Step};
 
-use crate::protocol::store::{Answer, Dot, Dynamo, Entry, Message, Options, Reason, Record};
+use crate::protocol::store::{
+    Answer, Dot, Entry, Message, Options, Reason, Record, ServerOptions, Store, StoreOptions,
+};
 
 /// Why freshness is not guaranteed: the reason for a run, and the name of the counter of its reads.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug)]
@@ -48,7 +50,7 @@ pub(super) struct Freshness {
     reads_skipped: BTreeMap<Exemption, u64>,
 }
 
-fn knows_of_no_change(node: &Dynamo, options: &Options) -> bool {
+fn knows_of_no_change<O: StoreOptions>(node: &Store<O>, options: &ServerOptions) -> bool {
     let is_as_at_first = |(id, entry): (NodeId, Entry)| entry.owns() == options.is_initial_member(id);
     node.has_initial_ring() && node.membership().iter().all(is_as_at_first)
 }
@@ -59,9 +61,13 @@ impl Freshness {
         Freshness { exemption: (!options.quorums_intersect()).then_some(exemption), ..Freshness::default() }
     }
 
-    pub(super) fn observe(&mut self, cluster: &Cluster<Dynamo>, step: &Step<'_, Dynamo>) {
+    pub(super) fn observe<O: StoreOptions>(
+        &mut self,
+        cluster: &Cluster<Store<O>>,
+        step: &Step<'_, Store<O>>,
+    ) {
         let Some(id) = step.party.and_then(|party| party.node()) else { return };
-        let options = &cluster.setup().options;
+        let options = &*cluster.setup().options.whole();
         for effect in step.effects {
             match (&effect.body, effect.why) {
                 (EffectBody::Note, Reason::DiskLost { .. }) => {

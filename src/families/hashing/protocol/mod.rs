@@ -41,6 +41,7 @@ pub mod rendezvous;
 pub mod ring;
 mod roster;
 pub mod store;
+mod tokens;
 
 pub use algorithm::{Algorithm, Settings, UnknownAlgorithm};
 pub use anchor::Anchor;

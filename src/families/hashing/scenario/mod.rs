@@ -1,142 +1,141 @@
 //! The built-in scenarios of consistent hashing.
 
-use std::sync::Arc;
-
 use lamplight_protocol::{ClientId, NodeId};
 use lamplight_scene::lang::{Caption, Lang};
 use lamplight_scene::scenario::FieldKind;
-use lamplight_scene::scenario::preset::{Preset, Presets};
+use lamplight_scene::scenario::preset::Preset;
 use lamplight_scene::word;
 use lamplight_sim::{ClusterSetup, Intervention, InterventionOf, Scripted, Unsynced, Workload};
 
 use crate::protocol::Algorithm;
-use crate::protocol::store::{BreakRules, Command, Dynamo, Operation, Options, VersionVector, key_name};
+use crate::protocol::store::{
+    BreakRules, Command, KeyValue, Operation, Options, Server, ServerOptions, VersionVector, key_name,
+};
 
-type Setup = ClusterSetup<Dynamo>;
-type Act = InterventionOf<Dynamo>;
+type Setup = ClusterSetup<Server>;
+type Act = InterventionOf<Server>;
 
-impl Presets for Dynamo {
-    const FIELD_KINDS: &'static [(&'static str, FieldKind)] = &[("algorithm", FieldKind::HyphenatedChoice)];
+pub(crate) const FIELD_KINDS: &[(&str, FieldKind)] = &[
+    ("algorithm", FieldKind::HyphenatedChoice),
+    ("spares", FieldKind::Nodes),
+    ("server_names", FieldKind::Word),
+    ("key", FieldKind::Word),
+    ("value", FieldKind::Word),
+];
 
-    const POINTS: &'static [(&'static str, &'static str)] = &[
-        ("consistent-hashing/join", "n5 is a member"),
-        ("consistent-hashing/dies-during-the-move", "n5 is a member"),
-        ("consistent-hashing/ring", "n5 is a member"),
-        ("consistent-hashing/modulo", "n1.keys = 35 and n2.keys = 20 and n3.keys = 17 and n4.keys = 25"),
-        ("consistent-hashing/one-point", "answers >= 1"),
-        ("consistent-hashing/ten-points", "answers >= 1"),
-        ("consistent-hashing/hundred-points", "answers >= 1"),
-        ("consistent-hashing/hot-key", "answers >= 16"),
-        ("consistent-hashing/hot-key-bounded", "answers >= 16"),
-        ("consistent-hashing/weights", "answers >= 1"),
-        ("consistent-hashing/hinted-handoff", "cluster.split and n2.hints >= 2"),
-        ("consistent-hashing/siblings", "c3 was answered"),
-        ("consistent-hashing/missed-write", "c2 was answered"),
-        ("consistent-hashing/no-missed-write", "cluster.split and c2 was answered"),
-        ("consistent-hashing/removal", "n5 is outside"),
-        ("consistent-hashing/leave", "n5 is outside"),
-        ("consistent-hashing/lost-disk", "time >= 450ms and n2 is up and not n2 refills"),
-        ("consistent-hashing/dense-ring", "n11 is a member"),
-        ("consistent-hashing/broken-handover", "violated"),
-        ("consistent-hashing/replica-down", "time >= 900ms and no node.hints >= 1"),
-        ("consistent-hashing/fruit", "answers >= 24"),
-    ];
+pub(crate) const POINTS: &[(&str, &str)] = &[
+    ("consistent-hashing/join", "n5 is a member"),
+    ("consistent-hashing/dies-during-the-move", "n5 is a member"),
+    ("consistent-hashing/ring", "n5 is a member"),
+    ("consistent-hashing/modulo", "n1.keys = 35 and n2.keys = 20 and n3.keys = 17 and n4.keys = 25"),
+    ("consistent-hashing/one-point", "answers >= 1"),
+    ("consistent-hashing/ten-points", "answers >= 1"),
+    ("consistent-hashing/hundred-points", "answers >= 1"),
+    ("consistent-hashing/hot-key", "answers >= 16"),
+    ("consistent-hashing/hot-key-bounded", "answers >= 16"),
+    ("consistent-hashing/weights", "answers >= 1"),
+    ("consistent-hashing/hinted-handoff", "cluster.split and n2.hints >= 2"),
+    ("consistent-hashing/siblings", "c3 was answered"),
+    ("consistent-hashing/missed-write", "c2 was answered"),
+    ("consistent-hashing/no-missed-write", "cluster.split and c2 was answered"),
+    ("consistent-hashing/removal", "n5 is outside"),
+    ("consistent-hashing/leave", "n5 is outside"),
+    ("consistent-hashing/lost-disk", "time >= 450ms and n2 is up and not n2 refills"),
+    ("consistent-hashing/dense-ring", "n11 is a member"),
+    ("consistent-hashing/broken-handover", "violated"),
+    ("consistent-hashing/replica-down", "time >= 900ms and no node.hints >= 1"),
+    ("consistent-hashing/fruit", "step >= 10"),
+];
 
-    fn presets() -> Vec<Preset<Dynamo>> {
-        vec![
-            preset("join", |l| word!(l, "A node joins", "节点加入"), join_text, join),
-            preset(
-                "dies-during-the-move",
-                |l| word!(l, "Crashes during rebalancing", "迁移途中节点崩溃"),
-                dies_text,
-                dies,
-            ),
-            preset(
-                "ring",
-                |l| word!(l, "Hash ring: few keys move", "哈希环：少量键迁移"),
-                ring_text,
-                || one_joins(Algorithm::Ring, 16),
-            ),
-            preset(
-                "modulo",
-                |l| word!(l, "Modulo: most keys move", "取模：多数键迁移"),
-                modulo_text,
-                || one_joins(Algorithm::Modulo, 0),
-            ),
-            preset("one-point", |l| word!(l, "Virtual nodes: 1", "虚拟节点：1"), points_text, || points(1)),
-            preset(
-                "ten-points",
-                |l| word!(l, "Virtual nodes: 10", "虚拟节点：10"),
-                points_text,
-                || points(10),
-            ),
-            preset(
-                "hundred-points",
-                |l| word!(l, "Virtual nodes: 100", "虚拟节点：100"),
-                points_text,
-                || points(100),
-            ),
-            preset("hot-key", |l| word!(l, "A hot key", "热点键"), hot_text, || hot_key(0)),
-            preset(
-                "hot-key-bounded",
-                |l| word!(l, "A hot key with bounded loads", "有界负载下的热点键"),
-                hot_bounded_text,
-                || hot_key(1_250),
-            ),
-            preset("weights", |l| word!(l, "Weights", "权重"), weights_text, weights),
-            preset(
-                "hinted-handoff",
-                |l| word!(l, "A partition with hinted handoff", "网络分区与提示移交"),
-                handoff_text,
-                handoff,
-            ),
-            preset(
-                "siblings",
-                |l| word!(l, "Siblings and read repair", "并发版本与读修复"),
-                siblings_text,
-                siblings,
-            ),
-            preset(
-                "missed-write",
-                |l| word!(l, "R + W ≤ N: a stale read", "R + W ≤ N：读到旧值"),
-                missed_text,
-                || reads_and_writes(1),
-            ),
-            preset(
-                "no-missed-write",
-                |l| word!(l, "R + W > N: quorums intersect", "R + W > N：读写必相交"),
-                not_missed_text,
-                || reads_and_writes(2),
-            ),
-            preset("removal", |l| word!(l, "Removing a failed node", "移除故障节点"), removal_text, removal),
-            preset("leave", |l| word!(l, "A node leaves", "节点离开"), leave_text, leave),
-            preset(
-                "lost-disk",
-                |l| word!(l, "Recovering from a lost disk", "磁盘丢失与恢复"),
-                lost_disk_text,
-                lost_disk,
-            ),
-            preset(
-                "dense-ring",
-                |l| word!(l, "A large ring: 10,000 keys", "大规模哈希环：一万个键"),
-                dense_text,
-                dense,
-            ),
-            preset(
-                "broken-handover",
-                |l| word!(l, "Serving a range before it arrives", "数据未到就接管区间"),
-                broken_handover_text,
-                broken_handover,
-            ),
-            preset(
-                "replica-down",
-                |l| word!(l, "A hint for a crashed replica", "为崩溃的副本保存提示"),
-                replica_down_text,
-                replica_down,
-            ),
-            preset("fruit", |l| word!(l, "Your own ring", "你自己的哈希环"), fruit_text, fruit),
-        ]
-    }
+pub(crate) fn presets() -> Vec<Preset<Server>> {
+    vec![
+        preset("join", |l| word!(l, "A node joins", "节点加入"), join_text, join),
+        preset(
+            "dies-during-the-move",
+            |l| word!(l, "Crashes during rebalancing", "迁移途中节点崩溃"),
+            dies_text,
+            dies,
+        ),
+        preset(
+            "ring",
+            |l| word!(l, "Hash ring: few keys move", "哈希环：少量键迁移"),
+            ring_text,
+            || one_joins(Algorithm::Ring, 16),
+        ),
+        preset(
+            "modulo",
+            |l| word!(l, "Modulo: most keys move", "取模：多数键迁移"),
+            modulo_text,
+            || one_joins(Algorithm::Modulo, 0),
+        ),
+        preset("one-point", |l| word!(l, "Virtual nodes: 1", "虚拟节点：1"), points_text, || points(1)),
+        preset("ten-points", |l| word!(l, "Virtual nodes: 10", "虚拟节点：10"), points_text, || points(10)),
+        preset(
+            "hundred-points",
+            |l| word!(l, "Virtual nodes: 100", "虚拟节点：100"),
+            points_text,
+            || points(100),
+        ),
+        preset("hot-key", |l| word!(l, "A hot key", "热点键"), hot_text, || hot_key(0)),
+        preset(
+            "hot-key-bounded",
+            |l| word!(l, "A hot key with bounded loads", "有界负载下的热点键"),
+            hot_bounded_text,
+            || hot_key(1_250),
+        ),
+        preset("weights", |l| word!(l, "Weights", "权重"), weights_text, weights),
+        preset(
+            "hinted-handoff",
+            |l| word!(l, "A partition with hinted handoff", "网络分区与提示移交"),
+            handoff_text,
+            handoff,
+        ),
+        preset(
+            "siblings",
+            |l| word!(l, "Siblings and read repair", "并发版本与读修复"),
+            siblings_text,
+            siblings,
+        ),
+        preset(
+            "missed-write",
+            |l| word!(l, "R + W ≤ N: a stale read", "R + W ≤ N：读到旧值"),
+            missed_text,
+            || reads_and_writes(1),
+        ),
+        preset(
+            "no-missed-write",
+            |l| word!(l, "R + W > N: quorums intersect", "R + W > N：读写必相交"),
+            not_missed_text,
+            || reads_and_writes(2),
+        ),
+        preset("removal", |l| word!(l, "Removing a failed node", "移除故障节点"), removal_text, removal),
+        preset("leave", |l| word!(l, "A node leaves", "节点离开"), leave_text, leave),
+        preset(
+            "lost-disk",
+            |l| word!(l, "Recovering from a lost disk", "磁盘丢失与恢复"),
+            lost_disk_text,
+            lost_disk,
+        ),
+        preset(
+            "dense-ring",
+            |l| word!(l, "A large ring: 10,000 keys", "大规模哈希环：一万个键"),
+            dense_text,
+            dense,
+        ),
+        preset(
+            "broken-handover",
+            |l| word!(l, "Serving a range before it arrives", "数据未到就接管区间"),
+            broken_handover_text,
+            broken_handover,
+        ),
+        preset(
+            "replica-down",
+            |l| word!(l, "A hint for a crashed replica", "为崩溃的副本保存提示"),
+            replica_down_text,
+            replica_down,
+        ),
+        preset("fruit", |l| word!(l, "Your own ring", "你自己的哈希环"), fruit_text, fruit),
+    ]
 }
 
 fn preset(
@@ -144,16 +143,12 @@ fn preset(
     title: fn(Lang) -> &'static str,
     look_for: fn(Lang) -> &'static str,
     setup: fn() -> Setup,
-) -> Preset<Dynamo> {
+) -> Preset<Server> {
     Preset { name, title: Caption::new(title), look_for, seed: 7, setup }
 }
 
 /// When the first thing is done: every node has started by then.
 const FIRST_US: u64 = 150_000;
-
-/// The time of the actions that only set the scene. The picture does not point at their effects. The released setup and
-/// options have no field that could mark them, so it is a time that no author's script would have.
-pub(crate) const STAGING_US: u64 = 20_011;
 
 /// They are typical: when n5 joins n1 to n3, a quarter of them moves on the ring, and three quarters with modulo.
 pub(crate) const FRUIT: [&str; 24] = [
@@ -162,20 +157,9 @@ pub(crate) const FRUIT: [&str; 24] = [
     "tomato", "yuzu",
 ];
 
-/// Replaces a setup's timed actions by those that lead to these members, in rising order, and to these keys and values.
-/// The initial members are always the first nodes, so those that are not wanted leave. The last client writes.
-pub(crate) fn staged(
-    mut setup: Setup,
-    members: &[NodeId],
-    keys: impl IntoIterator<Item = (Arc<str>, Arc<str>)>,
-) -> Setup {
-    setup.options.initial_members = members.last().map_or(0, |last| last.0 + 1);
-    setup.clients = setup.clients.max(1);
-    let unwanted = (0..setup.options.initial_members).filter(|node| !members.contains(&NodeId(*node)));
-    let leaves = unwanted.map(|node| operate(node, Operation::Leave));
-    let writes = keys.into_iter().map(|(key, value)| put(setup.clients - 1, &key, &value));
-    setup.script = leaves.chain(writes).map(|act| at(STAGING_US, act)).collect();
-    setup
+/// These keys, each with the value 1.
+pub(crate) fn data<'a>(keys: impl IntoIterator<Item = &'a str>) -> Vec<KeyValue> {
+    keys.into_iter().map(|key| KeyValue { key: key.into(), value: "1".into() }).collect()
 }
 
 fn fruit_text(lang: Lang) -> &'static str {
@@ -193,6 +177,7 @@ fn fruit() -> Setup {
         read_quorum: 1,
         write_quorum: 1,
         virtual_nodes: 1,
+        initial_members: 3,
         sloppy_quorum: false,
         anti_entropy_interval_us: 0,
         gossip_interval_us: 3_000_000,
@@ -200,8 +185,7 @@ fn fruit() -> Setup {
         chunk_keys: 3,
         ..Options::default()
     };
-    let keys = FRUIT.map(|key| (key.into(), "1".into()));
-    staged(Setup { clients: 2, options, ..Setup::default() }, &[0, 1, 2].map(NodeId), keys)
+    Setup { options: ServerOptions { initial_data: data(FRUIT), ..options.into() }, ..Setup::default() }
 }
 
 fn at(at_us: u64, act: Act) -> Scripted<Act> {
@@ -239,7 +223,8 @@ fn four_and_a_spare(algorithm: Algorithm, virtual_nodes: u32) -> Setup {
             initial_members: 4,
             initial_keys: 120,
             ..Options::default()
-        },
+        }
+        .into(),
         workload: Some(Workload { think_us_mean: 120_000, keys: 120, ..Workload::default() }),
         ..Setup::default()
     }
@@ -400,7 +385,7 @@ fn replica_down_text(lang: Lang) -> &'static str {
 
 fn replica_down() -> Setup {
     Setup {
-        options: Options { anti_entropy_interval_us: 0, ..Options::default() },
+        options: Options { anti_entropy_interval_us: 0, ..Options::default() }.into(),
         script: vec![
             at(FIRST_US, put(0, "cart", "milk")),
             at(250_000, crash(1)),
@@ -422,7 +407,7 @@ fn siblings_text(lang: Lang) -> &'static str {
 fn siblings() -> Setup {
     Setup {
         clients: 4,
-        options: Options { anti_entropy_interval_us: 0, sloppy_quorum: false, ..Options::default() },
+        options: Options { anti_entropy_interval_us: 0, sloppy_quorum: false, ..Options::default() }.into(),
         script: vec![
             at(FIRST_US, put(0, "cart", "milk")),
             at(FIRST_US, put(1, "cart", "bread")),
@@ -464,7 +449,8 @@ fn reads_and_writes(quorum: u16) -> Setup {
             write_quorum: quorum,
             sloppy_quorum: false,
             ..Options::default()
-        },
+        }
+        .into(),
         script: vec![
             at(FIRST_US, put(0, "cart", "milk")),
             at(

@@ -1,33 +1,37 @@
 //! The settings on the ring's stage. The store cannot change its placement while it runs, so most of them start a new run
-//! with the same members and keys.
+//! with the same members and keys, in which the same servers are down.
 
-use std::sync::Arc;
-
+use lamplight_protocol::NodeId;
 use lamplight_protocol::key_value::TEXT_BYTES_MAX;
-use lamplight_protocol::sorted::SortedMap;
-use lamplight_scene::adjusting::{Adjuster, Restated};
+use lamplight_protocol::sorted::{SortedMap, SortedSet};
+use lamplight_scene::adjusting::{Adjuster, Previews, Restated};
 use lamplight_scene::control::{Adjustment, Value};
 use lamplight_scene::{Lang, say};
-use lamplight_sim::step::Event;
-use lamplight_sim::{Cluster, ClusterSetup};
+use lamplight_sim::{Cluster, ClusterSetup, Intervention, Scripted, Unsynced};
 
 use crate::protocol::Algorithm;
-use crate::protocol::store::{Dynamo, Status, key_name};
-use crate::scenario::{FRUIT, STAGING_US, staged};
+use crate::protocol::store::{
+    INITIAL_DATA_MAX, KeyValue, NAME_CHARS_MAX, Server, ServerOptions, Status, Topology,
+};
+use crate::scenario::{FRUIT, data};
 
-pub(super) const ADJUSTER: Adjuster<Dynamo> = Adjuster { restate, is_settled, explain };
+pub(super) const ADJUSTER: Adjuster<Server> = Adjuster { restate, is_settled, explain };
 
 pub(super) const KEY: &str = "key";
 pub(super) const KEYS: &str = "keys";
+/// Takes the words in the key box as the names of the servers.
+pub(super) const SERVERS: &str = "servers";
 pub(super) const VIRTUAL_NODES: &str = "virtual-nodes";
 pub(super) const REPLICAS: &str = "replicas";
 pub(super) const COMPARISON: &str = "comparison";
 
 pub(super) const MANY_KEYS: u32 = 1_000;
-/// Each named key is one write in the new run, and a part of its link.
-const NAMED_KEYS_MAX: usize = 200;
-/// A larger cluster is never without gossip in flight.
-const QUIET_NODES_MAX: u16 = 12;
+/// With more, the bars have no room for their names.
+const NAMED_SERVERS_MAX: usize = 20;
+/// How many servers the reader can add to those that they have named.
+const SPARES: u16 = 2;
+/// When the servers that were down crash again. All have started by then.
+const CRASH_US: u64 = 20_000;
 
 /// The algorithms whose placement depends only on the members, except the store's own. The first is the default.
 pub(super) fn compared_with(own: Algorithm) -> Vec<Algorithm> {
@@ -35,40 +39,87 @@ pub(super) fn compared_with(own: Algorithm) -> Vec<Algorithm> {
     [Modulo, Ring, Rendezvous, Maglev, MultiProbe, Ketama].into_iter().filter(|it| *it != own).collect()
 }
 
-/// The keys in a pasted list.
-pub(super) fn words(text: &str) -> Vec<&str> {
-    text.split(|it: char| it.is_whitespace() || matches!(it, ',' | '，'))
-        .filter(|it| !it.is_empty())
-        .collect()
+/// The distinct words in the key box, unless that still has its suggestion.
+pub(super) fn words(typed: Option<&Value>) -> Vec<&str> {
+    let Some(Value::Text(text)) = typed else { return Vec::new() };
+    let mut seen = SortedSet::new();
+    let words = text.split(|it: char| it.is_whitespace() || matches!(it, ',' | '，' | '、'));
+    words.filter(|word| !word.is_empty() && seen.insert(*word)).collect()
 }
 
-/// The stored keys that the setup does not generate, each with one of its values.
-fn named_keys(cluster: &Cluster<Dynamo>, nodes: &[Option<Dynamo>]) -> SortedMap<Arc<str>, Arc<str>> {
-    let generated = cluster.setup().options.initial_keys;
-    let is_generated = |key: &Arc<str>| {
-        let number = key.rsplit(':').next().and_then(|number| number.parse().ok());
-        number.is_some_and(|number| number < generated && key_name(number) == *key)
-    };
-    let mut keys = SortedMap::new();
-    for node in nodes.iter().flatten() {
-        for (place, held) in node.data().filter(|(place, _)| !is_generated(&place.key)) {
-            if let Some(version) = held.siblings.iter().find(|version| !version.is_deleted) {
-                keys.insert(place.key.clone(), version.value.clone());
-            }
+/// The stored keys, each with one of its values, except those that the options generate.
+fn stored_data(options: &ServerOptions, nodes: &[Option<Server>]) -> Vec<KeyValue> {
+    let given: SortedSet<_> = options.initial_data.iter().map(|entry| &entry.key).collect();
+    let mut values = SortedMap::new();
+    for (place, held) in nodes.iter().flatten().flat_map(Server::data) {
+        let Some(version) = held.siblings.iter().find(|version| !version.is_deleted) else { continue };
+        // A replica that missed a write still has the initial value.
+        if !version.dot.is_initial() || (given.contains(&place.key) && !values.contains_key(&place.key)) {
+            values.insert(place.key.clone(), version.value.clone());
         }
     }
-    keys
+    values.into_iter().map(|(key, value)| KeyValue { key, value }).collect()
+}
+
+/// The setup of a run that starts where this cluster is.
+fn restarted(cluster: &Cluster<Server>, nodes: &[Option<Server>]) -> Option<ClusterSetup<Server>> {
+    let mut setup = ClusterSetup { workload: None, chaos: None, ..ClusterSetup::clone(cluster.setup()) };
+    let latest = nodes.iter().flatten().max_by_key(|node| node.membership().era())?;
+    let members = latest.membership().nodes_with(|it| matches!(it.status, Status::Member | Status::Joining));
+    let options = &mut setup.options;
+    options.initial_members = members.last()?.0 + 1;
+    options.spares = (0..options.initial_members).map(NodeId).filter(|it| !members.contains(it)).collect();
+    options.initial_data = stored_data(options, nodes);
+    let crash = |node| Scripted {
+        at_us: CRASH_US,
+        from_leader: false,
+        act: Intervention::Crash { node, unsynced: Unsynced::Torn, unsent: 0 },
+    };
+    let has_crashed = |node: &NodeId| {
+        cluster.node(*node).is_none() && cluster.host(*node).is_some_and(|host| host.life > 0)
+    };
+    setup.script = (0..setup.nodes).map(NodeId).filter(has_crashed).map(crash).collect();
+    setup.clients = setup.clients.max(1);
+    Some(setup)
+}
+
+fn name_servers(setup: &mut ClusterSetup<Server>, names: &[&str], lang: Lang) -> Result<(), String> {
+    let count = names.len();
+    if count > NAMED_SERVERS_MAX {
+        return Err(say!(
+            lang,
+            "These are {count} servers, and the limit is {NAMED_SERVERS_MAX}. For more, use `lamplight hash`.",
+            "共有 {count} 台服务器，上限是 {NAMED_SERVERS_MAX} 台。更多的服务器请使用 `lamplight hash`。"
+        ));
+    }
+    (setup.nodes, setup.script) = (count as u16 + SPARES, Vec::new());
+    let options = &mut setup.options;
+    (options.initial_members, options.spares, options.weights) = (count as u16, Vec::new(), Vec::new());
+    options.topology =
+        Topology { server_names: names.iter().map(|name| (*name).into()).collect(), ..Topology::default() };
+    match options.validate(setup.nodes).err().into_iter().flatten().find(|it| it.field == "server_names") {
+        Some(_) => Err(say!(
+            lang,
+            "A server's name has at most {NAME_CHARS_MAX} characters, and is not another server's address, such as n2.",
+            "服务器名称最多 {NAME_CHARS_MAX} 个字符，且不能是另一台服务器的地址（如 n2）。"
+        )),
+        None => Ok(()),
+    }
 }
 
 fn restate(
-    cluster: &Cluster<Dynamo>,
-    nodes: &[Option<Dynamo>],
+    cluster: &Cluster<Server>,
+    nodes: &[Option<Server>],
     adjustment: &Adjustment,
+    previews: &Previews,
     lang: Lang,
-) -> Restated<Dynamo> {
-    let mut options = cluster.setup().options.clone();
-    let mut keys = named_keys(cluster, nodes);
-    let with_value = |key: &str| (Arc::from(key), Arc::from("1"));
+) -> Restated<Server> {
+    if adjustment.setting == COMPARISON {
+        return Ok(None);
+    }
+    let mut setup =
+        restarted(cluster, nodes).ok_or_else(|| say!(lang, "The ring has no members.", "环上没有成员。"))?;
+    let options = &mut setup.options;
     match (adjustment.setting.as_str(), &adjustment.value) {
         (VIRTUAL_NODES, Value::Number(count)) => options.virtual_nodes = *count,
         (REPLICAS, Value::Number(count)) => {
@@ -77,67 +128,54 @@ fn restate(
                 (options.replicas / 2 + 1, options.replicas / 2 + 1);
         }
         (KEYS, Value::Number(MANY_KEYS)) => {
+            (options.initial_keys, options.initial_data) = (MANY_KEYS, Vec::new());
             // In small chunks, so many keys would take minutes to move.
-            (options.initial_keys, options.chunk_keys) = (MANY_KEYS, options.chunk_keys.max(MANY_KEYS / 10));
-            keys = SortedMap::new();
+            options.chunk_keys = options.chunk_keys.max(MANY_KEYS / 10);
         }
-        (KEYS, _) => (options.initial_keys, keys) = (0, FRUIT.into_iter().map(with_value).collect()),
-        (KEY, Value::Text(text)) => {
-            (options.initial_keys, keys) = (0, words(text).into_iter().map(with_value).collect())
-        }
+        (KEYS, _) => (options.initial_keys, options.initial_data) = (0, data(FRUIT)),
+        (KEY, typed) => (options.initial_keys, options.initial_data) = (0, data(words(Some(typed)))),
+        (SERVERS, _) => name_servers(&mut setup, &words(previews.get(KEY)), lang)?,
         _ => return Ok(None),
     }
-    if keys.len() > NAMED_KEYS_MAX {
-        let count = keys.len();
-        return Err(say!(
+    refusal(&setup, lang).map_or(Ok(Some(setup)), Err)
+}
+
+fn refusal(ClusterSetup { nodes, options, .. }: &ClusterSetup<Server>, lang: Lang) -> Option<String> {
+    let (count, needed) = (options.initial_data.len(), options.replicas);
+    if count > INITIAL_DATA_MAX {
+        return Some(say!(
             lang,
-            "These are {count} keys, and the limit is {NAMED_KEYS_MAX}. For more, use `lamplight hash`.",
-            "共有 {count} 个键，上限是 {NAMED_KEYS_MAX} 个。更多的键请使用 `lamplight hash`。"
+            "These are {count} keys, and the limit is {INITIAL_DATA_MAX}. For more, use `lamplight hash`.",
+            "共有 {count} 个键，上限是 {INITIAL_DATA_MAX} 个。更多的键请使用 `lamplight hash`。"
         ));
     }
-    if keys.keys().any(|key| key.len() > TEXT_BYTES_MAX) {
-        return Err(say!(
+    if options.initial_data.iter().any(|entry| entry.key.len() > TEXT_BYTES_MAX) {
+        return Some(say!(
             lang,
             "A key is limited to {TEXT_BYTES_MAX} bytes.",
             "键最多 {TEXT_BYTES_MAX} 字节。"
         ));
     }
-    let latest = nodes.iter().flatten().max_by_key(|node| node.membership().era());
-    let members = latest
-        .map(|node| node.membership().nodes_with(|it| matches!(it.status, Status::Member | Status::Joining)));
-    let members = members
-        .filter(|it| !it.is_empty())
-        .ok_or_else(|| say!(lang, "The ring has no members.", "环上没有成员。"))?;
-    if members.len() < options.replicas.into() {
-        let needed = options.replicas;
-        return Err(say!(
+    let members = (0..*nodes).filter(|node| options.is_initial_member(NodeId(*node))).count();
+    (members < needed.into()).then(|| {
+        say!(
             lang,
             "{needed} replicas need at least {needed} servers.",
             "{needed} 个副本至少需要 {needed} 台服务器。"
-        ));
-    }
-    let setup = ClusterSetup { options, workload: None, chaos: None, ..ClusterSetup::clone(cluster.setup()) };
-    Ok(Some(staged(setup, &members, keys)))
+        )
+    })
 }
 
-fn is_settled(cluster: &Cluster<Dynamo>) -> bool {
-    let nodes = || cluster.nodes().iter().flatten();
-    let is_done = |node: &Dynamo| match node.entry().status {
-        Status::Member => true,
-        Status::Outside => node.data().len() == 0,
-        Status::Joining | Status::Leaving => false,
-    };
-    let is_quiet = || cluster.queue().iter().all(|entry| !matches!(entry.event, Event::Message(_)));
-    cluster.now_us() > STAGING_US
-        && nodes().all(is_done)
-        && nodes().zip(nodes().skip(1)).all(|(one, next)| one.ring() == next.ring())
-        && cluster.clients().iter().all(|client| client.outstanding.is_none() && client.waiting.is_empty())
-        && (cluster.setup().nodes > QUIET_NODES_MAX || is_quiet())
+fn is_settled(cluster: &Cluster<Server>) -> bool {
+    let setup = cluster.setup();
+    cluster.steps() >= setup.nodes.into()
+        && setup.script.iter().all(|line| line.at_us <= cluster.now_us())
+        && !cluster.nodes().iter().flatten().any(Server::is_recovering)
 }
 
 fn explain(adjustment: &Adjustment, lang: Lang) -> Option<String> {
     Some(match (adjustment.setting.as_str(), &adjustment.value) {
-        (KEY, Value::Text(text)) => match words(text).len() {
+        (KEY, typed) => match words(Some(typed)).len() {
             0 => return None,
             _ if adjustment.is_final => {
                 say!(lang, "The store has started again with your keys.", "已用你的键重新模拟。")
@@ -147,12 +185,17 @@ fn explain(adjustment: &Adjustment, lang: Lang) -> Option<String> {
                 "The hash alone fixes the place, so nobody needs a directory. Press Enter to send the request.",
                 "哈希值本身就决定了位置，所以无需查表。按 Enter 发送请求。"
             ),
-            _ => say!(
+            count => say!(
                 lang,
-                "Press Enter to replace the stored keys with these.",
-                "按 Enter，用这些键替换已存储的键。"
+                "These {count} words can replace the stored keys, or become the names of the servers.",
+                "这 {count} 个词可以替换已存储的键，也可以用作服务器的名称。"
             ),
         },
+        (SERVERS, _) => say!(
+            lang,
+            "The store has started again with your servers. Their names are hashed, so other names give another placement.",
+            "已用你的服务器重新模拟。参与哈希的是名称，所以名称不同，键的分布也不同。"
+        ),
         (VIRTUAL_NODES, Value::Number(1)) => say!(
             lang,
             "Each server has one position, so chance alone decides how long its range is.",

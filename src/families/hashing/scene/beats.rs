@@ -5,7 +5,7 @@ use lamplight_scene::playback::{Cue, Parties};
 use lamplight_scene::{Lang, say, word};
 use lamplight_sim::step::Body;
 
-use crate::protocol::store::{Answer, Command, Dynamo, Message, Reason};
+use crate::protocol::store::{Answer, Command, Message, Reason, Store, StoreOptions};
 
 pub(super) fn cue(message: &Message, from: &Parties, to: &Parties, lang: Lang) -> Cue {
     let cue = Cue::new(action(message, from, to, lang));
@@ -64,7 +64,12 @@ fn action(message: &Message, from: &Parties, to: &Parties, lang: Lang) -> String
     }
 }
 
-pub(super) fn client_cue(body: &Body<Dynamo>, from: &Parties, to: &Parties, lang: Lang) -> Option<String> {
+pub(super) fn client_cue<O: StoreOptions>(
+    body: &Body<Store<O>>,
+    from: &Parties,
+    to: &Parties,
+    lang: Lang,
+) -> Option<String> {
     let s = from.s();
     match body {
         Body::Request {

@@ -6,8 +6,7 @@ use lamplight_protocol::NodeId;
 use lamplight_protocol::sorted::SortedSet;
 use lamplight_scene::circle::{Circle, Key, Members, Owners, Placed, Point, Range, turn_of};
 
-use crate::protocol::store::ring::build;
-use crate::protocol::store::{Dynamo, Options, Place, Status};
+use crate::protocol::store::{Place, ServerOptions, Status, Store, StoreOptions};
 use crate::protocol::{Algorithm, Ketama, Placement, measure};
 
 /// Whether the keys of a range of the circle belong to the point at its end.
@@ -16,17 +15,18 @@ pub(super) fn has_ranges(algorithm: Algorithm) -> bool {
 }
 
 /// Where an algorithm places a key on the circle.
-pub(super) fn position_of(place: &Place, algorithm: Algorithm) -> u64 {
-    match algorithm {
+pub(super) fn position_of(place: &Place, options: &ServerOptions) -> u64 {
+    let topology = &options.topology;
+    match options.algorithm {
         Algorithm::Ketama | Algorithm::KetamaLibmemcached => {
             u64::from(Ketama::key_point(place.key.as_bytes())) << 32
         }
-        _ => place.position,
+        _ => topology.token_of(&place.key).map_or(place.position, |token| topology.position(token)),
     }
 }
 
 /// The members as the node knows them that has heard the latest.
-fn members(nodes: &[Option<Dynamo>], options: &Options) -> Option<Members> {
+fn members<O: StoreOptions>(nodes: &[Option<Store<O>>], options: &ServerOptions) -> Option<Members> {
     let latest = nodes.iter().flatten().max_by_key(|node| node.membership().era())?;
     let then = |status| matches!(status, Status::Member | Status::Joining);
     Some(Members {
@@ -40,10 +40,14 @@ fn members(nodes: &[Option<Dynamo>], options: &Options) -> Option<Members> {
 }
 
 /// The circle. What was found last is used again as far as members and keys are the same.
-pub(super) fn circle(nodes: &[Option<Dynamo>], options: &Options, known: Option<&Circle>) -> Option<Circle> {
+pub(super) fn circle<O: StoreOptions>(
+    nodes: &[Option<Store<O>>],
+    options: &ServerOptions,
+    known: Option<&Circle>,
+) -> Option<Circle> {
     let members = members(nodes, options)?;
-    let sum = |node: &Option<Dynamo>| {
-        let data = node.iter().flat_map(Dynamo::data);
+    let sum = |node: &Option<Store<O>>| {
+        let data = node.iter().flat_map(Store::data);
         data.fold((0, 0u64), |(count, sum), (place, _)| (count + 1, sum.wrapping_add(place.position)))
     };
     let sums: Vec<(u64, u64)> = nodes.iter().map(sum).collect();
@@ -52,19 +56,19 @@ pub(super) fn circle(nodes: &[Option<Dynamo>], options: &Options, known: Option<
         Some(known) if known.placed.members == members => Rc::clone(&known.placed),
         Some(known) => {
             let old = &known.placed.members;
-            let mut placed = place(known_places(&known.placed), &members, options)?;
+            let mut placed = place(known_places(&known.placed), &members, nodes.len() as u16, options)?;
             if (&old.before, &old.then) == (&members.before, &members.then) {
                 placed.findings = Rc::clone(&known.placed.findings);
             }
             Rc::new(placed)
         }
-        None => Rc::new(place(places(nodes), &members, options)?),
+        None => Rc::new(place(places(nodes), &members, nodes.len() as u16, options)?),
     };
     let arrived = placed.keys.iter().map(|key| {
         let place = || Place { position: key.position, key: key.name.clone() };
         let node = nodes.get(key.owners.then.index()).and_then(Option::as_ref);
         // A crashed or recovering node has read its keys from disk, but has not marked them as durable.
-        let is_from_disk = node.is_some_and(Dynamo::is_recovering);
+        let is_from_disk = node.is_some_and(Store::is_recovering);
         // Of the keys that stay nobody asks.
         !key.owners.moves()
             || node
@@ -72,12 +76,12 @@ pub(super) fn circle(nodes: &[Option<Dynamo>], options: &Options, known: Option<
                 .is_some_and(|held| is_from_disk || !held.durable.is_empty())
     });
     let arrived = arrived.collect();
-    let requests = nodes.iter().map(|node| node.as_ref().map_or(0, Dynamo::coordinated)).collect();
+    let requests = nodes.iter().map(|node| node.as_ref().map_or(0, Store::coordinated)).collect();
     Some(Circle { placed, arrived, sums, requests })
 }
 
 /// All keys that anybody holds, by position.
-fn places(nodes: &[Option<Dynamo>]) -> Vec<Place> {
+fn places<O: StoreOptions>(nodes: &[Option<Store<O>>]) -> Vec<Place> {
     let places: SortedSet<&Place> =
         nodes.iter().flatten().flat_map(|node| node.data().map(|(place, _)| place)).collect();
     places.into_iter().cloned().collect()
@@ -89,7 +93,7 @@ fn known_places(placed: &Placed) -> Vec<Place> {
 }
 
 /// Whether the nodes together hold these very keys: copies that came or went change nothing.
-fn holds_the_same(placed: &Placed, nodes: &[Option<Dynamo>]) -> bool {
+fn holds_the_same<O: StoreOptions>(placed: &Placed, nodes: &[Option<Store<O>>]) -> bool {
     let position = |at: usize| {
         placed.by_position.get(at).and_then(|index| placed.keys.get(*index as usize)).map(|key| key.position)
     };
@@ -112,17 +116,17 @@ fn holds_the_same(placed: &Placed, nodes: &[Option<Dynamo>]) -> bool {
 }
 
 /// The placement of some members, or nothing where there are none.
-fn placement(members: &[NodeId], options: &Options) -> Option<Box<dyn Placement>> {
-    if members.is_empty() { None } else { build(members, options).ok() }
+fn placement(members: &[NodeId], nodes: u16, options: &ServerOptions) -> Option<Box<dyn Placement>> {
+    if members.is_empty() { None } else { options.topology.place(members, nodes, options).ok() }
 }
 
-fn place(places: Vec<Place>, members: &Members, options: &Options) -> Option<Placed> {
-    let now = placement(&members.now, options)?;
-    let before = placement(&members.before, options).unwrap_or_else(|| now.clone());
-    let then = placement(&members.then, options).unwrap_or_else(|| now.clone());
+fn place(places: Vec<Place>, members: &Members, nodes: u16, options: &ServerOptions) -> Option<Placed> {
+    let now = placement(&members.now, nodes, options)?;
+    let before = placement(&members.before, nodes, options).unwrap_or_else(|| now.clone());
+    let then = placement(&members.then, nodes, options).unwrap_or_else(|| now.clone());
     let algorithm = options.algorithm;
     let mut by_turn: Vec<(u64, Place)> =
-        places.into_iter().map(|place| (position_of(&place, algorithm), place)).collect();
+        places.into_iter().map(|place| (position_of(&place, options), place)).collect();
     by_turn.sort();
     let replicas = usize::from(options.replicas).min(members.now.len());
     let coming_replicas = usize::from(options.replicas).min(members.then.len().max(1));

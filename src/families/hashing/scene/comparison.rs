@@ -15,8 +15,8 @@ use lamplight_scene::{say, word};
 use super::findings::{Finding, remembered};
 use super::tables::algorithm_text;
 use crate::protocol::measure::{Balance, ideal_share};
-use crate::protocol::store::Options;
-use crate::protocol::{Algorithm, HashRing, Node, Placement, PlacementError, Roster, Settings};
+use crate::protocol::store::ServerOptions;
+use crate::protocol::{Algorithm, HashRing, Placement, PlacementError, Roster, Settings};
 
 /// For how long the lookups of one algorithm are timed, in ms.
 const TIMED_MS: f64 = 5.0;
@@ -58,26 +58,29 @@ struct Figures {
 
 impl Comparison {
     /// Places the keys with every algorithm, before the change and after it.
-    pub(super) fn of(placed: &Placed, options: &Options) -> Comparison {
+    pub(super) fn of(placed: &Placed, nodes: u16, options: &ServerOptions) -> Comparison {
         let Members { before, then, .. } = &placed.members;
         let is_assumed = before == then;
         let mut after = then.clone();
         if is_assumed {
             after.push(NodeId(then.last().map_or(0, |last| last.0.saturating_add(1))));
         }
-        let roster = |members: &[NodeId]| {
-            Roster::new(
-                members.iter().map(|id| Node::new(id.0, id.to_string()).with_weight(options.weight(*id))),
-            )
-            .unwrap_or_default()
-        };
+        let roster = |members: &[NodeId]| options.topology.roster(members, options).unwrap_or_default();
         let (old, new) = (roster(before), roster(&after));
         let ideal = ideal_share(&old, &new) * placed.keys.len() as f64;
-        let rows = candidates(options).into_iter().map(|(algorithm, settings, is_current)| Compared {
-            algorithm,
-            virtual_nodes: settings.virtual_nodes,
-            is_current,
-            figures: figures(algorithm, &settings, &old, &new, placed),
+        let rows = candidates(options).into_iter().map(|(algorithm, settings, is_current)| {
+            let has_tokens = is_current && !options.topology.tokens.is_empty();
+            let empty = if has_tokens {
+                options.topology.place(&[], nodes, options)
+            } else {
+                algorithm.build(&settings)
+            };
+            Compared {
+                algorithm,
+                virtual_nodes: settings.virtual_nodes.filter(|_| !has_tokens),
+                is_current,
+                figures: empty.and_then(|empty| figures(empty, &old, &new, placed)),
+            }
         });
         Comparison {
             rows: rows.collect(),
@@ -112,7 +115,7 @@ impl Comparison {
 }
 
 /// The algorithms and their settings: that of the run with its own, all with their defaults.
-fn candidates(options: &Options) -> Vec<(Algorithm, Settings, bool)> {
+fn candidates(options: &ServerOptions) -> Vec<(Algorithm, Settings, bool)> {
     let mut candidates = Vec::new();
     for algorithm in Algorithm::ALL {
         let is_current = algorithm == options.algorithm;
@@ -131,13 +134,11 @@ fn candidates(options: &Options) -> Vec<(Algorithm, Settings, bool)> {
 }
 
 fn figures(
-    algorithm: Algorithm,
-    settings: &Settings,
+    mut placement: Box<dyn Placement>,
     old: &Roster,
     new: &Roster,
     placed: &Placed,
 ) -> Result<Figures, PlacementError> {
-    let mut placement = algorithm.build(settings)?;
     placement.set_roster(old.clone())?;
     for key in &placed.keys {
         placement.place_key(key.name.as_bytes())?;
@@ -178,7 +179,13 @@ fn limit_text(error: &PlacementError, algorithm: Algorithm, lang: Lang) -> Strin
 }
 
 /// The table. Without `with_rows` only its head.
-pub(super) fn table(placed: &Placed, options: &Options, with_rows: bool, lang: Lang) -> Table {
+pub(super) fn table(
+    placed: &Placed,
+    nodes: u16,
+    options: &ServerOptions,
+    with_rows: bool,
+    lang: Lang,
+) -> Table {
     let mut table = Table {
         chart: None,
         title: word!(lang, "Algorithms", "算法对比").to_owned(),
@@ -197,7 +204,7 @@ pub(super) fn table(placed: &Placed, options: &Options, with_rows: bool, lang: L
         return table;
     }
     let Some(known) = known_comparison(placed) else { return table };
-    let comparison = known.get_or_init(|| Comparison::of(placed, options));
+    let comparison = known.get_or_init(|| Comparison::of(placed, nodes, options));
     let (keys, (from, to)) = (comparison.keys, comparison.members);
     let ideal = (comparison.ideal + 0.5) as usize;
     table.note = if comparison.is_assumed {

@@ -4,7 +4,7 @@ use lamplight_scene::facts::{ClusterFactOf, FactKind, FactName, FactOf, FactValu
 use lamplight_scene::lang::Caption;
 use lamplight_scene::word;
 
-use crate::protocol::store::{Dynamo, Place, Status};
+use crate::protocol::store::{Place, Status, Store, StoreOptions};
 
 fn status(status: Status) -> &'static str {
     match status {
@@ -15,123 +15,126 @@ fn status(status: Status) -> &'static str {
     }
 }
 
-pub(super) const FACTS: &[FactOf<Dynamo>] = &[
-    FactOf::new(
-        "status",
-        FactKind::Word(&["outside", "joining", "member", "leaving"]),
-        |lang| word!(lang, "the node's membership status", "节点的成员状态"),
-        |node, _| FactValue::Word(status(node.entry().status)),
-    ),
-    FactOf::new(
-        "refilling",
-        FactKind::Flag,
-        |lang| {
-            word!(
-                lang,
-                "whether the node is refilling a lost disk from other replicas",
-                "节点是否正在补齐丢失的数据"
-            )
-        },
-        |node, _| FactValue::Flag(node.entry().refilling),
-    ),
-    FactOf::new(
-        "keys",
-        FactKind::Number,
-        |lang| word!(lang, "the number of keys stored", "保存的键数"),
-        |node, _| FactValue::number(node.data().len()),
-    ),
-    FactOf::new(
-        "first_keys",
-        FactKind::Number,
-        |lang| word!(lang, "the number of stored keys for which it is the primary", "以它为主节点的键数"),
-        |node, _| {
-            let is_first = |place: &&Place| node.ring().walk(place, 1).first() == Some(&node.id());
-            FactValue::number(node.data().map(|(place, _)| place).filter(is_first).count())
-        },
-    ),
-    FactOf::new(
-        "hints",
-        FactKind::Number,
-        |lang| word!(lang, "the number of hints awaiting handoff", "等待移交的提示数"),
-        |node, _| FactValue::number(node.data().map(|(_, held)| held.hints.len()).sum::<usize>()),
-    ),
-    FactOf::new(
-        "conflicts",
-        FactKind::Number,
-        |lang| word!(lang, "the number of keys with siblings", "有并发版本的键数"),
-        |node, _| FactValue::number(node.data().filter(|(_, held)| held.siblings.len() > 1).count()),
-    ),
-    FactOf::new(
-        "ring_version",
-        FactKind::Number,
-        |lang| word!(lang, "the version of the node's view of the ring", "节点的成员视图版本"),
-        |node, _| FactValue::number(node.membership().era()),
-    ),
-    FactOf::new(
-        "members",
-        FactKind::Nodes,
-        |lang| word!(lang, "the members in the node's view of the ring", "节点视图中的成员"),
-        |node, _| FactValue::Nodes(node.ring().members().to_vec()),
-    ),
-    FactOf::new(
-        "suspects",
-        FactKind::Nodes,
-        |lang| word!(lang, "the nodes it suspects have failed", "它怀疑已故障的节点"),
-        |node, options| FactValue::Nodes(node.suspects(options)),
-    ),
-    FactOf::new(
-        "coordinates",
-        FactKind::Number,
-        |lang| word!(lang, "the number of requests it is coordinating", "正在协调的请求数"),
-        |node, _| FactValue::number(node.requests().count()),
-    ),
-    FactOf::new(
-        "coordinated",
-        FactKind::Number,
-        |lang| {
-            word!(
-                lang,
-                "the number of requests it has coordinated since it started",
-                "启动以来协调过的请求数"
-            )
-        },
-        |node, _| FactValue::number(node.coordinated()),
-    ),
-];
+impl<O: StoreOptions> Store<O> {
+    pub(super) const NODE_FACTS: &'static [FactOf<Self>] = &[
+        FactOf::new(
+            "status",
+            FactKind::Word(&["outside", "joining", "member", "leaving"]),
+            |lang| word!(lang, "the node's membership status", "节点的成员状态"),
+            |node, _| FactValue::Word(status(node.entry().status)),
+        ),
+        FactOf::new(
+            "refilling",
+            FactKind::Flag,
+            |lang| {
+                word!(
+                    lang,
+                    "whether the node is refilling a lost disk from other replicas",
+                    "节点是否正在补齐丢失的数据"
+                )
+            },
+            |node, _| FactValue::Flag(node.entry().refilling),
+        ),
+        FactOf::new(
+            "keys",
+            FactKind::Number,
+            |lang| word!(lang, "the number of keys stored", "保存的键数"),
+            |node, _| FactValue::number(node.data().len()),
+        ),
+        FactOf::new(
+            "first_keys",
+            FactKind::Number,
+            |lang| word!(lang, "the number of stored keys for which it is the primary", "以它为主节点的键数"),
+            |node, _| {
+                let is_first = |place: &&Place| node.ring().walk(place, 1).first() == Some(&node.id());
+                FactValue::number(node.data().map(|(place, _)| place).filter(is_first).count())
+            },
+        ),
+        FactOf::new(
+            "hints",
+            FactKind::Number,
+            |lang| word!(lang, "the number of hints awaiting handoff", "等待移交的提示数"),
+            |node, _| FactValue::number(node.data().map(|(_, held)| held.hints.len()).sum::<usize>()),
+        ),
+        FactOf::new(
+            "conflicts",
+            FactKind::Number,
+            |lang| word!(lang, "the number of keys with siblings", "有并发版本的键数"),
+            |node, _| FactValue::number(node.data().filter(|(_, held)| held.siblings.len() > 1).count()),
+        ),
+        FactOf::new(
+            "ring_version",
+            FactKind::Number,
+            |lang| word!(lang, "the version of the node's view of the ring", "节点的成员视图版本"),
+            |node, _| FactValue::number(node.membership().era()),
+        ),
+        FactOf::new(
+            "members",
+            FactKind::Nodes,
+            |lang| word!(lang, "the members in the node's view of the ring", "节点视图中的成员"),
+            |node, _| FactValue::Nodes(node.ring().members().to_vec()),
+        ),
+        FactOf::new(
+            "suspects",
+            FactKind::Nodes,
+            |lang| word!(lang, "the nodes it suspects have failed", "它怀疑已故障的节点"),
+            |node, options: &O| FactValue::Nodes(node.suspects(options.base())),
+        ),
+        FactOf::new(
+            "coordinates",
+            FactKind::Number,
+            |lang| word!(lang, "the number of requests it is coordinating", "正在协调的请求数"),
+            |node, _| FactValue::number(node.requests().count()),
+        ),
+        FactOf::new(
+            "coordinated",
+            FactKind::Number,
+            |lang| {
+                word!(
+                    lang,
+                    "the number of requests it has coordinated since it started",
+                    "启动以来协调过的请求数"
+                )
+            },
+            |node, _| FactValue::number(node.coordinated()),
+        ),
+    ];
 
-pub(super) const CLUSTER_FACTS: &[ClusterFactOf<Dynamo>] = &[
-    ClusterFactOf {
-        name: FactName {
-            key: "lost",
-            kind: FactKind::Number,
-            says: Caption::new(|lang| {
-                word!(
-                    lang,
-                    "the number of acknowledged writes that no disk holds",
-                    "已确认、却不在任何磁盘上的写入数"
-                )
-            }),
+    pub(super) const MONITOR_FACTS: &'static [ClusterFactOf<Self>] = &[
+        ClusterFactOf {
+            name: FactName {
+                key: "lost",
+                kind: FactKind::Number,
+                says: Caption::new(|lang| {
+                    word!(
+                        lang,
+                        "the number of acknowledged writes that no disk holds",
+                        "已确认、却不在任何磁盘上的写入数"
+                    )
+                }),
+            },
+            read: |monitor, _| FactValue::number(monitor.lost_writes()),
         },
-        read: |monitor, _| FactValue::number(monitor.lost_writes()),
-    },
-    ClusterFactOf {
-        name: FactName {
-            key: "overlap",
-            kind: FactKind::Number,
-            says: Caption::new(|lang| {
-                word!(
-                    lang,
-                    "the minimum overlap of strict read and write quorums: R + W − N, or 0",
-                    "严格读写法定人数的最小交集：R + W − N，不小于 0"
-                )
-            }),
+        ClusterFactOf {
+            name: FactName {
+                key: "overlap",
+                kind: FactKind::Number,
+                says: Caption::new(|lang| {
+                    word!(
+                        lang,
+                        "the minimum overlap of strict read and write quorums: R + W − N, or 0",
+                        "严格读写法定人数的最小交集：R + W − N，不小于 0"
+                    )
+                }),
+            },
+            read: |_, options: &O| {
+                let options = options.base();
+                let both = options.read_quorum.saturating_add(options.write_quorum);
+                FactValue::number(both.saturating_sub(options.replicas))
+            },
         },
-        read: |_, options| {
-            let both = options.read_quorum.saturating_add(options.write_quorum);
-            FactValue::number(both.saturating_sub(options.replicas))
-        },
-    },
-];
+    ];
+}
 
 pub(super) const VERBS: &[Verb] = &[
     Verb { one: "joins", many: "join", fact: "status", test: VerbTest::Is("joining") },

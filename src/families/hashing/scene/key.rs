@@ -8,7 +8,7 @@ use lamplight_scene::{say, word};
 
 use super::{position_text, siblings_text, tables};
 use crate::protocol::store::storage::{COUNT_MAX, START_SHIFT};
-use crate::protocol::store::{Dot, Dynamo, Options, Place, VersionVector};
+use crate::protocol::store::{Dot, Options, Place, Store, StoreOptions, VersionVector};
 
 /// A version vector as the paper writes it: `[n1: 3, n2: 1]`. A counter holds the writer's incarnation in its upper bits,
 /// which is shown after a restart: `2.1` is the first write of the second incarnation.
@@ -26,8 +26,8 @@ pub(super) fn dot_text(dot: Dot, names: &dyn Names) -> String {
 }
 
 /// A key's hash, its owners, and who holds which versions of it.
-pub(super) fn inspection(
-    nodes: &[Option<Dynamo>],
+pub(super) fn inspection<O: StoreOptions>(
+    nodes: &[Option<Store<O>>],
     options: &Options,
     circle: &Circle,
     position: u64,

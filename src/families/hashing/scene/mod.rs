@@ -6,6 +6,7 @@ mod because;
 mod broken_reasons;
 mod circle;
 pub mod comparison;
+mod compat;
 mod facts;
 mod findings;
 pub mod headline;
@@ -21,7 +22,7 @@ mod tables;
 
 use lamplight_check::replay::{RunChecker, findings};
 use lamplight_protocol::key_value::TEXT_BYTES_MAX;
-use lamplight_protocol::{NodeId, Participant, RuleSet};
+use lamplight_protocol::{NodeId, RuleSet};
 use lamplight_scene::Lang;
 use lamplight_scene::adjusting::Adjuster;
 use lamplight_scene::circle::{Circle, position_text};
@@ -33,22 +34,25 @@ use lamplight_scene::model::Prompt;
 use lamplight_scene::model::{Field, Inspection, Quorum, Table, Tone};
 use lamplight_scene::moment::Moment;
 use lamplight_scene::names::{Names, is_for_picture};
+use lamplight_scene::option_group::SetupForm;
 use lamplight_scene::picture::Picture;
 use lamplight_scene::playback::{Because, Cue, Decision, Parties};
 use lamplight_scene::portray::{Face, Layout, Portrait, Portray, ViolationOf};
 use lamplight_scene::property::Property;
 use lamplight_scene::scenario::json::value_of;
+use lamplight_scene::settings::SettingValue;
 use lamplight_scene::story::Hints;
 use lamplight_scene::{Topic, meaning, say, word};
 use lamplight_sim::step::Body;
 use lamplight_sim::{Address, Cluster, ClusterSetup};
 use serde_json::{Value, json};
 
+use self::compat::SceneOptions;
 use self::headline::Headline;
 use crate::describe::status_text;
 use crate::protocol::store::{
-    Answer, Command, Dynamo, Entry, Message, Operation, Options, Reason, Record, Siblings, Status, Timer,
-    Version, VersionVector,
+    Answer, Command, Entry, Message, Operation, Reason, Record, Siblings, Status, Store, Timer, Version,
+    VersionVector,
 };
 
 /// What a version says: its value, or a dagger for a tombstone.
@@ -103,17 +107,17 @@ fn answer_text(answer: &Answer, lang: Lang) -> String {
     }
 }
 
-impl Portray for Dynamo {
+impl<O: SceneOptions> Portray for Store<O> {
     type Headline = Headline;
 
     const ROUTINE_KINDS: &'static [&'static str] = &["Gossip"];
 
-    const FACTS: &'static [FactOf<Self>] = facts::FACTS;
+    const FACTS: &'static [FactOf<Self>] = Self::NODE_FACTS;
     const VERBS: &'static [Verb] = facts::VERBS;
     const CHECKER: Option<RunChecker<Self>> = Some(findings);
-    const ADJUSTER: Option<Adjuster<Self>> = Some(adjusting::ADJUSTER);
+    const ADJUSTER: Option<Adjuster<Self>> = O::ADJUSTER;
     const STORY: Hints<Self> = Hints { topics: story::topics, harm: story::harm };
-    const CLUSTER_FACTS: &'static [ClusterFactOf<Self>] = facts::CLUSTER_FACTS;
+    const CLUSTER_FACTS: &'static [ClusterFactOf<Self>] = Self::MONITOR_FACTS;
 
     fn counts_requests(fact: &str) -> bool {
         fact == "lost"
@@ -143,7 +147,7 @@ impl Portray for Dynamo {
         )
     }
 
-    fn layout(_: &Options) -> Layout {
+    fn layout(_: &O) -> Layout {
         Layout::Circle
     }
 
@@ -151,8 +155,17 @@ impl Portray for Dynamo {
         option_labels::label(field, lang)
     }
 
+    fn setup_form(_: Lang) -> SetupForm {
+        let omitted = O::OMITTED.iter().map(|field| (*field, SettingValue::Figure(0))).collect();
+        SetupForm { omitted, ..SetupForm::default() }
+    }
+
     fn picture(moment: &Moment<'_, Self>) -> Option<Picture> {
-        Some(picture::picture(moment))
+        O::picture(moment)
+    }
+
+    fn host_name(node: NodeId, options: &O) -> Option<String> {
+        options.whole().topology.server_names.get(node.index()).map(ToString::to_string)
     }
 
     fn cue(message: &Message, from: &Parties, to: &Parties, lang: Lang) -> Option<Cue> {
@@ -196,13 +209,13 @@ impl Portray for Dynamo {
         Face { letter, tone, answer }
     }
 
-    fn portrait(&self, _: NodeId, options: &Options, lang: Lang) -> Portrait {
+    fn portrait(&self, _: NodeId, options: &O, lang: Lang) -> Portrait {
         let entry = self.entry();
         let tone = match entry.status {
             _ if entry.refilling => Tone::Bad,
             Status::Outside => Tone::Plain,
             // As on the circle: amber for those that join or leave, else a colour of its own.
-            Status::Member if options.is_initial_member(self.id()) => Tone::Owner(self.id().0),
+            Status::Member if options.whole().is_initial_member(self.id()) => Tone::Owner(self.id().0),
             Status::Joining | Status::Member | Status::Leaving => Tone::Leader,
         };
         let figure = match self.data().len() {
@@ -215,7 +228,7 @@ impl Portray for Dynamo {
         Portrait { role: role_text(entry, lang).to_owned(), figure, tone, tail: Vec::new() }
     }
 
-    fn quorums(nodes: &[Option<Dynamo>], options: &Options) -> Vec<Quorum> {
+    fn quorums(nodes: &[Option<Store<O>>], options: &O) -> Vec<Quorum> {
         let mut found = Vec::new();
         for node in nodes.iter().flatten() {
             for (request, is_write) in node.requests() {
@@ -224,7 +237,7 @@ impl Portray for Dynamo {
                 if members.is_empty() {
                     continue;
                 }
-                let needed = if is_write { options.write_quorum } else { options.read_quorum };
+                let needed = if is_write { options.base().write_quorum } else { options.base().read_quorum };
                 found.push(Quorum {
                     asked_by: Address::Node(node.id()),
                     is_complete: members.len() >= usize::from(needed),
@@ -236,7 +249,7 @@ impl Portray for Dynamo {
         found
     }
 
-    fn headline(cluster: &Cluster<Dynamo>) -> Headline {
+    fn headline(cluster: &Cluster<Store<O>>) -> Headline {
         headline::of(cluster)
     }
 
@@ -286,8 +299,8 @@ impl Portray for Dynamo {
         released_gossip::text(detail, names.lang())
     }
 
-    fn broken_rules(options: &Options) -> RuleSet {
-        options.broken_rules()
+    fn broken_rules(options: &O) -> RuleSet {
+        options.base().broken_rules()
     }
 
     fn reason_source(why: &Reason) -> &'static str {
@@ -298,10 +311,10 @@ impl Portray for Dynamo {
         reasons::weight(why)
     }
 
-    fn fields(&self, options: &Options, lang: Lang) -> Vec<Field> {
+    fn fields(&self, options: &O, lang: Lang) -> Vec<Field> {
         let entry = self.entry();
         let hints: usize = self.data().map(|(_, held)| held.hints.len()).sum();
-        let stray = self.data().filter(|(place, _)| !self.keeps_for_itself(place, options)).count();
+        let stray = self.data().filter(|(place, _)| !self.keeps_for_itself(place, options.base())).count();
         let siblings = self.data().filter(|(_, held)| held.siblings.len() > 1).count();
         let names = |nodes: &[NodeId]| match nodes {
             [] => "–".to_owned(),
@@ -325,7 +338,11 @@ impl Portray for Dynamo {
                 "this node's view of the ring",
                 "该节点的成员视图"
             )),
-            Field::new("suspects", word!(lang, "suspects", "怀疑故障"), names(&self.suspects(options))),
+            Field::new(
+                "suspects",
+                word!(lang, "suspects", "怀疑故障"),
+                names(&self.suspects(options.base())),
+            ),
             Field::new(
                 "coordinates",
                 word!(lang, "coordinating", "正在协调"),
@@ -344,46 +361,44 @@ impl Portray for Dynamo {
         fields
     }
 
-    fn tables(_: &[Option<Dynamo>], _: &Options, _: Lang) -> Vec<Table> {
+    fn tables(_: &[Option<Store<O>>], _: &O, _: Lang) -> Vec<Table> {
         // All of them are about the keys on the circle.
         Vec::new()
     }
 
-    fn circle(nodes: &[Option<Dynamo>], options: &Options, known: Option<&Circle>) -> Option<Circle> {
-        circle::circle(nodes, options, known)
+    fn circle(nodes: &[Option<Store<O>>], options: &O, known: Option<&Circle>) -> Option<Circle> {
+        circle::circle(nodes, &options.whole(), known)
     }
 
-    fn extra_tables(
-        _: &[Option<Dynamo>],
-        options: &Options,
-        circle: Option<&Circle>,
-        lang: Lang,
-    ) -> Vec<Table> {
-        circle.map(|circle| tables::placement(&circle.placed, options.algorithm, lang)).into_iter().collect()
+    fn extra_tables(_: &[Option<Store<O>>], options: &O, circle: Option<&Circle>, lang: Lang) -> Vec<Table> {
+        circle
+            .map(|circle| tables::placement(&circle.placed, options.base().algorithm, lang))
+            .into_iter()
+            .collect()
     }
 
     fn circle_tables(
-        nodes: &[Option<Dynamo>],
-        options: &Options,
+        nodes: &[Option<Store<O>>],
+        options: &O,
         circle: &Circle,
         shown: usize,
         lang: Lang,
     ) -> Vec<Table> {
         vec![
             tables::loads(nodes, circle, shown == 0, lang),
-            comparison::table(&circle.placed, options, shown == 1, lang),
+            comparison::table(&circle.placed, nodes.len() as u16, &options.whole(), shown == 1, lang),
             tables::keys(nodes, circle, shown == 2, lang),
         ]
     }
 
     fn inspect_key(
-        nodes: &[Option<Dynamo>],
-        options: &Options,
+        nodes: &[Option<Store<O>>],
+        options: &O,
         circle: &Circle,
         position: u64,
         lang: Lang,
     ) -> Option<Inspection> {
-        key::inspection(nodes, options, circle, position, lang)
+        key::inspection(nodes, options.base(), circle, position, lang)
     }
 
     fn time_lookups(circle: &Circle, clock: &dyn Fn() -> f64) -> bool {
@@ -531,7 +546,7 @@ impl Portray for Dynamo {
         };
         let prompt = |label: &str, operation: Operation| Prompt {
             label: label.to_owned(),
-            example: Dynamo::operation_text(&operation),
+            example: Self::operation_text(&operation),
         };
         let mut prompts = vec![prompt(label, operation)];
         // The last other node is an example of one that is dead.
@@ -554,16 +569,16 @@ impl Portray for Dynamo {
             None => {
                 let mut servers = cluster.nodes().iter().flatten();
                 let can_remove =
-                    |server: &&Dynamo| server.entry().owns() && server.membership().get(node).owns();
+                    |server: &&Store<O>| server.entry().owns() && server.membership().get(node).owns();
                 let Some(member) = servers.find(can_remove) else { return Vec::new() };
                 (member.id(), word!(lang, "Remove from the ring", "移出哈希环"), Operation::Remove { node })
             }
         };
-        vec![(receiver, Prompt { label: label.to_owned(), example: Dynamo::operation_text(&operation) })]
+        vec![(receiver, Prompt { label: label.to_owned(), example: Self::operation_text(&operation) })]
     }
 
     fn properties(setup: &ClusterSetup<Self>, lang: Lang) -> Vec<Property> {
-        properties::list(&setup.options, lang)
+        properties::list(setup.options.base(), lang)
     }
 
     fn rule_text(name: &str, lang: Lang) -> Option<&'static str> {
@@ -574,13 +589,13 @@ impl Portray for Dynamo {
         properties::examples(lang)
     }
 
-    fn violation_text(violation: &ViolationOf<Dynamo>, lang: Lang) -> (String, String) {
+    fn violation_text(violation: &ViolationOf<Store<O>>, lang: Lang) -> (String, String) {
         reasons::violation(violation, lang)
     }
 
     /// How the node stands to the ring, how many keys and hints it holds, the keys that became durable, and what waits for
     /// the disk.
-    fn trace_state(&self, _: Option<&Dynamo>) -> Value {
+    fn trace_state(&self, _: Option<&Store<O>>) -> Value {
         let durable = self.lately_durable().iter().map(|place| {
             let versions = self.on_disk(place);
             let values: Vec<&str> = versions.iter().map(version_text).collect();
@@ -602,7 +617,7 @@ impl Portray for Dynamo {
     }
 }
 
-const _: () = assert!(Dynamo::MESSAGE_KINDS.len() == 15, "every kind of message has a face");
+const _: () = assert!(Message::KINDS.len() == 15, "every kind of message has a face");
 
 /// The nodes that went, one after the other.
 fn node_list(removed: &[(NodeId, u64)]) -> String {

@@ -9,6 +9,7 @@ pub(super) fn label(field: &str, lang: Lang) -> Option<&'static str> {
         "write_quorum" => word!(lang, "Write quorum (W)", "写法定人数（W）"),
         "algorithm" => word!(lang, "Placement algorithm", "键的分配算法"),
         "virtual_nodes" => word!(lang, "Virtual nodes per node", "每节点的虚拟节点数"),
+        "token_range" => word!(lang, "Token range", "令牌范围"),
         "initial_members" => word!(lang, "Initial members", "初始成员数"),
         "initial_keys" => word!(lang, "Initial keys", "初始键数"),
         "sloppy_quorum" => word!(lang, "Sloppy quorum", "宽松法定人数"),

@@ -8,9 +8,10 @@ use lamplight_scene::telling::leading_effect;
 use lamplight_scene::{Lang, say};
 use lamplight_sim::{Happening, InputKind};
 
-use crate::protocol::store::{Dynamo, Message, Reason};
+use super::compat::SceneOptions;
+use crate::protocol::store::{Message, Reason, Store};
 
-pub(super) fn text(detail: &Detail<Dynamo>, lang: Lang) -> Option<String> {
+pub(super) fn text<O: SceneOptions>(detail: &Detail<Store<O>>, lang: Lang) -> Option<String> {
     let is_synced = matches!(detail.happening, Happening::Input { kind: InputKind::Synced, .. });
     let leading = leading_effect(&detail.effects).filter(|_| is_synced)?;
     let is_gossip = matches!(leading.body, EffectBody::Send { message: Message::Gossip { .. }, .. });

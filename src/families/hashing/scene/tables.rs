@@ -10,7 +10,7 @@ use lamplight_sim::Address;
 
 use super::siblings_text;
 use crate::protocol::Algorithm;
-use crate::protocol::store::{Dynamo, Held, Place};
+use crate::protocol::store::{Held, Place, Store, StoreOptions};
 
 /// The most keys of the table of keys.
 const KEYS_SHOWN: usize = 40;
@@ -39,8 +39,8 @@ fn cell(text: String, tone: Tone, settled: bool, hint: String) -> Option<Cell> {
 }
 
 /// For each node, how many keys it holds that are not its own, now or after the change.
-fn strays(nodes: &[Option<Dynamo>], placed: &Placed) -> Vec<Option<usize>> {
-    let count = |(at, node): (usize, &Option<Dynamo>)| {
+fn strays<O: StoreOptions>(nodes: &[Option<Store<O>>], placed: &Placed) -> Vec<Option<usize>> {
+    let count = |(at, node): (usize, &Option<Store<O>>)| {
         let (node, id) = (node.as_ref()?, NodeId(at as u16));
         let is_own = |index: usize| {
             placed.owners_of(index).contains(&id) || placed.coming_owners_of(index).contains(&id)
@@ -60,7 +60,12 @@ fn strays(nodes: &[Option<Dynamo>], placed: &Placed) -> Vec<Option<usize>> {
 }
 
 /// What each node has to bear, and the peak over the mean: requests where clients ask, else keys.
-pub(super) fn loads(nodes: &[Option<Dynamo>], circle: &Circle, with_rows: bool, lang: Lang) -> Table {
+pub(super) fn loads<O: StoreOptions>(
+    nodes: &[Option<Store<O>>],
+    circle: &Circle,
+    with_rows: bool,
+    lang: Lang,
+) -> Table {
     let placed = &circle.placed;
     let (keys, members) = (placed.keys.len(), placed.members.now.as_slice());
     let firsts = placed.loads(nodes.len(), |owners| owners.now);
@@ -73,7 +78,7 @@ pub(super) fn loads(nodes: &[Option<Dynamo>], circle: &Circle, with_rows: bool, 
     }
     let peak = ratio_text(firsts.iter().copied().max().unwrap_or(0), keys, members.len());
     let strays = if with_rows { strays(nodes, placed) } else { Vec::new() };
-    let row = |(at, node): (usize, &Option<Dynamo>)| {
+    let row = |(at, node): (usize, &Option<Store<O>>)| {
         let id = NodeId(at as u16);
         let is_member = members.contains(&id);
         let (first, replica) = (firsts.get(at).copied().unwrap_or(0), replicas.get(at).copied().unwrap_or(0));
@@ -168,7 +173,7 @@ fn held_cell(held: &Held, is_owner: bool, lang: Lang) -> Option<Cell> {
 }
 
 /// Which keys are listed: those that clients have written first, because the others are all alike.
-fn listed(nodes: &[Option<Dynamo>], placed: &Placed) -> Vec<usize> {
+fn listed<O: StoreOptions>(nodes: &[Option<Store<O>>], placed: &Placed) -> Vec<usize> {
     let mut fresh: SortedSet<u64> = SortedSet::new();
     for node in nodes.iter().flatten() {
         let is_written = |held: &Held| held.siblings.iter().any(|version| !version.dot.is_initial());
@@ -182,7 +187,12 @@ fn listed(nodes: &[Option<Dynamo>], placed: &Placed) -> Vec<usize> {
 }
 
 /// Each key: its hash, its walk to the owners, and who holds which versions.
-pub(super) fn keys(nodes: &[Option<Dynamo>], circle: &Circle, with_rows: bool, lang: Lang) -> Table {
+pub(super) fn keys<O: StoreOptions>(
+    nodes: &[Option<Store<O>>],
+    circle: &Circle,
+    with_rows: bool,
+    lang: Lang,
+) -> Table {
     let placed = &circle.placed;
     let shown = if with_rows { listed(nodes, placed) } else { Vec::new() };
     let row = |index: &usize| {

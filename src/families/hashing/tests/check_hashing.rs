@@ -6,22 +6,22 @@ use lamplight_check::Checkable;
 use lamplight_check::faults::{SEVERAL_OPERATORS, STRAGGLER};
 use lamplight_check::range::{Report, check};
 use lamplight_check::run::{Finding, Plan, Subject};
-use lamplight_hashing::protocol::store::{Dynamo, Violation};
+use lamplight_hashing::protocol::store::{Server, Violation};
 use lamplight_sim::ClusterSetup;
 use lamplight_sim::random::Stream;
 use lamplight_testkit::rules::rerun;
 
-fn protocol(nodes: u16, adjust: fn(&mut ClusterSetup<Dynamo>)) -> Subject<Dynamo> {
+fn protocol(nodes: u16, adjust: fn(&mut ClusterSetup<Server>)) -> Subject<Server> {
     Subject::Protocol { nodes, adjust, broken: None }
 }
 
 fn expect_all_well(nodes: u16, seeds: Range<u64>) {
-    let report = check(&protocol(nodes, |_| {}), seeds, Plan::of::<Dynamo>(), 1);
+    let report = check(&protocol(nodes, |_| {}), seeds, Plan::of::<Server>(), 1);
     if let Some((seed, failure)) = report.failures.first() {
         panic!("seed {seed}, {nodes} nodes, step {}: {:?}", failure.steps, failure.finding);
     }
-    let model = Dynamo::fault_model(&Dynamo::draw_setup(nodes, &mut Stream::new(0, 0)));
-    let kinds = model.kinds().into_iter().chain(Dynamo::OPERATION_KINDS.iter().copied());
+    let model = Server::fault_model(&Server::draw_setup(nodes, &mut Stream::new(0, 0)));
+    let kinds = model.kinds().into_iter().chain(Server::OPERATION_KINDS.iter().copied());
     // Only some of the runs with five nodes have it.
     let kinds = kinds.chain([SEVERAL_OPERATORS, STRAGGLER].into_iter().filter(|_| nodes == 5));
     let unused: Vec<_> = kinds.filter(|kind| report.faults.of(kind) == 0).collect();
@@ -47,7 +47,7 @@ fn seven_nodes_survive_every_kind_of_fault_with_joins_and_leaves() {
 /// what another one has saved, and comes to have it when the two compare what they hold (§4.7).
 #[test]
 fn members_that_refill_at_the_same_time_need_not_have_what_another_one_saved() {
-    let plan = Plan { steps: 2_000, ..Plan::of::<Dynamo>() };
+    let plan = Plan { steps: 2_000, ..Plan::of::<Server>() };
     for seed in [4_922_344, 4_925_931] {
         assert_eq!(
             rerun(&protocol(7, |_| {}), seed, plan).map(|failure| failure.finding),
@@ -61,14 +61,14 @@ fn members_that_refill_at_the_same_time_need_not_have_what_another_one_saved() {
 /// n3; n3 loses it and tells n1 the same. Every key was on some disk all along, so n1 must not go on without them (§4.9).
 #[test]
 fn sources_that_lost_their_disks_one_after_the_other_are_asked_again() {
-    let failure = rerun(&protocol(4, |_| {}), 4_984_182, Plan::of::<Dynamo>());
+    let failure = rerun(&protocol(4, |_| {}), 4_984_182, Plan::of::<Server>());
     assert_eq!(failure.map(|failure| failure.finding), None);
 }
 
 /// Breaks a rule and expects that some seed shows it by the violation of an invariant, or by what a disk does not hold.
-fn expect_found(seeds: u64, adjust: fn(&mut ClusterSetup<Dynamo>), is_it: fn(&Violation) -> bool) {
-    let report: Report<Dynamo> = check(&protocol(5, adjust), 0..seeds, Plan::of::<Dynamo>(), 5);
-    let shows_it = |finding: &Finding<Dynamo>| match finding {
+fn expect_found(seeds: u64, adjust: fn(&mut ClusterSetup<Server>), is_it: fn(&Violation) -> bool) {
+    let report: Report<Server> = check(&protocol(5, adjust), 0..seeds, Plan::of::<Server>(), 5);
+    let shows_it = |finding: &Finding<Server>| match finding {
         Finding::Invariant(found) => is_it(found),
         finding => matches!(finding, Finding::Disk(_)),
     };

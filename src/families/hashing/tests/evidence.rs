@@ -1,7 +1,7 @@
 //! Findings, violations and narration state only what was observed, in the reader's language.
 
 use lamplight_check::evidence::in_language;
-use lamplight_hashing::protocol::store::{Dynamo, Options, Reason, Violation};
+use lamplight_hashing::protocol::store::{Options, Reason, Server, Violation};
 use lamplight_protocol::{EffectBody, NodeId};
 use lamplight_scene::names::Roles;
 use lamplight_scene::{Lang, Portray};
@@ -12,7 +12,7 @@ use lamplight_testkit::step_checkers::finding_without;
 fn a_finding_is_in_both_languages() {
     let [english, chinese] = [Lang::En, Lang::Zh].map(|lang| {
         in_language(lang, || {
-            finding_without::<Dynamo>(ClusterSetup { nodes: 3, ..ClusterSetup::default() }, |effect| {
+            finding_without::<Server>(ClusterSetup { nodes: 3, ..ClusterSetup::default() }, |effect| {
                 matches!(effect.body, EffectBody::Sync { .. })
             })
         })
@@ -25,14 +25,14 @@ fn a_finding_is_in_both_languages() {
 #[test]
 fn a_key_that_was_given_up_is_not_said_to_be_deleted() {
     let violation = Violation::KeyAlwaysOwned { position: 0, owner: NodeId(1), by: NodeId(0) };
-    let (_, facts) = Dynamo::violation_text(&violation, Lang::En);
+    let (_, facts) = Server::violation_text(&violation, Lang::En);
     assert!(facts.starts_with("n1 gave up the key"), "{facts}");
 }
 
 #[test]
 fn narration_does_not_claim_what_a_broken_rule_skips() {
     let told = |options: &Options, why| {
-        Dynamo::named_reason(&why, NodeId(0), &Roles::<Dynamo>::new(options, Lang::En))
+        Server::named_reason(&why, NodeId(0), &Roles::<Server>::new(&options.clone().into(), Lang::En))
     };
     let (mut options, stored) = (Options::default(), Reason::StoredDurably { position: 0 });
     assert!(told(&options, stored).contains("is now durable"));

@@ -9,7 +9,7 @@ use lamplight_check::Checkable;
 use lamplight_check::judge::DiskReader;
 use lamplight_check::run::{Plan, Subject};
 use lamplight_hashing::protocol::store::{
-    Answer, Command, Dynamo, Message, Operation, Options, Place, Reason, Record, Request, Ring, Status,
+    Answer, Command, Message, Operation, Options, Place, Reason, Record, Request, Ring, Server, Status,
     key_name,
 };
 use lamplight_protocol::{ClientId, EffectBody, NodeId};
@@ -30,8 +30,8 @@ struct Violations {
     read: Vec<String>,
 }
 
-impl Watcher<Dynamo> for Violations {
-    fn step(&mut self, _: &Cluster<Dynamo>, step: &Step<'_, Dynamo>) {
+impl Watcher<Server> for Violations {
+    fn step(&mut self, _: &Cluster<Server>, step: &Step<'_, Server>) {
         self.found.extend(step.violation.map(|violation| format!("{violation:?}")));
         for effect in step.effects {
             if let EffectBody::Reply { answer: Answer::Versions { siblings }, .. } = &effect.body {
@@ -45,14 +45,14 @@ impl Watcher<Dynamo> for Violations {
 }
 
 struct Run {
-    cluster: Cluster<Dynamo>,
-    scratch: Scratch<Dynamo>,
+    cluster: Cluster<Server>,
+    scratch: Scratch<Server>,
     seen: Violations,
 }
 
 impl Run {
-    fn of(text: &str, adjust: impl Fn(&mut ClusterSetup<Dynamo>)) -> Run {
-        let scenario = json::read::<Dynamo>(text).unwrap();
+    fn of(text: &str, adjust: impl Fn(&mut ClusterSetup<Server>)) -> Run {
+        let scenario = json::read::<Server>(text).unwrap();
         let mut setup = (*scenario.setup).clone();
         adjust(&mut setup);
         setup.validate().unwrap();
@@ -71,11 +71,11 @@ impl Run {
         assert_eq!(self.seen.found, [] as [String; 0]);
     }
 
-    fn act(&mut self, act: InterventionOf<Dynamo>) {
+    fn act(&mut self, act: InterventionOf<Server>) {
         self.cluster.intervene(&act, Doer::Person, &mut self.scratch, &mut self.seen).unwrap();
     }
 
-    fn node(&self, node: u16) -> &Dynamo {
+    fn node(&self, node: u16) -> &Server {
         self.cluster.node(NodeId(node)).unwrap()
     }
 }
@@ -177,15 +177,15 @@ fn a_tombstone_that_goes_with_a_compacted_log_is_gone() {
 
 /// What the judge of the disks says.
 struct Judged {
-    reader: DiskReader<<Dynamo as Checkable>::Judge, Record>,
+    reader: DiskReader<<Server as Checkable>::Judge, Record>,
     found: Vec<String>,
     compacted: u32,
 }
 
-impl Watcher<Dynamo> for Judged {
-    fn step(&mut self, cluster: &Cluster<Dynamo>, step: &Step<'_, Dynamo>) {
+impl Watcher<Server> for Judged {
+    fn step(&mut self, cluster: &Cluster<Server>, step: &Step<'_, Server>) {
         self.found.extend(self.reader.step(cluster, step));
-        let has = |is: fn(&EffectBody<Dynamo>) -> bool| step.effects.iter().any(|effect| is(&effect.body));
+        let has = |is: fn(&EffectBody<Server>) -> bool| step.effects.iter().any(|effect| is(&effect.body));
         let collects = has(|body| matches!(body, EffectBody::Append { record: Record::Collected { .. } }));
         let rewrites = has(|body| matches!(body, EffectBody::Rewrite { .. }));
         self.compacted += u32::from(collects && rewrites);
@@ -208,12 +208,12 @@ fn what_the_cluster_begins_with_is_on_the_disks_before_anybody_says_so() {
 fn a_node_stands_in_with_no_more_keys_than_are_allowed() {
     let mut run = Run::of(include_str!("field/leave-never-ends.json"), |setup| {
         setup.script.truncate(1);
-        setup.options = Options { write_quorum: 3, hinted_keys_max: 2, ..Options::default() };
+        setup.options.base = Options { write_quorum: 3, hinted_keys_max: 2, ..Options::default() };
         (setup.clients, setup.workload) =
             (4, Some(Workload { keys: 50, think_us_mean: 5_000, ..Workload::default() }));
     });
     let hinted = |run: &Run| -> Vec<usize> {
-        let of = |node: &Dynamo| node.data().filter(|(_, held)| !held.hints.is_empty()).count();
+        let of = |node: &Server| node.data().filter(|(_, held)| !held.hints.is_empty()).count();
         run.cluster.nodes().iter().flatten().map(of).collect()
     };
     run.until_us(10_000_000);
@@ -288,8 +288,8 @@ fn a_node_that_was_removed_is_still_removed_when_it_says_so_itself() {
 #[test]
 fn a_member_that_fetches_what_it_gained_takes_the_place_of_one_that_may_fail() {
     for (nodes, seed) in [(5, 4_900_499), (7, 4_900_497)] {
-        let subject: Subject<Dynamo> = Subject::Protocol { nodes, adjust: |_| {}, broken: None };
-        assert_eq!(rerun(&subject, seed, Plan::of::<Dynamo>()).map(|failure| failure.finding), None);
+        let subject: Subject<Server> = Subject::Protocol { nodes, adjust: |_| {}, broken: None };
+        assert_eq!(rerun(&subject, seed, Plan::of::<Server>()).map(|failure| failure.finding), None);
     }
 }
 
@@ -313,8 +313,8 @@ fn a_disk_that_is_refilled_lacks_what_only_removed_nodes_hold_until_they_come_ba
     run.until_us(20_000_000);
     assert_eq!(lacking(&run), []);
     // The same where another one had its lost disk back already, and who asked had not been told.
-    let subject: Subject<Dynamo> = Subject::Protocol { nodes: 7, adjust: |_| {}, broken: None };
-    assert_eq!(rerun(&subject, 4_960_029, Plan::of::<Dynamo>()).map(|failure| failure.finding), None);
+    let subject: Subject<Server> = Subject::Protocol { nodes: 7, adjust: |_| {}, broken: None };
+    assert_eq!(rerun(&subject, 4_960_029, Plan::of::<Server>()).map(|failure| failure.finding), None);
 }
 
 /// What a node owns and does not have on its disk.
@@ -343,7 +343,7 @@ fn whoever_joins_is_told_of_another_member_before_it_takes_what_the_others_have_
     run.until_us(5_000_000);
     assert_eq!((run.node(4).entry().status, lacking(&run, 4)), (Status::Member, vec![]));
     // Whoever sends all the same lets n5 own what it lacks.
-    let broken = |setup: &mut ClusterSetup<Dynamo>| setup.options.break_rules.range_of_an_older_ring = true;
+    let broken = |setup: &mut ClusterSetup<Server>| setup.options.break_rules.range_of_an_older_ring = true;
     let mut run = Run::of(include_str!("field/join-while-another-joins.json"), broken);
     run.step_until_us(3_900_000);
     assert!(
@@ -352,8 +352,8 @@ fn whoever_joins_is_told_of_another_member_before_it_takes_what_the_others_have_
         run.seen.found
     );
     // The same where an operator had a node removed that held a key, and another one had its lost disk back.
-    let subject: Subject<Dynamo> = Subject::Protocol { nodes: 7, adjust: |_| {}, broken: None };
-    assert_eq!(rerun(&subject, 9_102_534, Plan::of::<Dynamo>()).map(|failure| failure.finding), None);
+    let subject: Subject<Server> = Subject::Protocol { nodes: 7, adjust: |_| {}, broken: None };
+    assert_eq!(rerun(&subject, 9_102_534, Plan::of::<Server>()).map(|failure| failure.finding), None);
 }
 
 /// n4 leaves while n5, which is told to join, is cut off. Of what n4 had n5 gains a part, and does not know that. When it asks
@@ -407,8 +407,8 @@ fn whoever_joins_counts_those_as_gone_whose_ranges_the_members_have_not_got_back
 /// answer of one replica was long under way. Nobody needs to have what was deleted.
 #[test]
 fn a_write_that_a_client_hears_of_after_its_delete_was_forgotten_is_not_lost() {
-    let subject: Subject<Dynamo> = Subject::Protocol { nodes: 3, adjust: |_| {}, broken: None };
-    assert_eq!(rerun(&subject, 9_300_597, Plan::of::<Dynamo>()).map(|failure| failure.finding), None);
+    let subject: Subject<Server> = Subject::Protocol { nodes: 3, adjust: |_| {}, broken: None };
+    assert_eq!(rerun(&subject, 9_300_597, Plan::of::<Server>()).map(|failure| failure.finding), None);
 }
 
 /// How long this thread has run on a processor, where the system says so: other tests run at the same time.
@@ -505,7 +505,7 @@ fn a_late_copy_of_an_update_does_not_replace_what_was_written_since() {
         let update = |value: &str| Command::Update { key: key.clone(), value: value.into() };
         let ask = |run: &mut Run, command| run.act(Intervention::Command { client: ClientId(0), command });
         ask(&mut run, if is_delete { Command::Delete { key: key.clone() } } else { update("first") });
-        let is_request = |event: &Event<Dynamo>| matches!(event, Event::Message(sent) if matches!(sent.body, Body::Request { .. }));
+        let is_request = |event: &Event<Server>| matches!(event, Event::Message(sent) if matches!(sent.body, Body::Request { .. }));
         let asked = loop {
             let pending = run.cluster.queue().in_order();
             if let Some(entry) = pending.into_iter().find(|entry| is_request(&entry.event)) {
@@ -562,7 +562,7 @@ fn a_write_under_way_when_the_ring_changes_is_with_w_owners_when_it_is_acknowled
         };
         let sent = |run: &Run, to: u16, is: fn(&Message) -> bool| -> Vec<EventId> {
             let pending = run.cluster.queue().in_order().into_iter();
-            let is_sent = |event: &Event<Dynamo>| {
+            let is_sent = |event: &Event<Server>| {
                 matches!(event, Event::Message(sent) if sent.to == Address::Node(NodeId(to))
                     && matches!(&sent.body, Body::Peer(message) if is(message)))
             };
@@ -653,7 +653,7 @@ fn whoever_lost_its_disk_gives_nothing_away_before_it_knows_the_members() {
         let write = Command::Update { key: key.clone(), value: "new".into() };
         run.act(Intervention::Command { client: ClientId(0), command: write });
         while run.cluster.now_us() < 3_000_000 {
-            let tells = |event: &Event<Dynamo>| {
+            let tells = |event: &Event<Server>| {
                 matches!(event, Event::Message(sent) if sent.to == Address::Node(NodeId(1))
                     && matches!(&sent.body, Body::Peer(Message::Gossip { .. })))
             };
@@ -714,7 +714,7 @@ fn whoever_leaves_hands_over_to_those_who_are_about_to_join() {
         assert_eq!(run.node(2).membership().get(NodeId(3)).status, Status::Joining);
         run.act(Intervention::Operation { node: NodeId(2), operation: Operation::Leave });
         while run.node(2).entry().status != Status::Outside {
-            let tells = |entry: &Event<Dynamo>| {
+            let tells = |entry: &Event<Server>| {
                 matches!(entry, Event::Message(sent) if sent.from == Address::Node(NodeId(3))
                     && matches!(&sent.body, Body::Peer(Message::Gossip { rumours, .. })
                         if rumours[3].entry.status == Status::Member))
@@ -747,7 +747,7 @@ fn whoever_leaves_is_known_to_w_members_to_be_about_to() {
     run.until_us(500_000);
     run.act(Intervention::Operation { node: NodeId(2), operation: Operation::Leave });
     while run.cluster.now_us() < 3_000_000 {
-        let tells = |entry: &Event<Dynamo>| {
+        let tells = |entry: &Event<Server>| {
             matches!(entry, Event::Message(sent) if matches!(&sent.body, Body::Peer(Message::Gossip { rumours, .. })
                 if rumours[2].entry.status == Status::Leaving))
         };
@@ -783,7 +783,7 @@ fn whoever_is_leaving_answers_no_reads_of_what_it_gains_and_lacks() {
         let options = run.cluster.setup().options.clone();
         let (mut has_gone, mut answers_and_lacks) = (false, false);
         while run.cluster.now_us() < 4_000_000 {
-            let confirms = |event: &Event<Dynamo>| {
+            let confirms = |event: &Event<Server>| {
                 matches!(event, Event::Message(sent) if sent.to == Address::Node(NodeId(3))
                     && matches!(&sent.body, Body::Peer(Message::OfferAnswer { .. } | Message::HandoffAnswer { .. })))
             };
@@ -850,7 +850,7 @@ fn whoever_stays_after_all_answers_no_reads_of_what_was_handed_over_without_it()
         assert_eq!([2, 3].map(|node| run.node(node).entry().status), [Status::Outside, Status::Member]);
         run.act(Intervention::Heal);
         let keys = || (0..options.initial_keys).map(|number| Place::of(&key_name(number)));
-        let lacks = |node: &Dynamo, place: &Place| node.on_disk(place).is_empty();
+        let lacks = |node: &Server, place: &Place| node.on_disk(place).is_empty();
         let mut answers_and_lacks = false;
         while run.cluster.now_us() < 6_000_000 {
             run.cluster.step(&mut run.scratch, &mut run.seen).unwrap();

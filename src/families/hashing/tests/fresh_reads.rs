@@ -5,7 +5,7 @@ use std::sync::Arc;
 use lamplight_check::run::{Finding, Plan, Subject, run};
 use lamplight_hashing::protocol::Algorithm;
 use lamplight_hashing::protocol::store::{
-    Answer, Command, Dynamo, Operation, Options, Place, Reason, Status, key_name,
+    Answer, Command, Operation, Options, Place, Reason, Server, Status, key_name,
 };
 use lamplight_protocol::{ClientId, NodeId};
 use lamplight_scene::scenario::json;
@@ -22,8 +22,8 @@ struct Seen {
     transfers: usize,
 }
 
-impl Watcher<Dynamo> for Seen {
-    fn step(&mut self, _: &Cluster<Dynamo>, step: &Step<'_, Dynamo>) {
+impl Watcher<Server> for Seen {
+    fn step(&mut self, _: &Cluster<Server>, step: &Step<'_, Server>) {
         assert_eq!(step.violation, None);
         match step.happening {
             Happening::Answered { answer: Answer::Versions { siblings }, .. } => {
@@ -38,13 +38,13 @@ impl Watcher<Dynamo> for Seen {
 }
 
 struct Run {
-    cluster: Cluster<Dynamo>,
-    scratch: Scratch<Dynamo>,
+    cluster: Cluster<Server>,
+    scratch: Scratch<Server>,
     seen: Seen,
 }
 
 impl Run {
-    fn new(setup: ClusterSetup<Dynamo>, seed: u64) -> Run {
+    fn new(setup: ClusterSetup<Server>, seed: u64) -> Run {
         setup.validate().unwrap();
         Run {
             cluster: Cluster::new(Arc::new(setup), seed),
@@ -54,7 +54,7 @@ impl Run {
     }
 
     fn of_file(text: &str, seed_offset: u64, is_rule_broken: bool) -> Run {
-        let scenario = json::read::<Dynamo>(text).unwrap();
+        let scenario = json::read::<Server>(text).unwrap();
         let mut setup = (*scenario.setup).clone();
         setup.options.break_rules.former_owner_counts = is_rule_broken;
         Run::new(setup, scenario.seed + seed_offset)
@@ -74,7 +74,7 @@ impl Run {
         self.until(|run| run.cluster.now_us() >= time_us);
     }
 
-    fn act(&mut self, act: InterventionOf<Dynamo>) {
+    fn act(&mut self, act: InterventionOf<Server>) {
         self.cluster.intervene(&act, Doer::Person, &mut self.scratch, &mut self.seen).unwrap();
     }
 
@@ -140,7 +140,7 @@ fn a_weighted_ketama_join_moves_keys_between_other_nodes_without_a_violation() {
 const KEYS: u32 = 8;
 
 /// Six members and one spare node, with N = 3 and R = W = 2.
-fn strict(algorithm: Algorithm, weights: &[u32]) -> ClusterSetup<Dynamo> {
+fn strict(algorithm: Algorithm, weights: &[u32]) -> ClusterSetup<Server> {
     let options = Options {
         algorithm,
         weights: weights.to_vec(),
@@ -151,7 +151,7 @@ fn strict(algorithm: Algorithm, weights: &[u32]) -> ClusterSetup<Dynamo> {
         anti_entropy_interval_us: 0,
         ..Options::default()
     };
-    ClusterSetup { nodes: 7, clients: 3, options, ..ClusterSetup::default() }
+    ClusterSetup { nodes: 7, clients: 3, options: options.into(), ..ClusterSetup::default() }
 }
 
 #[test]
@@ -235,7 +235,7 @@ fn members_of_a_hash_ring_fetch_nothing_when_another_node_joins() {
 /// Saved runs depend on this. The digests are those of release d06d5f3, and each run loses a disk.
 #[test]
 fn fencing_changes_no_run_without_a_membership_change() {
-    let scenario = json::read::<Dynamo>(include_str!("field/strict-quorums-fixed-ring.json")).unwrap();
+    let scenario = json::read::<Server>(include_str!("field/strict-quorums-fixed-ring.json")).unwrap();
     for (seed, released) in
         [(1, 0x199a_0119_c54a_2099), (2, 0x729e_cdc1_ab23_099f), (3, 0xa364_2305_cabf_015c)]
     {
@@ -251,18 +251,18 @@ fn fencing_changes_no_run_without_a_membership_change() {
 /// a write that counts a former replica is reported long before.
 #[test]
 fn check_finds_stale_reads_with_the_rule_broken() {
-    fn broken(setup: &mut ClusterSetup<Dynamo>, algorithm: Algorithm) {
+    fn broken(setup: &mut ClusterSetup<Server>, algorithm: Algorithm) {
         (setup.options.algorithm, setup.options.weights) = (algorithm, Vec::new());
         setup.options.break_rules.former_owner_counts = true;
     }
-    let ring: fn(&mut ClusterSetup<Dynamo>) = |setup| broken(setup, Algorithm::Ring);
-    let modulo: fn(&mut ClusterSetup<Dynamo>) = |setup| broken(setup, Algorithm::Modulo);
+    let ring: fn(&mut ClusterSetup<Server>) = |setup| broken(setup, Algorithm::Ring);
+    let modulo: fn(&mut ClusterSetup<Server>) = |setup| broken(setup, Algorithm::Modulo);
     for (adjust, first_seed, expected) in
         [(ring, 0, "eligible replicas"), (modulo, 13, "acknowledged before it began")]
     {
         let subject = Subject::Protocol { nodes: 5, adjust, broken: None };
         let is_found = |seed: &u64| {
-            let finding = run(&subject, *seed, Plan::of::<Dynamo>()).failure.map(|failure| failure.finding);
+            let finding = run(&subject, *seed, Plan::of::<Server>()).failure.map(|failure| failure.finding);
             matches!(finding, Some(Finding::Disk(why)) if why.contains(expected))
         };
         let seed = (first_seed..first_seed + 400).find(is_found).expect(expected);

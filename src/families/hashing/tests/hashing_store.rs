@@ -4,7 +4,7 @@ use std::collections::BTreeSet;
 use std::sync::Arc;
 
 use lamplight_hashing::protocol::store::{
-    Answer, Command, Dynamo, Entry, Message, Operation, Options, Place, Reason, Siblings, Status, Timer,
+    Answer, Command, Entry, Message, Operation, Options, Place, Reason, Server, Siblings, Status, Timer,
     VersionVector, Violation, key_name,
 };
 use lamplight_protocol::{ClientId, EffectBody, Effects, Input, NodeId, Participant, Setup, Surroundings};
@@ -23,8 +23,8 @@ struct Seen {
     violation: Option<Violation>,
 }
 
-impl Watcher<Dynamo> for Seen {
-    fn step(&mut self, _: &Cluster<Dynamo>, step: &Step<'_, Dynamo>) {
+impl Watcher<Server> for Seen {
+    fn step(&mut self, _: &Cluster<Server>, step: &Step<'_, Server>) {
         self.violation = self.violation.or(step.violation.copied());
         match (step.party, step.happening) {
             (Some(Address::Client(client)), Happening::Answered { answer, .. }) => {
@@ -44,15 +44,15 @@ impl Watcher<Dynamo> for Seen {
 }
 
 struct Run {
-    cluster: Cluster<Dynamo>,
-    scratch: Scratch<Dynamo>,
+    cluster: Cluster<Server>,
+    scratch: Scratch<Server>,
     seen: Seen,
 }
 
 impl Run {
     /// A cluster that has started and is idle.
     fn ready(nodes: u16, options: Options) -> Run {
-        let setup = ClusterSetup { nodes, clients: 16, options, ..ClusterSetup::default() };
+        let setup = ClusterSetup { nodes, clients: 16, options: options.into(), ..ClusterSetup::default() };
         setup.validate().unwrap();
         let cluster = Cluster::new(Arc::new(setup), 1);
         let mut run = Run { cluster, scratch: Scratch::default(), seen: Seen::default() };
@@ -78,7 +78,7 @@ impl Run {
         panic!("it did not happen: {what}");
     }
 
-    fn act(&mut self, act: InterventionOf<Dynamo>) {
+    fn act(&mut self, act: InterventionOf<Server>) {
         self.cluster.intervene(&act, Doer::Person, &mut self.scratch, &mut self.seen).unwrap();
     }
 
@@ -116,7 +116,7 @@ impl Run {
         }
     }
 
-    fn node(&self, node: u16) -> &Dynamo {
+    fn node(&self, node: u16) -> &Server {
         self.cluster.node(NodeId(node)).unwrap()
     }
 
@@ -467,15 +467,15 @@ fn a_tombstone_stays_while_an_owner_is_down_that_may_have_what_was_deleted() {
 #[test]
 fn an_aged_tombstone_is_compared_again_while_it_has_a_hint() {
     let mut run = Run::ready(3, Options { tombstone_grace_us: 1_000_000, ..Options::default() });
-    let options = run.options().clone();
-    let handle = |node: &mut Dynamo, input| {
+    let options = run.options().clone().into();
+    let handle = |node: &mut Server, input| {
         let setup = Setup { id: node.id(), nodes: 3, options: &options };
         let mut random = Stream::new(0, 0);
         let mut effects = Effects::new();
         node.handle(setup, input, &mut Surroundings { now_us: 0, random: random.source() }, &mut effects);
         effects
     };
-    let merkle_root = |node: &Dynamo| {
+    let merkle_root = |node: &Server| {
         let effects = handle(&mut node.clone(), Input::Timer(Timer::AntiEntropy));
         let root = effects.as_slice().iter().find_map(|effect| match &effect.body {
             EffectBody::Send { message: Message::Tree { nodes, .. }, .. } => Some(nodes[0]),

@@ -1,6 +1,6 @@
 //! An independent reading of a run, against which the conformance suite checks each headline.
 
-use lamplight_hashing::protocol::store::{Dynamo, Status};
+use lamplight_hashing::protocol::store::{Server, Status};
 use lamplight_hashing::scene as consistent_hashing;
 use lamplight_protocol::{NodeId, Participant};
 use lamplight_scene::Portray;
@@ -10,19 +10,19 @@ use lamplight_testkit::headlines::{Reading, unless};
 #[derive(Default)]
 pub(crate) struct StoreHeard;
 
-impl Reading<Dynamo> for StoreHeard {
+impl Reading<Server> for StoreHeard {
     const SHOWN_FACTS: &'static [&'static str] = &["keys", "hints", "conflicts", "members"];
 
-    fn hear(_: &mut Self, _: NodeId, _: NodeId, _: &<Dynamo as Participant>::Message) {}
+    fn hear(_: &mut Self, _: NodeId, _: NodeId, _: &<Server as Participant>::Message) {}
 
     fn fault(
-        headline: &<Dynamo as Portray>::Headline,
-        cluster: &Cluster<Dynamo>,
+        headline: &<Server as Portray>::Headline,
+        cluster: &Cluster<Server>,
         _: &Self,
     ) -> Option<&'static str> {
         use consistent_hashing::headline::Headline as H;
         let up = || cluster.nodes().iter().flatten();
-        let changes = |node: &Dynamo| {
+        let changes = |node: &Server| {
             matches!(node.entry().status, Status::Joining | Status::Leaving) || node.entry().refilling
         };
         match headline {
@@ -32,9 +32,9 @@ impl Reading<Dynamo> for StoreHeard {
                 unless(changes(node) && node.data().count() == *keys, "it does not")
             }
             H::Serves { members, .. } | H::Calm { members, .. } => {
-                let counts = |node: &Dynamo| node.ring().members().len() == *members;
+                let counts = |node: &Server| node.ring().members().len() == *members;
                 // Who has a request under way has coordinated at least that one.
-                let is_told = |node: &Dynamo| match headline {
+                let is_told = |node: &Server| match headline {
                     H::Serves { requests, others, .. } => {
                         *others > 0 || requests.iter().any(|(id, count)| *id == node.id() && *count > 0)
                     }

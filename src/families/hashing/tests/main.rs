@@ -26,3 +26,4 @@ mod picture;
 mod ring;
 mod scenarios;
 mod step_rules;
+mod topology;

@@ -1,13 +1,13 @@
 //! What the picture states at a scenario's point.
 
-use lamplight_hashing::protocol::store::Dynamo;
+use lamplight_hashing::protocol::store::Server;
 use lamplight_scene::Lang;
 use lamplight_scene::scenario::Presets;
 use lamplight_testkit::{open, picture_when};
 
 fn picture_at_point(id: &str) -> String {
-    let (_, point) = Dynamo::POINTS.iter().find(|(name, _)| *name == id).unwrap();
-    let mut bench = open::<Dynamo>(id);
+    let (_, point) = Server::POINTS.iter().find(|(name, _)| *name == id).unwrap();
+    let mut bench = open::<Server>(id);
     let condition = bench.condition(point).unwrap();
     let step = bench.until(&condition, 1, 1_000).unwrap();
     bench.seek(step);
@@ -42,7 +42,7 @@ fn a_note_appears_only_in_the_scenario_that_it_describes() {
 
 #[test]
 fn siblings_with_one_coordinator_show_what_each_write_saw() {
-    let mut bench = open::<Dynamo>(
+    let mut bench = open::<Server>(
         "scenario consistent-hashing/replica-down\nclients 5\nset script = []\n\
          at 100ms: c4 put cart eggs\nat 100ms: c5 put cart tea\nat 100ms: c3 put cart jam\n\
          at 100ms: c2 put cart rice\nat 100ms: c1 put cart milk\nwait 200ms",
@@ -56,7 +56,7 @@ fn siblings_with_one_coordinator_show_what_each_write_saw() {
 
 #[test]
 fn keys_that_a_join_moves_are_not_blamed_on_a_crash() {
-    let mut bench = open::<Dynamo>("scenario consistent-hashing/join\nat 2s: crash n2\nwait 100ms");
+    let mut bench = open::<Server>("scenario consistent-hashing/join\nat 2s: crash n2\nwait 100ms");
     let condition = bench.condition("time >= 2s and n2 is down").unwrap();
     let step = bench.until(&condition, 1, 20_000).unwrap();
     bench.seek(step);
@@ -84,7 +84,7 @@ fn a_write_counts_its_responses_toward_the_quorum() {
 
 #[test]
 fn concurrent_writes_are_not_stale_and_a_reached_quorum_stays_visible() {
-    let mut bench = open::<Dynamo>("consistent-hashing/siblings");
+    let mut bench = open::<Server>("consistent-hashing/siblings");
     let condition = bench.condition("c3 was answered").unwrap();
     bench.until(&condition, 1, 1_000).unwrap();
     for (step, text) in [(37, "2 versions"), (47, "n2 wrote cart"), (98, "read complete")] {

@@ -15,7 +15,7 @@ use lamplight_testkit::tours::{Script, place};
 static TOUR: Script = Script { protocols: PROTOCOLS, text: include_str!("../tours/consistent-hashing.lamp") };
 
 fn open() -> Player {
-    let script = "scenario consistent-hashing/fruit\nwait until answers >= 24";
+    let script = "scenario consistent-hashing/fruit\nwait 30ms";
     let mut player = Player::new(registry::run_script(PROTOCOLS, script, None, Lang::En).run.unwrap());
     player.set_beats(Some(Lang::En));
     player
@@ -188,13 +188,67 @@ fn pasted_keys_replace_the_stored_ones_up_to_a_limit() {
 }
 
 #[test]
-fn a_new_run_keeps_the_keys_of_a_crashed_server() {
+fn pasted_server_names_are_hashed_and_shown_up_to_a_limit() {
+    let mut player = open();
+    let use_as_servers = |player: &mut Player, names: &str| {
+        adjust(player, "key", Value::Text(names.to_owned()), false).unwrap();
+        assert!(shown(player).ring.button.is_some());
+        adjust(player, "servers", Value::Number(0), true)
+    };
+    let names = ["db-1.example", "db-2.example", "db-3.example", "db-4.example"];
+    use_as_servers(&mut player, &names.join(", ")).unwrap();
+    let mut placement =
+        Algorithm::Ring.build(&Settings { virtual_nodes: Some(1), ..Settings::default() }).unwrap();
+    placement
+        .set_roster(Roster::new((0..).zip(names).map(|(id, name)| Node::new(id, name))).unwrap())
+        .unwrap();
+    let Shown { ring, panels, headline } = shown(&player);
+    let lists = Vec::from_iter(ring.keys.iter().map(|key| placement.preference_list(key.name.as_bytes(), 1)));
+    let expected = [loads(&lists), vec![0]].concat();
+    assert_eq!((ring.keys.len(), stored(&player), counts(&panels[0])), (24, expected.clone(), expected));
+    assert!(headline.starts_with("db-"), "{headline}");
+    let many = Vec::from_iter((0..21).map(|number| format!("s{number}"))).join(" ");
+    let refusal = use_as_servers(&mut player, &many).unwrap_err();
+    assert!(refusal.starts_with("These are 21 servers, and the limit is 20."), "{refusal}");
+    assert!(use_as_servers(&mut player, "n2 n1").unwrap_err().contains("another server's address"));
+}
+
+#[test]
+fn a_new_run_keeps_the_readers_value_of_a_generated_key() {
+    let mut player = open();
+    adjust(&mut player, "keys", Value::Number(1_000), true).unwrap();
+    let send = |player: &mut Player, command: &str| {
+        let (bench, client) = (player.bench_mut(), lamplight_protocol::ClientId(0));
+        bench.act(Action::Command { client, command: command.to_owned() }, Lang::En).ok().unwrap();
+        bench.record(bench.now_us() + 100_000, u32::MAX).unwrap();
+        bench.seek(bench.recorded());
+    };
+    send(&mut player, "update user:7 mine");
+    adjust(&mut player, "virtual-nodes", Value::Number(50), true).unwrap();
+    send(&mut player, "get user:7");
+    assert_eq!(shown(&player).ring.notes[1].0.text, "get user:7 → mine");
+    assert_eq!(stored(&player).iter().sum::<u32>(), 1_000);
+}
+
+#[test]
+fn a_refused_value_leaves_no_preview() {
+    let mut player = open();
+    let before = shown(&player).panels;
+    adjust(&mut player, "virtual-nodes", Value::Number(2_000), false).unwrap();
+    adjust(&mut player, "virtual-nodes", Value::Number(2_000), true).unwrap_err();
+    assert_eq!(shown(&player).panels, before);
+}
+
+#[test]
+fn a_crashed_server_stays_down_in_a_new_run_and_keeps_its_keys() {
     let mut player = open();
     let crash = Action::Crash { node: NodeId(1), unsynced: lamplight_sim::Unsynced::Torn, unsent: 0 };
     player.bench_mut().act(crash, Lang::En).ok().unwrap();
     assert_eq!(shown(&player).headline, "Every copy is down for 16 of the 24 keys.");
-    adjust(&mut player, "virtual-nodes", Value::Number(2), true).unwrap();
-    assert_eq!(stored(&player).iter().sum::<u32>(), 24);
+    adjust(&mut player, "replicas", Value::Number(3), true).unwrap();
+    let Shown { panels, headline, .. } = shown(&player);
+    assert_eq!(headline, "n2 is down, but its keys have live copies.");
+    assert_eq!(counts(&panels[0]), [24, 24, 24, 0, 0]);
 }
 
 #[test]

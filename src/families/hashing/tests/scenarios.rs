@@ -5,7 +5,7 @@ use std::sync::Arc;
 use lamplight_protocol::sorted::{SortedMap, SortedSet};
 use lamplight_sim::{Address, Cluster, Happening, Recording, Step, Watcher};
 
-use lamplight_hashing::protocol::store::Dynamo;
+use lamplight_hashing::protocol::store::Server;
 use lamplight_hashing::protocol::store::{Answer, Reason, Status, Violation};
 use lamplight_protocol::{ClientId, NodeId};
 use lamplight_scene::scenario::Presets;
@@ -13,22 +13,22 @@ use lamplight_scene::scenario::Presets;
 #[derive(Default)]
 struct Reasons(Vec<(NodeId, Reason)>);
 
-impl Watcher<Dynamo> for Reasons {
-    fn step(&mut self, _: &Cluster<Dynamo>, step: &Step<'_, Dynamo>) {
+impl Watcher<Server> for Reasons {
+    fn step(&mut self, _: &Cluster<Server>, step: &Step<'_, Server>) {
         let Some(node) = step.party.and_then(Address::node) else { return };
         self.0.extend(step.effects.iter().map(|effect| (node, effect.why)));
     }
 }
 
-fn run(name: &str, seed: u64, until_us: u64) -> Recording<Dynamo> {
-    let setup = (Dynamo::preset(name).unwrap().setup)();
+fn run(name: &str, seed: u64, until_us: u64) -> Recording<Server> {
+    let setup = (Server::preset(name).unwrap().setup)();
     setup.validate().unwrap();
     let mut recording = Recording::new(Arc::new(setup), seed);
     recording.record_until(until_us, u32::MAX).unwrap();
     recording
 }
 
-fn reasons(recording: &Recording<Dynamo>) -> Vec<(NodeId, Reason)> {
+fn reasons(recording: &Recording<Server>) -> Vec<(NodeId, Reason)> {
     let mut reasons = Reasons::default();
     recording.run_on(&mut recording.at(0), recording.steps(), &mut reasons);
     reasons.0
@@ -42,7 +42,7 @@ const SEEDS: std::ops::Range<u64> = 0..8;
 
 #[test]
 fn nothing_is_violated_but_where_a_rule_is_broken_on_purpose() {
-    for preset in Dynamo::presets() {
+    for preset in Server::presets() {
         for seed in SEEDS {
             let recording = run(preset.name, seed, 4_000_000);
             let found: Vec<Violation> = recording.violations().map(|(_, violation)| *violation).collect();
@@ -141,8 +141,8 @@ fn a_dense_ring_gives_the_newcomer_a_little_from_everybody() {
 #[derive(Default)]
 struct Answers(Vec<(ClientId, Answer)>);
 
-impl Watcher<Dynamo> for Answers {
-    fn step(&mut self, _: &Cluster<Dynamo>, step: &Step<'_, Dynamo>) {
+impl Watcher<Server> for Answers {
+    fn step(&mut self, _: &Cluster<Server>, step: &Step<'_, Server>) {
         if let (Some(Address::Client(client)), Happening::Answered { answer, .. }) =
             (step.party, step.happening)
         {

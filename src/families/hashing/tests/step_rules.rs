@@ -1,14 +1,14 @@
 //! Each set of step rules reports a step from which one effect was removed.
 
 use lamplight_hashing::protocol::store::{
-    DiskLoss, Dynamo, Message, Operation, Options, Reason, Record, Timer,
+    DiskLoss, Message, Operation, Options, Reason, Record, Server, Timer,
 };
 use lamplight_protocol::NodeId;
 use lamplight_protocol::{Effect, EffectBody};
 use lamplight_sim::{Cluster, ClusterSetup, Intervention, Scratch, Scripted, Workload};
 use lamplight_testkit::step_checkers::{Doctor, Doctored, expect_undecided, finding_without};
 
-type Choice = fn(&Effect<Dynamo>) -> bool;
+type Choice = fn(&Effect<Server>) -> bool;
 
 macro_rules! sends {
     ($message:pat) => {
@@ -43,8 +43,14 @@ fn every_mechanism_notices_a_missing_effect() {
         let act = Intervention::Operation { node: NodeId(4), operation: Operation::Join };
         let script = vec![Scripted { at_us: 100_000, from_leader: false, act }];
         let workload = Some(Workload::default());
-        let setup =
-            ClusterSetup { nodes: 5, clients: 3, options, script, workload, ..ClusterSetup::default() };
+        let setup = ClusterSetup {
+            nodes: 5,
+            clients: 3,
+            options: options.into(),
+            script,
+            workload,
+            ..ClusterSetup::default()
+        };
         let finding = finding_without(setup, is_removed);
         assert!(
             finding.contains(expected) && finding.is_empty() == expected.is_empty(),
@@ -55,7 +61,7 @@ fn every_mechanism_notices_a_missing_effect() {
 
 #[test]
 fn an_overloaded_node_leaves_the_run_undecided() {
-    expect_undecided::<Dynamo>(
+    expect_undecided::<Server>(
         r#"protocol consistent-hashing
         nodes 3
         clients 4
@@ -67,9 +73,10 @@ fn an_overloaded_node_leaves_the_run_undecided() {
 }
 
 /// The run goes on after the model's own findings.
-fn expect_violation(text: &str, options: Options, doctor: Doctor<Dynamo>) {
+fn expect_violation(text: &str, options: Options, doctor: Doctor<Server>) {
     let workload = Some(Workload { keys: 1, think_us_mean: 1_000, ..Workload::default() });
-    let mut setup = ClusterSetup { nodes: 3, clients: 3, options, workload, ..ClusterSetup::default() };
+    let mut setup =
+        ClusterSetup { nodes: 3, clients: 3, options: options.into(), workload, ..ClusterSetup::default() };
     setup.network.loss_ppm = 200_000;
     // Otherwise the clients mostly wait for lost messages, while anti-entropy repairs the replicas.
     setup.client.timeout_us = 20_000;

@@ -13,7 +13,7 @@ use super::log::{Image, Log};
 use super::placement::Placements;
 use crate::protocol::disruption::has_stable_order;
 use crate::protocol::store::{
-    Dynamo, Entry, Message, Options, Place, Reason, Record, Status, Timer, key_name,
+    Entry, Message, Place, Reason, Record, ServerOptions, Status, Store, StoreOptions, Timer, key_name,
 };
 
 /// With fenced quorums, an entry's number rises by this whenever its node enters or leaves the ring.
@@ -25,7 +25,7 @@ const VERSION_SHIFT: u32 = 45;
 
 /// What all processes of a run have in common.
 pub(super) struct Shared {
-    options: Options,
+    options: ServerOptions,
     nodes: u16,
     pub clients: u16,
     pub is_fenced: bool,
@@ -34,8 +34,8 @@ pub(super) struct Shared {
 }
 
 impl Shared {
-    pub(super) fn new(setup: &ClusterSetup<Dynamo>) -> Shared {
-        let options = setup.options.clone();
+    pub(super) fn new<O: StoreOptions>(setup: &ClusterSetup<Store<O>>) -> Shared {
+        let options = setup.options.whole().into_owned();
         let intersect =
             !options.sloppy_quorum && options.read_quorum + options.write_quorum > options.replicas;
         Shared {
@@ -44,7 +44,7 @@ impl Shared {
             // Breaking this rule switches fencing off, to show the stale read that follows.
             is_fenced: intersect && !options.break_rules.former_owner_counts,
             has_stable_order: has_stable_order(options.algorithm, &options.weights, setup.nodes),
-            placements: Placements::default(),
+            placements: Placements::new(setup.nodes),
             options,
         }
     }
@@ -84,11 +84,11 @@ pub(super) struct Facts {
 }
 
 impl Facts {
-    pub(super) fn start(
+    pub(super) fn start<O: StoreOptions>(
         id: NodeId,
         shared: Rc<Shared>,
         disk: &Disk,
-        effects: &[Effect<Dynamo>],
+        effects: &[Effect<Store<O>>],
     ) -> Result<Facts, String> {
         let found = wal::recover::<Record>(&disk.bytes());
         let mut image = Image::of(&found.records, shared.nodes);
@@ -106,7 +106,7 @@ impl Facts {
                 "丢失了磁盘，却没有记下必须以新的写入者标识补齐数据"
             );
         }
-        let is_counted = |effect: &Effect<Dynamo>| {
+        let is_counted = |effect: &Effect<Store<O>>| {
             matches!(effect.body, EffectBody::Append { record: Record::Started { starts, life } }
                 if life == image.life && starts >= image.starts + u64::from(!is_lost))
         };
@@ -127,8 +127,9 @@ impl Facts {
             shared,
         };
         facts.update_roles();
-        for number in (0..facts.options().initial_keys).filter(|_| is_new) {
-            let place = Place::of(&key_name(number));
+        let given = facts.options().initial_data.iter().map(|entry| entry.key.clone());
+        for key in (0..facts.options().initial_keys).map(key_name).chain(given).filter(|_| is_new) {
+            let place = Place::of(&key);
             require!(
                 facts.log.image.keys.contains_key(&place) == facts.owners(&place).contains(id),
                 "is a replica of the initial key {} without having it, or the reverse",
@@ -152,7 +153,7 @@ impl Facts {
         };
     }
 
-    pub(super) fn input(&mut self, input: &Input<Dynamo>) {
+    pub(super) fn input<O: StoreOptions>(&mut self, input: &Input<Store<O>>) {
         self.has_ring_changed = false;
         self.log.touched.clear();
         match input {
@@ -173,7 +174,7 @@ impl Facts {
         }
     }
 
-    pub(super) fn effect(&mut self, effect: &Effect<Dynamo>) -> Verdict {
+    pub(super) fn effect<O: StoreOptions>(&mut self, effect: &Effect<Store<O>>) -> Verdict {
         match (&effect.body, effect.why) {
             (EffectBody::Append { record }, _) => {
                 self.log.append(record, self.id);
@@ -203,7 +204,7 @@ impl Facts {
     }
 
     /// The node's memory must equal its log after every step, the first one included.
-    pub(super) fn compare(&self, node: &Dynamo) -> Verdict {
+    pub(super) fn compare<O: StoreOptions>(&self, node: &Store<O>) -> Verdict {
         let image = &self.log.image;
         require!(self.log.is_syncing_all(), "wrote a record without syncing it", "写入了记录却没有同步");
         require!(
@@ -266,7 +267,7 @@ impl Facts {
         Ok(())
     }
 
-    pub(super) fn options(&self) -> &Options {
+    pub(super) fn options(&self) -> &ServerOptions {
         &self.shared.options
     }
 

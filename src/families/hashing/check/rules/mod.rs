@@ -27,18 +27,18 @@ use lamplight_sim::ClusterSetup;
 
 use self::facts::{Facts, Shared};
 use super::rule_names::{ANTI_ENTROPY, DISK, HANDOFF, MEMBERSHIP, REPLICA, REQUESTS, TRANSFERS};
-use crate::protocol::store::Dynamo;
+use crate::protocol::store::{Store, StoreOptions};
 
 /// A node sheds load at 1,024 requests or 4,096 actions that wait for its disk. The rules do not describe that.
 const BACKLOG_MAX: usize = 1_000;
 
 /// The rules of one mechanism, for one process.
-trait Rules {
-    fn input(&mut self, input: &Input<Dynamo>, facts: &Facts) -> Verdict;
+trait Rules<O: StoreOptions> {
+    fn input(&mut self, input: &Input<Store<O>>, facts: &Facts) -> Verdict;
 
-    fn effect(&mut self, effect: &Effect<Dynamo>, facts: &Facts) -> Verdict;
+    fn effect(&mut self, effect: &Effect<Store<O>>, facts: &Facts) -> Verdict;
 
-    fn finish(&mut self, node: &Dynamo, facts: &Facts) -> Verdict;
+    fn finish(&mut self, node: &Store<O>, facts: &Facts) -> Verdict;
 
     /// How many requests or responses are outstanding.
     fn backlog(&self) -> usize {
@@ -46,14 +46,14 @@ trait Rules {
     }
 }
 
-struct Process {
+struct Process<O: StoreOptions> {
     facts: Facts,
-    rules: [(CheckedRule, Box<dyn Rules>); 6],
+    rules: [(CheckedRule, Box<dyn Rules<O>>); 6],
 }
 
-impl Process {
-    fn new(facts: Facts) -> Process {
-        let rules: [(_, Box<dyn Rules>); 6] = [
+impl<O: StoreOptions> Process<O> {
+    fn new(facts: Facts) -> Self {
+        let rules: [(_, Box<dyn Rules<O>>); 6] = [
             (MEMBERSHIP, Box::<membership::MembershipRules>::default()),
             (REQUESTS, Box::<requests::RequestRules>::default()),
             (REPLICA, Box::<replica::ReplicaRules>::default()),
@@ -66,9 +66,9 @@ impl Process {
 
     fn check(
         &mut self,
-        input: Option<&Input<Dynamo>>,
-        effects: &[Effect<Dynamo>],
-        node: &Dynamo,
+        input: Option<&Input<Store<O>>>,
+        effects: &[Effect<Store<O>>],
+        node: &Store<O>,
     ) -> Result<(), Stop> {
         let Process { facts, rules } = self;
         if let Some(input) = input {
@@ -83,7 +83,7 @@ impl Process {
         rules.iter_mut().try_for_each(|(name, rules)| rules.finish(node, facts).under(*name))
     }
 
-    fn is_overloaded(&self, node: &Dynamo) -> bool {
+    fn is_overloaded(&self, node: &Store<O>) -> bool {
         let syncs = self.facts.log.syncs_outstanding();
         self.rules.iter().any(|(_, rules)| rules.backlog() >= BACKLOG_MAX)
             || syncs >= BACKLOG_MAX
@@ -91,24 +91,24 @@ impl Process {
     }
 }
 
-pub(super) fn checker(setup: &ClusterSetup<Dynamo>) -> Box<dyn StepChecker<Dynamo>> {
-    PerNode::<Dynamo, Process>::sharing(setup, Rc::new(Shared::new(setup)))
+pub(super) fn checker<O: StoreOptions>(setup: &ClusterSetup<Store<O>>) -> Box<dyn StepChecker<Store<O>>> {
+    PerNode::<Store<O>, Process<O>>::sharing(setup, Rc::new(Shared::new(setup)))
 }
 
-impl NodeModel<Dynamo> for Process {
+impl<O: StoreOptions> NodeModel<Store<O>> for Process<O> {
     type Shared = Rc<Shared>;
     const RULE: CheckedRule = DISK;
     const PROPERTY: Option<&'static str> = Some("store rules");
 
     fn start(
-        step: &mut NodeStep<'_, Dynamo>,
+        step: &mut NodeStep<'_, Store<O>>,
         _: Option<Self>,
         shared: &mut Rc<Shared>,
     ) -> Result<Option<Self>, Stop> {
         Ok(Some(Process::new(Facts::start(step.id, shared.clone(), &step.host.disk, step.effects)?)))
     }
 
-    fn step(&mut self, step: &mut NodeStep<'_, Dynamo>, _: &mut Rc<Shared>) -> Result<(), Stop> {
+    fn step(&mut self, step: &mut NodeStep<'_, Store<O>>, _: &mut Rc<Shared>) -> Result<(), Stop> {
         self.facts.now_us = step.clock_us();
         self.check(step.input, step.effects, step.node)?;
         if self.is_overloaded(step.node) {

@@ -12,7 +12,7 @@ use md5::{Digest, Md5};
 use siphasher::sip::SipHasher13;
 
 use crate::protocol::Algorithm;
-use crate::protocol::store::{Options, Place};
+use crate::protocol::store::{Place, ServerOptions};
 
 const MAGLEV_ENTRIES: u64 = 2_039;
 const PROBES: u64 = 21;
@@ -24,8 +24,8 @@ pub(super) fn hash(role: u64, bytes: &[u8]) -> u64 {
     SipHasher13::new_with_keys(role, 0).hash(bytes)
 }
 
-fn name_hash(role: u64, node: NodeId) -> u64 {
-    hash(role, node.to_string().as_bytes())
+fn name_hash(role: u64, node: NodeId, options: &ServerOptions) -> u64 {
+    hash(role, options.topology.name(node).as_bytes())
 }
 
 /// The finalizer of SplitMix64.
@@ -45,11 +45,13 @@ fn md5_words(text: &str) -> [u64; 4] {
 }
 
 /// Each node claims its next free entry whenever its weight has added up to that of the heaviest node.
-fn maglev_entries(members: NodeSet, options: &Options) -> BTreeMap<NodeId, Vec<u64>> {
+fn maglev_entries(members: NodeSet, options: &ServerOptions) -> BTreeMap<NodeId, Vec<u64>> {
     let heaviest = members.iter().map(|node| options.weight(node)).max().map_or(1, u64::from);
     let wishes = |node| {
-        let (offset, skip) =
-            (name_hash(1, node) % MAGLEV_ENTRIES, name_hash(2, node) % (MAGLEV_ENTRIES - 1) + 1);
+        let (offset, skip) = (
+            name_hash(1, node, options) % MAGLEV_ENTRIES,
+            name_hash(2, node, options) % (MAGLEV_ENTRIES - 1) + 1,
+        );
         (node, (0..MAGLEV_ENTRIES).map(move |turn| (offset + turn * skip) % MAGLEV_ENTRIES), Vec::new())
     };
     let mut nodes: Vec<_> = members.iter().map(wishes).collect();
@@ -66,24 +68,29 @@ fn maglev_entries(members: NodeSet, options: &Options) -> BTreeMap<NodeId, Vec<u
     nodes.into_iter().map(|(node, _, entries)| (node, entries)).collect()
 }
 
-fn points(members: NodeSet, options: &Options) -> BTreeMap<NodeId, Vec<u64>> {
+fn points(members: NodeSet, nodes: u16, options: &ServerOptions) -> BTreeMap<NodeId, Vec<u64>> {
     let total = members.iter().map(|node| u64::from(options.weight(node))).sum::<u64>() as f32;
     let servers = f32::from(members.len());
     let of_node = |(index, node): (usize, NodeId)| {
         let weight = options.weight(node);
+        let name = options.topology.name(node);
+        let tokens = options.topology.tokens.iter().skip(node.index()).step_by(nodes.max(1).into());
         let virtual_nodes = |default| {
             let each = if options.virtual_nodes == 0 { default } else { options.virtual_nodes };
-            split_mix(name_hash(1, node), u64::from(weight) * u64::from(each))
+            split_mix(name_hash(1, node, options), u64::from(weight) * u64::from(each))
         };
         let ketama =
-            |digests: f32| (0..digests as u32).flat_map(|at| md5_words(&format!("{node}-{at}"))).collect();
+            |digests: f32| (0..digests as u32).flat_map(|at| md5_words(&format!("{name}-{at}"))).collect();
         let share = weight as f32 / total;
         let points = match options.algorithm {
+            _ if !options.topology.tokens.is_empty() => {
+                tokens.map(|it| options.topology.position(*it)).collect()
+            }
             Algorithm::Ring => virtual_nodes(160),
             Algorithm::MultiProbe => virtual_nodes(1),
             Algorithm::Ketama => ketama((f64::from(share) * 40.0 * f64::from(servers)) as f32),
             Algorithm::KetamaLibmemcached => ketama(share * 160.0 / 4.0 * servers),
-            Algorithm::Rendezvous => vec![name_hash(1, node)],
+            Algorithm::Rendezvous => vec![name_hash(1, node, options)],
             _ => vec![index as u64],
         };
         (node, points)
@@ -96,8 +103,9 @@ fn points(members: NodeSet, options: &Options) -> BTreeMap<NodeId, Vec<u64>> {
     points
 }
 
-fn rank(points: &BTreeMap<NodeId, Vec<u64>>, key: &str, options: &Options) -> Rc<[NodeId]> {
-    let position = hash(0, key.as_bytes());
+fn rank(points: &BTreeMap<NodeId, Vec<u64>>, key: &str, options: &ServerOptions) -> Rc<[NodeId]> {
+    let given = options.topology.token_of(key).map(|token| options.topology.position(token));
+    let position = given.unwrap_or_else(|| hash(0, key.as_bytes()));
     let probes = match options.algorithm {
         Algorithm::MultiProbe => split_mix(position, PROBES),
         Algorithm::Ketama | Algorithm::KetamaLibmemcached => md5_words(key).into_iter().take(1).collect(),
@@ -127,19 +135,26 @@ struct Layout {
     lists: BTreeMap<u64, Rc<[NodeId]>>,
 }
 
-#[derive(Default)]
-pub(super) struct Placements(RefCell<BTreeMap<NodeSet, Layout>>);
+pub(super) struct Placements {
+    nodes: u16,
+    layouts: RefCell<BTreeMap<NodeSet, Layout>>,
+}
 
 impl Placements {
+    pub(super) fn new(nodes: u16) -> Placements {
+        Placements { nodes, layouts: RefCell::default() }
+    }
+
     /// All members, in the key's order of preference.
-    pub(super) fn list(&self, members: NodeSet, place: &Place, options: &Options) -> Rc<[NodeId]> {
-        let mut layouts = self.0.borrow_mut();
+    pub(super) fn list(&self, members: NodeSet, place: &Place, options: &ServerOptions) -> Rc<[NodeId]> {
+        let mut layouts = self.layouts.borrow_mut();
         if layouts.len() > LAYOUTS_MAX {
             layouts.clear();
         }
-        let Layout { points, lists } = layouts
-            .entry(members)
-            .or_insert_with(|| Layout { points: points(members, options), lists: BTreeMap::new() });
+        let Layout { points, lists } = layouts.entry(members).or_insert_with(|| Layout {
+            points: points(members, self.nodes, options),
+            lists: BTreeMap::new(),
+        });
         if lists.len() > LISTS_MAX {
             lists.clear();
         }

@@ -13,7 +13,7 @@ use super::membership::supersedes;
 use super::replica::Intake;
 use super::{Rules, Verdict};
 use crate::protocol::store::message::Item;
-use crate::protocol::store::{Dynamo, Message, Place, Reason, Record, Timer};
+use crate::protocol::store::{Message, Place, Reason, Record, Store, StoreOptions, Timer};
 
 /// The response that a Fetch is due, unless the node is no source or knows of a change that the asker does not.
 fn range_for(from: NodeId, fetch: &Message, facts: &Facts) -> Option<Message> {
@@ -156,8 +156,8 @@ impl TransferRules {
     }
 }
 
-impl Rules for TransferRules {
-    fn input(&mut self, input: &Input<Dynamo>, facts: &Facts) -> Verdict {
+impl<O: StoreOptions> Rules<O> for TransferRules {
+    fn input(&mut self, input: &Input<Store<O>>, facts: &Facts) -> Verdict {
         let progress = &mut self.progress;
         (progress.lacking_before, self.has_ended) = (progress.lacking, false);
         match input {
@@ -184,7 +184,7 @@ impl Rules for TransferRules {
         Ok(())
     }
 
-    fn effect(&mut self, effect: &Effect<Dynamo>, facts: &Facts) -> Verdict {
+    fn effect(&mut self, effect: &Effect<Store<O>>, facts: &Facts) -> Verdict {
         match (&effect.body, effect.why) {
             (EffectBody::SetTimer { timer: Timer::Transfer, .. }, Reason::TransferBegins { .. }) => {
                 self.progress = Progress { roles: facts.roles, ..Progress::default() };
@@ -224,7 +224,7 @@ impl Rules for TransferRules {
         self.intake.effect(effect)
     }
 
-    fn finish(&mut self, node: &Dynamo, facts: &Facts) -> Verdict {
+    fn finish(&mut self, node: &Store<O>, facts: &Facts) -> Verdict {
         self.intake.finish(facts)?;
         self.settle_fetch(facts);
         if let Some((from, _)) = self.ranges.overdue(&facts.log).first() {

@@ -2,9 +2,9 @@
 
 use lamplight_protocol::{ClientId, Commands, NodeId};
 
-use super::{Command, Dynamo, Operation};
+use super::{Command, Operation, Store, StoreOptions};
 
-impl Commands for Dynamo {
+impl<O: StoreOptions> Commands for Store<O> {
     fn random_command(client: ClientId, _nodes: u16, keys: u16, random: &mut dyn rand::Rng) -> Command {
         Command::random(client, keys, random)
     }

@@ -28,7 +28,7 @@ use super::options::Options;
 use super::reason::Reason;
 use super::ring::{Place, Ring};
 use super::storage::Record;
-use super::{Context, Dynamo};
+use super::{Context, Store};
 use crate::protocol::disruption::has_stable_order;
 
 /// A request or transfer number holds the ring version above this bit.
@@ -89,7 +89,7 @@ fn ring_version(epochs: impl Iterator<Item = u64>) -> u64 {
     sum + u64::from(has_changed)
 }
 
-impl Dynamo {
+impl<O> Store<O> {
     /// Recomputes the ring version and the retained keys after a change of membership.
     pub(super) fn update_fence(&mut self, cx: &Context) {
         if !cx.options.fences_quorums() {

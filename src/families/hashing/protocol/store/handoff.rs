@@ -36,7 +36,7 @@ use super::reason::Reason;
 use super::ring::Place;
 use super::storage::{COUNT_MAX, Held, Record, numbered, stored};
 use super::version::{Siblings, Writer};
-use super::{Context, Dynamo, Status};
+use super::{Context, Status, Store};
 
 /// How many times as long as usual a node may take to answer at most.
 const PATIENCE_GROWTH: u64 = 16;
@@ -171,7 +171,7 @@ fn strike_off(owed: &mut SortedMap<NodeId, SharedSet<Place>>, node: NodeId, plac
     }
 }
 
-impl Dynamo {
+impl<O> Store<O> {
     pub(super) fn plan_handoff(&mut self, cx: &mut Context) {
         if !self.handoff.is_planned {
             self.handoff.is_planned = true;

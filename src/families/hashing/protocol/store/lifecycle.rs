@@ -24,6 +24,7 @@
 //! Each of these survives a crash at any point: the decision is on disk, what has arrived is on disk, and the
 //! process that starts next goes on.
 
+use std::marker::PhantomData;
 use std::sync::Arc;
 
 use lamplight_protocol::NodeId;
@@ -36,7 +37,7 @@ use super::options::{Options, Rule};
 use super::reason::Reason;
 use super::ring::{Place, Ring, RingPool};
 use super::storage::{DiskLoss, Persistent, Record};
-use super::{Context, Dynamo};
+use super::{Context, Store};
 
 /// The rings that a node acts by.
 #[derive(Clone, PartialEq, Debug)]
@@ -94,10 +95,10 @@ impl Rings {
     }
 }
 
-impl Dynamo {
-    pub(super) fn with(id: NodeId, found: Persistent, pool: &RingPool, cx: &mut Context) -> Dynamo {
+impl<O> Store<O> {
+    pub(super) fn with(id: NodeId, found: Persistent, pool: &RingPool, cx: &mut Context) -> Store<O> {
         let begins_anew = found.starts > 0 && cx.breaks(Rule::StartsNotCounted);
-        Dynamo {
+        Store {
             id,
             starts: if begins_anew { found.starts } else { found.starts.saturating_add(1) },
             life: found.life,
@@ -122,11 +123,17 @@ impl Dynamo {
             next_peer: id.0,
             last_leaf: 0,
             fresh: Vec::new(),
+            options: PhantomData,
         }
     }
 
     /// Starts with a disk that cannot be trusted: it says so, and knows nothing.
-    pub(super) fn with_a_lost_disk(id: NodeId, loss: DiskLoss, pool: &RingPool, cx: &mut Context) -> Dynamo {
+    pub(super) fn with_a_lost_disk(
+        id: NodeId,
+        loss: DiskLoss,
+        pool: &RingPool,
+        cx: &mut Context,
+    ) -> Store<O> {
         // Numbers of earlier lives may still be under way. It is unlikely that it draws one of those.
         let starts = cx.surroundings.random_between(1 << 16, 1 << 20);
         let life = cx.surroundings.random_between(1, u64::from(u32::MAX)) as u32;
@@ -134,7 +141,7 @@ impl Dynamo {
         membership.set(id, Entry { status: Status::Outside, refilling: true, ..Entry::default() });
         let (data, unfilled) = (Default::default(), Default::default());
         let found = Persistent { starts, life, membership, data, unfilled };
-        let node = Dynamo::with(id, found, pool, cx);
+        let node = Store::with(id, found, pool, cx);
         let why = Reason::DiskLost { loss };
         cx.effects.note(why);
         cx.effects.rewrite(node.persistent().records(id), why);
@@ -365,10 +372,9 @@ impl Dynamo {
             }
             Status::Member if !own.refilling && self.is_ready => {
                 let remaining = self.rings.staying.members().len().saturating_sub(1);
-                let needed = usize::from(cx.options.replicas);
-                if remaining < needed {
-                    let (remaining, needed) = (remaining as u16, needed as u16);
-                    cx.effects.note(Reason::LeaveRefused { remaining, needed });
+                if !cx.options.allows_leave(remaining) {
+                    let needed = cx.options.replicas;
+                    cx.effects.note(Reason::LeaveRefused { remaining: remaining as u16, needed });
                     return;
                 }
                 let why = Reason::Leaves { keys: self.data.len() as u32 };

@@ -3,11 +3,12 @@
 //! DeCandia, Hastorun, Jampani, Kakulapati, Lakshman, Pilchin, Sivasubramanian, Vosshall and Vogels, "Dynamo:
 //! Amazon's Highly Available Key-value Store", SOSP 2007. A bare "§" in these comments is a section of it.
 //!
-//! A [`Dynamo`] is one node. [`Dynamo::handle`](Participant::handle) takes one input to its rule:
+//! A [`Server`] is one node. [`Server::handle`](Participant::handle) takes one input to its rule:
 //!
 //! | file | rule | section |
 //! |---|---|---|
 //! | [`ring`] | which nodes own a key: the preference list | §4.2, §4.3 |
+//! | `topology` | the servers' names and tokens | |
 //! | [`version`] | which version has replaced which; siblings | §4.4 |
 //! | `gate` | a request is passed on to a node of the preference list | §4.5 |
 //! | `coordinator`, `read`, `write` | R and W; nodes that stand in for others; read repair | §4.5, §4.6, §5 |
@@ -26,6 +27,7 @@
 
 mod anti_entropy;
 mod commands;
+mod compat;
 mod coordinator;
 mod deque;
 mod disk;
@@ -43,15 +45,20 @@ mod read;
 pub mod reason;
 mod replica;
 pub mod ring;
+mod server_options;
 mod state;
 pub mod storage;
+mod topology;
 mod transfer;
 pub mod version;
 mod watched;
 mod write;
 
+use std::marker::PhantomData;
 use std::sync::Arc;
 
+#[doc(hidden)]
+pub use compat::StoreOptions;
 pub use coordinator::Request;
 pub use member::{Entry, Membership, Status};
 pub use message::{Answer, Command, Message, Operation, Timer, key_name};
@@ -59,7 +66,13 @@ pub use monitor::{DynamoMonitor, Violation};
 pub use options::{BreakRules, Options, Rule};
 pub use reason::Reason;
 pub use ring::{Place, Ring};
+#[cfg(feature = "scene")]
+pub(crate) use server_options::INITIAL_DATA_MAX;
+pub use server_options::{KeyValue, ServerOptions};
 pub use storage::{DiskLoss, Held, Record};
+#[cfg(feature = "scene")]
+pub(crate) use topology::NAME_CHARS_MAX;
+pub use topology::{KeyToken, Topology};
 pub use version::{Dot, Sessions, Siblings, Version, VersionVector, Writer};
 
 use lamplight_protocol::sorted::{SharedMap, SortedMap, SortedSet};
@@ -70,8 +83,14 @@ use lamplight_protocol::{
 use ring::RingPool;
 
 /// One node of the store.
+pub type Server = Store<ServerOptions>;
+
+/// A [`Server`] that has only the [`Options`] of the first release. It takes the same steps.
+pub type Dynamo = Store<Options>;
+
+/// A [`Server`] or a [`Dynamo`], depending on the type of its options.
 #[derive(Clone, PartialEq, Debug)]
-pub struct Dynamo {
+pub struct Store<O> {
     id: NodeId,
 
     // Durable, or on the way to the disk.
@@ -109,9 +128,11 @@ pub struct Dynamo {
     last_leaf: u16,
     /// The keys that became durable with the latest input.
     fresh: Vec<Place>,
+    options: PhantomData<O>,
 }
 
-/// What a rule needs besides the node's own state.
+/// What a rule needs besides the node's own state. No rule reads the newer options, which only shape the rings and the
+/// first disks.
 type Context<'a, 'r> = lamplight_protocol::Context<'a, 'r, Dynamo>;
 
 impl lamplight_protocol::HasRules for Options {
@@ -122,8 +143,8 @@ impl lamplight_protocol::HasRules for Options {
     }
 }
 
-impl Participant for Dynamo {
-    type Options = Options;
+impl<O: StoreOptions> Participant for Store<O> {
+    type Options = O;
     type Message = Message;
     type Timer = Timer;
     type Record = Record;
@@ -138,61 +159,65 @@ impl Participant for Dynamo {
     const TIMERS: &'static [&'static str] = Timer::NAMES;
     const RULES: &'static [RuleName] = Rule::NAMES;
 
-    fn validate(options: &Options, nodes: u16) -> Result<(), Vec<Invalid>> {
-        options.validate(nodes)
+    fn validate(options: &O, nodes: u16) -> Result<(), Vec<Invalid>> {
+        options.whole().validate(nodes)
     }
 
-    fn break_rule(options: &mut Options, index: u8) {
-        options.break_rules.break_rule(index);
+    fn break_rule(options: &mut O, index: u8) {
+        options.base_mut().break_rules.break_rule(index);
     }
 
-    fn format(setup: Setup<'_, Options>) -> Vec<Record> {
-        storage::format(setup)
+    fn format(setup: Setup<'_, O>) -> Vec<Record> {
+        storage::format_one(setup.id, setup.nodes, &setup.options.whole())
     }
 
-    fn format_all(nodes: u16, options: &Options) -> Vec<Vec<Record>> {
-        storage::format_some(0..nodes, nodes, options)
+    fn format_all(nodes: u16, options: &O) -> Vec<Vec<Record>> {
+        storage::format_some(0..nodes, nodes, &options.whole())
     }
 
     fn start(
-        setup: Setup<'_, Options>,
+        setup: Setup<'_, O>,
         disk: Recovered<Record>,
         surroundings: &mut Surroundings<'_>,
-        effects: &mut Effects<Dynamo>,
-    ) -> Dynamo {
-        Dynamo::start_with(&RingPool::default(), setup, disk, surroundings, effects)
+        effects: &mut Effects<Self>,
+    ) -> Self {
+        let pool = RingPool::new(setup.nodes, &setup.options.whole().topology);
+        effects.lend(|effects| Store::start_with(&pool, base(setup), disk, surroundings, effects))
     }
 
     fn start_beside(
-        peer: &Dynamo,
-        setup: Setup<'_, Options>,
+        peer: &Self,
+        setup: Setup<'_, O>,
         disk: Recovered<Record>,
         surroundings: &mut Surroundings<'_>,
-        effects: &mut Effects<Dynamo>,
-    ) -> Dynamo {
-        Dynamo::start_with(peer.ring().pool(), setup, disk, surroundings, effects)
+        effects: &mut Effects<Self>,
+    ) -> Self {
+        effects
+            .lend(|effects| Store::start_with(peer.ring().pool(), base(setup), disk, surroundings, effects))
     }
 
     fn handle(
         &mut self,
-        setup: Setup<'_, Options>,
-        input: Input<Dynamo>,
+        setup: Setup<'_, O>,
+        input: Input<Self>,
         surroundings: &mut Surroundings<'_>,
-        effects: &mut Effects<Dynamo>,
+        effects: &mut Effects<Self>,
     ) {
-        let mut cx = Context::new(&setup, surroundings, effects, ());
-        self.fresh.clear();
-        self.look_at_the_clock(&cx);
-        match input {
-            Input::Message { from, message } => self.on_message(from, message, &mut cx),
-            Input::Timer(timer) => self.on_timer(timer, &mut cx),
-            Input::Request { client, request, command } => self.on_request(client, request, command, &mut cx),
-            Input::Synced(sync) => self.on_synced(sync, &mut cx),
-            Input::Operation(Operation::Join) => self.on_join_asked(&mut cx),
-            Input::Operation(Operation::Leave) => self.on_leave_asked(&mut cx),
-            Input::Operation(Operation::Remove { node }) => self.on_removal_asked(node, &mut cx),
-        }
-        self.finish(&mut cx);
+        effects.lend(|effects| {
+            let cx = &mut Context::new(&base(setup), surroundings, effects, ());
+            self.fresh.clear();
+            self.look_at_the_clock(cx);
+            match input {
+                Input::Message { from, message } => self.on_message(from, message, cx),
+                Input::Timer(timer) => self.on_timer(timer, cx),
+                Input::Request { client, request, command } => self.on_request(client, request, command, cx),
+                Input::Synced(sync) => self.on_synced(sync, cx),
+                Input::Operation(Operation::Join) => self.on_join_asked(cx),
+                Input::Operation(Operation::Leave) => self.on_leave_asked(cx),
+                Input::Operation(Operation::Remove { node }) => self.on_removal_asked(node, cx),
+            }
+            self.finish(cx);
+        });
     }
 
     fn message_kind(message: &Message) -> u8 {
@@ -211,7 +236,11 @@ impl Participant for Dynamo {
     }
 }
 
-impl Dynamo {
+fn base<O: StoreOptions>(Setup { id, nodes, options }: Setup<'_, O>) -> Setup<'_, Options> {
+    Setup { id, nodes, options: options.base() }
+}
+
+impl<O> Store<O> {
     /// Starts a process that takes its rings from `pool`.
     fn start_with(
         pool: &RingPool,
@@ -219,13 +248,13 @@ impl Dynamo {
         disk: Recovered<Record>,
         surroundings: &mut Surroundings<'_>,
         effects: &mut Effects<Dynamo>,
-    ) -> Dynamo {
+    ) -> Self {
         let mut cx = Context::new(&setup, surroundings, effects, ());
         let tail = disk.tail;
         let fence = fence::Fence::recover(&disk.records, setup.nodes);
         let mut node = match storage::recover(&setup, disk) {
-            Ok(found) => Dynamo { fence, ..Dynamo::with(setup.id, found, pool, &mut cx) },
-            Err(loss) => Dynamo::with_a_lost_disk(setup.id, loss, pool, &mut cx),
+            Ok(found) => Store { fence, ..Store::with(setup.id, found, pool, &mut cx) },
+            Err(loss) => Store::with_a_lost_disk(setup.id, loss, pool, &mut cx),
         };
         if let Tail::Torn { at } = tail {
             // Whoever opened the log for appending has cut it off there.

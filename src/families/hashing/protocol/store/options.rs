@@ -244,6 +244,11 @@ impl Options {
         self.quorums_intersect() && !self.break_rules.former_owner_counts
     }
 
+    /// Whether a node may leave if so many members remain. Every key must still have all its copies.
+    pub(crate) fn allows_leave(&self, remaining: usize) -> bool {
+        remaining >= self.replicas.into()
+    }
+
     /// Whether a node is a member at the start.
     pub fn is_initial_member(&self, node: NodeId) -> bool {
         self.initial_members == 0 || node.0 < self.initial_members

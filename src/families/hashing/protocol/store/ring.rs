@@ -10,7 +10,8 @@ use lamplight_protocol::{NodeId, shared};
 use serde::{Deserialize, Serialize};
 
 use super::options::Options;
-use crate::protocol::{Node, Placement, PlacementError, Roster, key_hash};
+use super::topology::Topology;
+use crate::protocol::{Placement, PlacementError, key_hash};
 
 /// A key and its position on the circle. Keys are kept in the order of their positions, so that a range of the
 /// circle is a range of the map.
@@ -53,15 +54,28 @@ struct Tables {
 /// A ring depends only on its members and the options, so sharing it cannot change a run. All rings of a pool must have the
 /// same options. The pool does not keep a ring alive.
 #[derive(Clone, Default)]
-pub(super) struct RingPool(Rc<RefCell<Vec<Weak<Tables>>>>);
+pub(crate) struct RingPool(Rc<Pool>);
+
+#[derive(Default)]
+struct Pool {
+    topology: Topology,
+    nodes: u16,
+    rings: RefCell<Vec<Weak<Tables>>>,
+}
 
 impl RingPool {
+    pub(crate) fn new(nodes: u16, topology: &Topology) -> RingPool {
+        RingPool(Rc::new(Pool { topology: topology.clone(), nodes, rings: RefCell::default() }))
+    }
+
     /// The ring of these members, by rising number.
-    pub(super) fn ring(&self, members: &[NodeId], options: &Options) -> Ring {
-        let mut known = self.0.borrow_mut();
+    pub(crate) fn ring(&self, members: &[NodeId], options: &Options) -> Ring {
+        let Pool { topology, nodes, rings } = &*self.0;
+        let mut known = rings.borrow_mut();
         let same = known.iter().rev().filter_map(Weak::upgrade).find(|tables| tables.members == members);
         let tables = same.unwrap_or_else(|| {
-            let placement = if members.is_empty() { None } else { build(members, options).ok() };
+            let placement =
+                if members.is_empty() { None } else { topology.place(members, *nodes, options).ok() };
             let tables = Rc::new(Tables { members: members.into(), placement, walks: RefCell::default() });
             known.retain(|tables| tables.strong_count() > 0);
             known.push(Rc::downgrade(&tables));
@@ -90,19 +104,16 @@ impl PartialEq for Ring {
     }
 }
 
-/// The placement of these members.
+/// The placement of these members, without names or tokens.
 ///
 /// # Errors
 /// A limit of the algorithm.
 pub fn build(members: &[NodeId], options: &Options) -> Result<Box<dyn Placement>, PlacementError> {
-    let mut placement = options.algorithm.build(&options.settings())?;
-    let named = |node: &NodeId| Node::new(node.0, node.to_string()).with_weight(options.weight(*node));
-    placement.set_roster(Roster::new(members.iter().map(named))?)?;
-    Ok(placement)
+    Topology::default().place(members, 0, options)
 }
 
 impl Ring {
-    /// The ring of these members, by rising number.
+    /// The ring of these members, by rising number, without names or tokens.
     pub fn new(members: &[NodeId], options: &Options) -> Ring {
         RingPool::default().ring(members, options)
     }

@@ -2,7 +2,7 @@
 
 use lamplight_protocol::NodeId;
 
-use super::Dynamo;
+use super::Store;
 use super::coordinator::{Request, Work};
 use super::member::{Entry, Membership};
 use super::options::Options;
@@ -11,7 +11,7 @@ use super::storage::Held;
 use super::transfer::Transfer;
 use super::version::{Dot, Siblings};
 
-impl Dynamo {
+impl<O> Store<O> {
     /// Who this node is.
     pub fn id(&self) -> NodeId {
         self.id

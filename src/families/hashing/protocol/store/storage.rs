@@ -13,7 +13,8 @@ use serde::{Deserialize, Serialize};
 use super::member::{Entry, Membership};
 use super::message::key_name;
 use super::options::Options;
-use super::ring::{Place, Ring};
+use super::ring::{Place, RingPool};
+use super::server_options::ServerOptions;
 use super::version::{Dot, Sessions, Siblings, Version, VersionVector, Writer};
 
 /// By how much a start is shifted in the numbers that a node counts with: dots, heartbeats, requests. What a
@@ -168,24 +169,30 @@ pub(super) fn stored(place: &Place, held: &Held) -> Record {
 /// What the operator writes before a node's first start: the members, and the keys that the cluster begins
 /// with.
 pub fn format(setup: Setup<'_, Options>) -> Vec<Record> {
-    let id = setup.id.0;
-    format_some(id..id.saturating_add(1), setup.nodes, setup.options).pop().unwrap_or_default()
+    format_one(setup.id, setup.nodes, &setup.options.clone().into())
+}
+
+pub(super) fn format_one(NodeId(id): NodeId, nodes: u16, options: &ServerOptions) -> Vec<Record> {
+    format_some(id..id.saturating_add(1), nodes, options).pop().unwrap_or_default()
 }
 
 /// The results of [`format()`] for these nodes. The ring is built once, and each key is placed once.
-pub(super) fn format_some(ids: Range<u16>, nodes: u16, options: &Options) -> Vec<Vec<Record>> {
-    let membership = Membership::initial(nodes, options);
-    let ring = Ring::new(&membership.nodes_with(Entry::owns), options);
+pub(super) fn format_some(ids: Range<u16>, nodes: u16, options: &ServerOptions) -> Vec<Vec<Record>> {
+    let membership = Membership::of(nodes, |node| options.is_initial_member(node));
+    let ring = RingPool::new(nodes, &options.topology).ring(&membership.nodes_with(Entry::owns), options);
     let (data, unfilled) = (LongMap::new(), SortedMap::new());
     let mut disks = vec![Persistent { starts: 0, life: 0, membership, data, unfilled }; ids.len()];
-    for number in 0..options.initial_keys {
-        let place = Place::of(&key_name(number));
+    let generated = (0..options.initial_keys).map(|number| (key_name(number), "initial".into()));
+    // A given value replaces a generated one, because it comes later.
+    let given = options.initial_data.iter().map(|entry| (entry.key.clone(), entry.value.clone()));
+    for (counter, (key, value)) in (1..).zip(generated.chain(given)) {
+        let place = Place::of(&key);
         let owners = ring.owners(&place, options);
         let Some(first) = owners.first() else { continue };
-        let dot = Dot { writer: Writer { node: *first, life: 0 }, counter: u64::from(number) + 1 };
+        let dot = Dot { writer: Writer { node: *first, life: 0 }, counter };
         let context = VersionVector::default();
         let sessions = Sessions::default();
-        let version = Version { dot, context, value: "initial".into(), is_deleted: false, sessions };
+        let version = Version { dot, context, value, is_deleted: false, sessions };
         let held = Held::read(Siblings::of(version), Vec::new(), true);
         for owner in &owners {
             if let Some(disk) = owner.0.checked_sub(ids.start).and_then(|at| disks.get_mut(usize::from(at))) {

@@ -35,7 +35,7 @@ use super::options::Rule;
 use super::reason::Reason;
 use super::ring::{Place, Ring};
 use super::storage::Record;
-use super::{Context, Dynamo, Status};
+use super::{Context, Status, Store};
 
 /// A transfer under way to this node.
 #[derive(Clone, PartialEq, Debug)]
@@ -83,7 +83,7 @@ impl Transfer {
     }
 }
 
-impl Dynamo {
+impl<O> Store<O> {
     /// Begins a transfer if one is needed and none is under way for this very ring.
     pub(super) fn begin_transfer(&mut self, cx: &mut Context) {
         let own = self.membership.get(self.id);

@@ -2,9 +2,9 @@
 
 use lamplight_protocol::{Lane, Standing, Watched};
 
-use super::{Dynamo, Reason, Status};
+use super::{Reason, Server, Status, Store, StoreOptions};
 
-impl Watched for Dynamo {
+impl<O: StoreOptions> Watched for Store<O> {
     fn lane(&self) -> Lane {
         let own = self.membership.get(self.id);
         let standing = match own.status {
@@ -53,6 +53,6 @@ impl Reason {
     /// Whether a step with this reason is a milestone.
     #[deprecated(note = "use `Watched::is_milestone`")]
     pub fn is_milestone(&self) -> bool {
-        <Dynamo as Watched>::is_milestone(self)
+        <Server as Watched>::is_milestone(self)
     }
 }

@@ -7,8 +7,7 @@ use lamplight_protocol::{NodeId, NodeSet};
 use lamplight_scene::circle::Placed;
 use lamplight_scene::picture::key_ring::{RingRange, Turn};
 
-use crate::protocol::store::Options;
-use crate::protocol::store::ring::build;
+use crate::protocol::store::ServerOptions;
 use crate::protocol::{Circle, Disruption, Placement};
 use crate::scene::circle::has_ranges;
 use crate::scene::findings::{Finding, remembered};
@@ -47,7 +46,7 @@ impl Replicas {
 }
 
 pub(super) struct Assignment {
-    pub options: Options,
+    pub options: ServerOptions,
     pub change: Change,
     /// The placement after the change.
     pub placement: Box<dyn Placement>,
@@ -63,22 +62,33 @@ pub(super) fn turn(position: u64) -> Turn {
     (position >> 32) as Turn
 }
 
+/// `None` if the algorithm has no virtual nodes, or the operator has placed them.
+pub(super) fn virtual_nodes(options: &ServerOptions) -> Option<u32> {
+    options.settings().virtual_nodes.filter(|_| options.topology.tokens.is_empty())
+}
+
 impl Assignment {
     /// `None` if the algorithm cannot place these members, as some cannot with weights.
-    pub(super) fn of(placed: &Placed, options: &Options, change: Change) -> Option<Rc<Assignment>> {
+    pub(super) fn of(
+        placed: &Placed,
+        nodes: u16,
+        options: &ServerOptions,
+        change: Change,
+    ) -> Option<Rc<Assignment>> {
         let mut known = remembered::<Assignments>(placed, Finding::Assignments)?.try_borrow_mut().ok()?;
         let found = known.iter().position(|it| it.change == change && it.options == *options);
         let assignment = match found {
             Some(at) => known.remove(at),
-            None => Rc::new(Assignment::new(placed, options, change)?),
+            None => Rc::new(Assignment::new(placed, nodes, options, change)?),
         };
         known.insert(0, Rc::clone(&assignment));
         known.truncate(REMEMBERED_MAX);
         Some(assignment)
     }
 
-    fn new(placed: &Placed, options: &Options, change: Change) -> Option<Assignment> {
-        let place = |members: NodeSet| build(&Vec::from_iter(members.iter()), options).ok();
+    fn new(placed: &Placed, nodes: u16, options: &ServerOptions, change: Change) -> Option<Assignment> {
+        let place =
+            |members: NodeSet| options.topology.place(&Vec::from_iter(members.iter()), nodes, options).ok();
         let placement = place(change.after)?;
         let earlier = change.node().and_then(|_| place(change.before));
         let list = |placement: &dyn Placement, key: &str| {
@@ -96,6 +106,11 @@ impl Assignment {
         let old_circle = earlier.as_ref().and_then(|it| it.points());
         let ranges = circle.map(|circle| ranges(old_circle.unwrap_or(circle), circle)).unwrap_or_default();
         Some(Assignment { options: options.clone(), change, placement, keys, ranges })
+    }
+
+    /// The virtual nodes, if the algorithm has ranges.
+    pub(super) fn circle(&self) -> Option<&Circle> {
+        self.placement.points().filter(|_| !self.ranges.is_empty())
     }
 
     /// How many copies there are after the change.

@@ -7,17 +7,17 @@ use lamplight_scene::picture::key_ring::{Bar, Bars};
 use lamplight_scene::picture::{Block, Label, Part};
 use lamplight_scene::{Lang, say, word};
 
-use super::assignment::Assignment;
+use super::assignment::{Assignment, virtual_nodes};
 use super::spread::{Focus, Spread};
 use super::{inputs, ring};
 use crate::protocol::Algorithm;
-use crate::protocol::store::Options;
+use crate::protocol::store::ServerOptions;
 use crate::scene::tables::algorithm_text;
 
 /// `compared` has the options of the second panel, and `other` its assignment if that algorithm can place the members.
 pub(super) fn panels(
     spread: &Spread<'_>,
-    compared: Option<&Options>,
+    compared: Option<&ServerOptions>,
     other: Option<&Assignment>,
 ) -> Vec<Block> {
     let moment = spread.moment;
@@ -44,7 +44,11 @@ fn loads(spread: &Spread<'_>, assignment: &Assignment, is_after: bool) -> Vec<u3
     loads
 }
 
-fn panel(spread: &Spread<'_>, options: &Options, contents: Option<(&Assignment, &Vec<NodeSet>)>) -> Bars {
+fn panel(
+    spread: &Spread<'_>,
+    options: &ServerOptions,
+    contents: Option<(&Assignment, &Vec<NodeSet>)>,
+) -> Bars {
     let (moment, members) = (spread.moment, spread.own.change.after);
     let bar = |node: NodeId| Bar { is_member: members.contains(node), ..Bar::default() };
     let mut bars = Vec::from_iter(moment.node_ids().map(bar));
@@ -87,7 +91,7 @@ pub(super) fn name(algorithm: Algorithm, lang: Lang) -> &'static str {
     }
 }
 
-fn title(spread: &Spread<'_>, options: &Options) -> Label {
+fn title(spread: &Spread<'_>, options: &ServerOptions) -> Label {
     let (moment, lang) = (spread.moment, spread.moment.lang);
     let name = match options.algorithm {
         Algorithm::Modulo => {
@@ -97,7 +101,7 @@ fn title(spread: &Spread<'_>, options: &Options) -> Label {
         other => algorithm_text(other, lang).to_owned(),
     };
     let mut forms = vec![name.clone()];
-    let count = options.settings().virtual_nodes.filter(|_| moment.shows("virtual-nodes"));
+    let count = virtual_nodes(options).filter(|_| moment.shows("virtual-nodes"));
     let has_inputs = moment.shows("controls");
     forms.extend(
         count

@@ -6,10 +6,8 @@ use lamplight_scene::moment::Moment;
 use lamplight_scene::picture::{Block, Fill, Label, Lane, Lanes, Tile};
 use lamplight_scene::{Lang, say, word};
 
-use crate::protocol::store::{Dynamo, Held, Place, Ring, Siblings, Version};
+use crate::protocol::store::{Held, Place, Ring, Server, Siblings, Version};
 
-/// The colors before it resemble those of the latest and stale versions.
-const FIRST_SIBLING_COLOR: u16 = 2;
 /// About this many characters fit above a column of the table.
 const HEADER_CHARS_MAX: usize = 6;
 
@@ -23,7 +21,7 @@ pub(super) struct Copies<'a> {
 
 impl<'a> Copies<'a> {
     /// A crashed node's disk is read only if the node is one of `drawn`, because that is slow.
-    pub(super) fn new(moment: &'a Moment<'_, Dynamo>, ring: &Ring, place: &Place, drawn: &[NodeId]) -> Self {
+    pub(super) fn new(moment: &'a Moment<'_, Server>, ring: &Ring, place: &Place, drawn: &[NodeId]) -> Self {
         let held = |id| {
             let node = if drawn.contains(&id) { moment.state(id) } else { moment.cluster.node(id) };
             Some((id, node?.held(place).filter(|held| !held.siblings.is_empty())?))
@@ -49,13 +47,8 @@ impl<'a> Copies<'a> {
         self.on(node).is_some_and(|held| held.siblings.iter().any(|it| self.version_tone(it) == Tone::Bad))
     }
 
-    /// Each sibling has its own color.
     pub(super) fn version_tone(&self, version: &Version) -> Tone {
-        match self.latest.iter().position(|other| other.dot == version.dot) {
-            None => Tone::Bad,
-            Some(_) if self.latest.len() == 1 => Tone::Member,
-            Some(place) => Tone::Owner(FIRST_SIBLING_COLOR + place as u16),
-        }
+        if self.latest.iter().any(|other| other.dot == version.dot) { Tone::Member } else { Tone::Bad }
     }
 
     /// The superseded versions that some node still holds, each once.
@@ -88,7 +81,7 @@ pub(super) fn value(version: &Version, lang: Lang) -> &str {
 }
 
 /// A row for each key, and a column for each node.
-pub(super) fn table(moment: &Moment<'_, Dynamo>, ring: &Ring, keys: &[Place], nodes: &[NodeId]) -> Block {
+pub(super) fn table(moment: &Moment<'_, Server>, ring: &Ring, keys: &[Place], nodes: &[NodeId]) -> Block {
     let lang = moment.lang;
     let row = |place: &Place| {
         let copies = Copies::new(moment, ring, place, nodes);

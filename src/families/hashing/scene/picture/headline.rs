@@ -9,21 +9,21 @@ use lamplight_scene::moment::Moment;
 use lamplight_scene::say;
 use lamplight_scene::telling::listed;
 
-use super::assignment::{Assignment, Replicas};
+use super::assignment::{Assignment, Replicas, virtual_nodes};
 use super::spread::{Focus, Spread};
 use super::walk::Walk;
 use super::{bars, requests, shares};
-use crate::protocol::store::Dynamo;
+use crate::protocol::store::Server;
 use crate::scene::headline;
 
 const MANY_VIRTUAL_NODES: u32 = 50;
 const FEW_KEYS_PER_SERVER: u32 = 100;
 
-pub(super) fn detail(moment: &Moment<'_, Dynamo>) -> String {
+pub(super) fn detail(moment: &Moment<'_, Server>) -> String {
     headline::text(&headline::of(moment.cluster), moment.names())
 }
 
-pub(super) fn not_running(moment: &Moment<'_, Dynamo>) -> Option<(String, Tone)> {
+pub(super) fn not_running(moment: &Moment<'_, Server>) -> Option<(String, Tone)> {
     let cluster = moment.cluster;
     if cluster.steps() < cluster.setup().nodes.into() {
         return Some((say!(moment.lang, "The nodes are starting.", "节点正在启动。"), Tone::Plain));
@@ -56,7 +56,7 @@ fn missing_keys(spread: &Spread<'_>) -> Option<String> {
             "{keys} 个键中有 {lost} 个没有可用副本。"
         ));
     }
-    if let Some(id) = running().find(|node| node.entry().refilling).map(Dynamo::id) {
+    if let Some(id) = running().find(|node| node.entry().refilling).map(Server::id) {
         let id = moment.names().of(id);
         return Some(say!(
             lang,
@@ -106,6 +106,9 @@ fn moves(spread: &Spread<'_>, other: Option<&Assignment>) -> Option<(String, Ton
         (false, _) if own.change.after.contains(node) => {
             say!(lang, "{id} joins, so {count} move.", "{id} 加入，{count}需要迁移。")
         }
+        (false, _) if !spread.running.contains(node) => {
+            say!(lang, "{id} is removed, so {count} move.", "{id} 被移除，{count}需要迁移。")
+        }
         (false, _) => say!(lang, "{id} leaves, so {count} move.", "{id} 离开，{count}需要迁移。"),
         (true, Some(other)) => {
             let [own_name, name] = [&**own, other].map(|it| bars::name(it.options.algorithm, lang));
@@ -143,8 +146,7 @@ fn balance(spread: &Spread<'_>) -> String {
     if own.options.weights.is_empty() {
         let ratio = ratio_text(most as usize, all as usize, own.change.after.len().into());
         // More virtual nodes cannot even out what is only the keys' own randomness.
-        let has_many_ranges =
-            own.options.settings().virtual_nodes.is_some_and(|count| count >= MANY_VIRTUAL_NODES);
+        let has_many_ranges = virtual_nodes(&own.options).is_some_and(|count| count >= MANY_VIRTUAL_NODES);
         let members = u32::from(own.change.after.len());
         if has_many_ranges && all < FEW_KEYS_PER_SERVER * members && 10 * most * members > 11 * all {
             let keys = own.keys.len();

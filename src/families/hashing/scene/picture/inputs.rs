@@ -7,11 +7,12 @@ use lamplight_scene::picture::{Argument, CommandBox, Live};
 use lamplight_scene::{Portray, say, word};
 use lamplight_sim::Intervention;
 
+use super::assignment::virtual_nodes;
 use super::spread::{Spread, typed_words};
 use crate::protocol::Algorithm;
-use crate::protocol::store::{Dynamo, Operation, Place};
+use crate::protocol::store::{Operation, Place, Server};
 use crate::scenario::FRUIT;
-use crate::scene::adjusting::{self, COMPARISON, KEY, KEYS, MANY_KEYS, REPLICAS, VIRTUAL_NODES};
+use crate::scene::adjusting::{self, COMPARISON, KEY, KEYS, MANY_KEYS, REPLICAS, SERVERS, VIRTUAL_NODES};
 use crate::scene::tables::algorithm_text;
 
 /// The first few virtual nodes change the most, so the slider's steps grow.
@@ -31,14 +32,14 @@ pub(super) fn key_box(spread: &Spread<'_>) -> Option<CommandBox> {
     let key = words.first().copied().unwrap_or(offered);
     let is_stored = spread.placed.find(Place::of(&key.into()).position).is_some();
     let (before, after, button) = match is_stored {
-        _ if words.len() > 1 => ("", "", word!(lang, "Use", "使用")),
+        _ if words.len() > 1 => ("", "", word!(lang, "Keys", "作为键")),
         true => ("get ", "", word!(lang, "Get", "读取")),
         false => ("put ", " 1", word!(lang, "Put", "写入")),
     };
     let argument = Argument {
         before: before.to_owned(),
         after: after.to_owned(),
-        label: say!(lang, "A key, or a list of keys", "一个键，或一组键"),
+        label: say!(lang, "A key, or a list of keys or server names", "一个键，或一组键或服务器名称"),
         button: button.to_owned(),
         is_number: false,
     };
@@ -46,6 +47,7 @@ pub(super) fn key_box(spread: &Spread<'_>) -> Option<CommandBox> {
         setting: KEY.to_owned(),
         placeholder: say!(lang, "any key", "键名"),
         is_setting: words.len() > 1,
+        has_text: moment.preview(KEY).is_some(),
     };
     Some(CommandBox {
         suggestion: offered.to_owned(),
@@ -56,11 +58,18 @@ pub(super) fn key_box(spread: &Spread<'_>) -> Option<CommandBox> {
     })
 }
 
+/// The button that takes a list in the key box as the servers' names.
+pub(super) fn server_names(spread: &Spread<'_>) -> Option<Input> {
+    let label = say!(spread.moment.lang, "Use as servers", "用作服务器");
+    let kind = InputKind::Choice { setting: SERVERS.to_owned(), value: 0, is_chosen: false };
+    (typed_words(spread.moment).len() > 1).then_some(Input { label, kind })
+}
+
 /// The button that adds a spare or removes a member, unless that is impossible now.
 pub(super) fn membership(spread: &Spread<'_>, node: NodeId) -> Option<Input> {
     let (moment, members) = (spread.moment, spread.own.change.after);
     let is_member = members.contains(node);
-    let (receiver, prompt) = Dynamo::operations_on(moment.cluster, node, moment.lang).pop()?;
+    let (receiver, prompt) = Server::operations_on(moment.cluster, node, moment.lang).pop()?;
     let name = moment.name(node).text;
     let label = match is_member {
         true => say!(moment.lang, "Remove {name}", "移除 {name}"),
@@ -68,7 +77,8 @@ pub(super) fn membership(spread: &Spread<'_>, node: NodeId) -> Option<Input> {
     };
     let kind = InputKind::Operation { node: receiver, operation: prompt.example };
     // The store refuses a leave after which a key could not have all its copies.
-    let is_needed = members.len() <= moment.options().replicas && spread.running.contains(node);
+    let is_needed = !moment.options().allows_leave(usize::from(members.len()).saturating_sub(1))
+        && spread.running.contains(node);
     (!is_member || !is_needed).then_some(Input { label, kind })
 }
 
@@ -120,7 +130,7 @@ pub(super) fn groups(spread: &Spread<'_>) -> Vec<InputGroup> {
         step("+", word!(lang, "Add a server", "添加一台服务器"), false),
     ];
     let servers = group("servers", word!(lang, "servers", "服务器"), Some(members.len().into()), steps);
-    let slider = options.settings().virtual_nodes.map(|count| {
+    let slider = virtual_nodes(options).map(|count| {
         let mut values = VIRTUAL_NODE_COUNTS.to_vec();
         // The run's own number stays on the slider while that is dragged.
         for own in [count, spread.moment.options().virtual_nodes] {

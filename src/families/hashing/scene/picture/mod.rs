@@ -11,6 +11,7 @@ mod notes;
 mod requests;
 mod ring;
 mod shares;
+mod spacing;
 mod spread;
 mod walk;
 
@@ -20,8 +21,7 @@ use lamplight_scene::moment::Moment;
 use lamplight_scene::picture::{Block, Picture};
 use lamplight_sim::Intervention;
 
-use crate::protocol::store::{Dynamo, Place, key_name};
-use crate::scenario::STAGING_US;
+use crate::protocol::store::{Place, Server, key_name};
 
 /// The most keys that are listed by name.
 const NAMED_KEYS_MAX: usize = 6;
@@ -30,14 +30,12 @@ const HALF_MIN: u16 = 300;
 const CLIENTS_MAX: usize = 4;
 const CLIENT_WIDTH: u16 = 96;
 
-pub(super) fn picture(moment: &Moment<'_, Dynamo>) -> Picture {
+pub(super) fn picture(moment: &Moment<'_, Server>) -> Picture {
     let setup = moment.cluster.setup();
     // Only the setup chooses the picture, so that a reader's command does not replace it.
-    let commands = || setup.script.iter().filter(|line| matches!(line.act, Intervention::Command { .. }));
-    let (has_commands, is_staged) =
-        (commands().next().is_some(), commands().any(|line| line.at_us == STAGING_US));
-    let is_about_one_key = setup.options.initial_keys == 0 || (setup.workload.is_none() && has_commands);
-    if is_staged || !is_about_one_key {
+    let has_commands = setup.script.iter().any(|line| matches!(line.act, Intervention::Command { .. }));
+    let is_about_all_keys = setup.options.initial_keys > 0 && (setup.workload.is_some() || !has_commands);
+    if is_about_all_keys || !setup.options.initial_data.is_empty() {
         return spread::picture(moment);
     }
     let scripted = scripted_keys(moment);
@@ -52,12 +50,12 @@ fn halves(left: Block, right: Block) -> Block {
     Block::wrap(HALF_MIN, vec![left, right]).gaps(12, 4)
 }
 
-fn clients(moment: &Moment<'_, Dynamo>) -> Block {
+fn clients(moment: &Moment<'_, Server>) -> Block {
     Block::column(moment.client_cards(CLIENTS_MAX)).gaps(0, 20).width(CLIENT_WIDTH)
 }
 
 /// The first distinct keys that the run's commands name.
-fn scripted_keys(moment: &Moment<'_, Dynamo>) -> Vec<Arc<str>> {
+fn scripted_keys(moment: &Moment<'_, Server>) -> Vec<Arc<str>> {
     let mut keys = Vec::new();
     for action in moment.actions() {
         if let Intervention::Command { command, .. } = action

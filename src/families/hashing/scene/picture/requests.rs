@@ -7,14 +7,14 @@ use lamplight_scene::{Lang, say, word};
 use lamplight_sim::step::{Body, Event};
 
 use super::walk::Walk;
-use crate::protocol::store::{Answer, Dynamo, Message, Request, Siblings};
+use crate::protocol::store::{Answer, Message, Request, Server, Siblings};
 
 const SLOT_WIDTH: u16 = 84;
 /// A longer value does not fit in the line about a stale read on a phone.
 const NARROW_VALUE_BYTES: usize = 10;
 
 struct Open<'a> {
-    coordinator: &'a Dynamo,
+    coordinator: &'a Server,
     request: &'a Request,
     is_write: bool,
 }

@@ -4,15 +4,14 @@ use lamplight_protocol::{NodeId, NodeSet};
 use lamplight_scene::model::Tone;
 use lamplight_scene::picture::Label;
 use lamplight_scene::picture::key_ring::{KeyRing, KeyState, RingKey, RingServer, RingWalk, Turn};
-use lamplight_scene::say;
+use lamplight_scene::{Lang, say};
 use lamplight_sim::Address;
 
-use super::assignment::turn;
+use super::assignment::{Assignment, turn};
 use super::inputs;
-use super::spread::{Focus, Spread};
+use super::spread::{Focus, Spread, typed_words};
 use crate::protocol::Algorithm;
-use crate::protocol::store::ring::build;
-use crate::protocol::store::{Options, Place};
+use crate::protocol::store::{Options, Place, ServerOptions};
 use crate::scene::circle::{has_ranges, position_of};
 
 /// More servers have only their ranges and bars.
@@ -22,9 +21,34 @@ const NAMED_KEYS_MAX: usize = 60;
 /// The density band shows a sample of more keys than this.
 const DRAWN_KEYS_MAX: usize = 1_500;
 /// With more virtual nodes than this in all, only their ranges are drawn.
-const VIRTUAL_NODES_MAX: usize = 20;
+pub(super) const VIRTUAL_NODES_MAX: usize = 20;
 
-pub(super) fn of(spread: &Spread<'_>) -> KeyRing {
+/// The ranges, the virtual nodes and their tokens, and the walk of one key.
+pub(super) fn with_servers(own: &Assignment, servers: Vec<RingServer>, followed: Option<&str>) -> KeyRing {
+    let points = own.circle().map(|it| it.points()).filter(|it| it.len() <= VIRTUAL_NODES_MAX);
+    let points = points.unwrap_or_default().iter().map(|it| (turn(it.position), it.node));
+    let is_home = |(position, node): &(Turn, NodeId)| {
+        servers.iter().any(|it| (it.position, it.node) == (*position, *node))
+    };
+    let topology = &own.options.topology;
+    let key_token =
+        followed.and_then(|name| topology.token_of(name)).filter(|it| !topology.tokens.contains(it));
+    let tokens = topology
+        .tokens
+        .iter()
+        .chain(&key_token)
+        .map(|token| (turn(topology.position(*token)), token.to_string()));
+    KeyRing {
+        ranges: own.ranges.clone(),
+        virtual_nodes: points.filter(|point| !is_home(point)).collect(),
+        tokens: tokens.filter(|_| topology.tokens.len() <= VIRTUAL_NODES_MAX).collect(),
+        walk: followed.and_then(|name| walk(own, name)),
+        servers,
+        ..KeyRing::default()
+    }
+}
+
+pub(super) fn of_spread(spread: &Spread<'_>) -> KeyRing {
     let (moment, own) = (spread.moment, &spread.own);
     let followed = match spread.focus {
         Focus::Key { name, .. } => Some(name),
@@ -33,43 +57,50 @@ pub(super) fn of(spread: &Spread<'_>) -> KeyRing {
     let list = |name: &str| own.placement.preference_list(name.as_bytes(), own.options.replicas.into());
     let replicas = followed.map(list).unwrap_or_default();
     let nodes = moment.cluster.setup().nodes;
+    let has_list = typed_words(moment).len() > 1;
     let server = |node: NodeId| RingServer {
         node,
         position: home(node, nodes, &own.options),
         is_member: own.change.after.contains(node) || spread.placed.members.now.contains(&node),
         is_replica: replicas.contains(&node),
-        button: moment.shows("controls").then(|| inputs::membership(spread, node)).flatten(),
+        // The button below a list is so close that a slip would remove a server.
+        button: (moment.shows("controls") && !has_list).then(|| inputs::membership(spread, node)).flatten(),
+        status: None,
     };
     let servers: Vec<RingServer> = moment.node_ids().filter(|_| nodes <= SERVERS_MAX).map(server).collect();
-    let points =
-        own.placement.points().filter(|_| !own.ranges.is_empty()).map(|it| it.points()).unwrap_or_default();
-    let others =
-        points.iter().filter(|_| points.len() <= VIRTUAL_NODES_MAX).map(|it| (turn(it.position), it.node));
-    let is_home = |(position, node): &(Turn, NodeId)| {
-        servers.iter().any(|it| (it.position, it.node) == (*position, *node))
-    };
-    let is_modulo = !has_ranges(own.options.algorithm)
-        && moment.shows("buckets")
-        && own.options.algorithm == Algorithm::Modulo;
+    let key_box = moment.shows("controls").then(|| inputs::key_box(spread)).flatten();
+    let is_modulo = moment.shows("buckets") && own.options.algorithm == Algorithm::Modulo;
     let rule = say!(moment.lang, "hash mod {}", "哈希 mod {}", own.change.after.len());
-    let rule = Vec::from_iter(is_modulo.then(|| (rule.into(), Tone::Plain)));
+    let hint = Label::of_forms(vec![
+        say!(moment.lang, "or paste keys or servers", "或粘贴一组键或服务器"),
+        say!(moment.lang, "or paste servers", "或粘贴服务器名"),
+        String::new(),
+    ]);
     KeyRing {
-        ranges: own.ranges.clone(),
-        virtual_nodes: others.filter(|point| !is_home(point)).collect(),
-        servers,
         keys: keys(spread),
-        walk: followed.and_then(|name| walk(spread, name, replicas.len())),
         clients: moment.cluster.clients().iter().map(|client| Address::Client(client.id)).collect(),
-        key_box: moment.shows("controls").then(|| inputs::key_box(spread)).flatten(),
-        notes: followed.map_or(rule, |name| notes(spread, name)),
+        button: key_box.as_ref().and_then(|_| inputs::server_names(spread)),
+        notes: match followed {
+            _ if has_list => Vec::new(),
+            Some(name) => notes(spread, name),
+            None => is_modulo
+                .then(|| (rule.into(), Tone::Plain))
+                .into_iter()
+                .chain(spread.sent.and_then(|name| response(spread, name)))
+                .collect(),
+        },
+        hint,
+        key_box,
+        ..with_servers(own, servers, followed)
     }
 }
 
 /// Where a server is drawn: at its first virtual node. Ketama has no first one, so this picks one that spaces the servers out.
-fn home(node: NodeId, nodes: u16, options: &Options) -> Turn {
+fn home(node: NodeId, nodes: u16, options: &ServerOptions) -> Turn {
     let even = ((2 * u64::from(node.0) + 1) * u64::from(Turn::MAX) / (2 * u64::from(nodes))) as Turn;
-    let alone = Options { virtual_nodes: 1, weights: Vec::new(), ..options.clone() };
-    let placement = has_ranges(options.algorithm).then(|| build(&[node], &alone).ok()).flatten();
+    let alone = Options { virtual_nodes: 1, weights: Vec::new(), ..options.base.clone() };
+    let placement =
+        has_ranges(options.algorithm).then(|| options.topology.place(&[node], nodes, &alone).ok()).flatten();
     let point = placement.as_ref().and_then(|it| it.points()?.successor(u64::from(even) << 32).copied());
     point.map_or(even, |point| turn(point.position))
 }
@@ -95,13 +126,13 @@ fn keys(spread: &Spread<'_>) -> Vec<RingKey> {
 }
 
 /// Dynamo §4.3: the walk skips a virtual node whose server it has met already.
-fn walk(spread: &Spread<'_>, name: &str, replicas: usize) -> Option<RingWalk> {
-    let own = &spread.own;
-    let position = position_of(&Place::of(&name.into()), own.options.algorithm);
+fn walk(own: &Assignment, name: &str) -> Option<RingWalk> {
+    let replicas = usize::from(own.options.replicas.min(own.change.after.len()));
+    let position = position_of(&Place::of(&name.into()), &own.options);
     let from = turn(position);
     let mut walk = RingWalk { name: name.to_owned(), from, to: from, hits: Vec::new(), skips: Vec::new() };
     let mut met = NodeSet::default();
-    for point in own.placement.points().filter(|_| !own.ranges.is_empty())?.walk(position) {
+    for point in own.circle()?.walk(position) {
         if walk.hits.len() == replicas {
             break;
         }
@@ -111,11 +142,19 @@ fn walk(spread: &Spread<'_>, name: &str, replicas: usize) -> Option<RingWalk> {
     Some(walk)
 }
 
-/// The key's hash with what follows from it, and the response to the reader's command.
-fn notes(spread: &Spread<'_>, name: &str) -> Vec<(Label, Tone)> {
-    let (lang, own) = (spread.moment.lang, &spread.own);
-    let position = position_of(&Place::of(&name.into()), own.options.algorithm);
+/// A key's hash, and the position or remainder that follows from it.
+pub(super) fn hash_note(own: &Assignment, name: &str, lang: Lang) -> Label {
+    let topology = &own.options.topology;
+    if let Some(token) = topology.token_of(name) {
+        return say!(lang, "token {token}", "令牌 {token}").into();
+    }
+    let position = position_of(&Place::of(&name.into()), &own.options);
     let result = match own.options.algorithm {
+        _ if !topology.tokens.is_empty() => {
+            // Rounding up keeps a key that is just past a token from seeming to be on it.
+            let tenths = (u128::from(position) * u128::from(topology.range()) * 10).div_ceil(1 << 64);
+            format!(" → {}.{}", tenths / 10, tenths % 10)
+        }
         _ if !own.ranges.is_empty() => format!(" → {}°", (u64::from(turn(position)) * 360) >> 32),
         Algorithm::Modulo => {
             let members = u64::from(own.change.after.len());
@@ -124,17 +163,24 @@ fn notes(spread: &Spread<'_>, name: &str) -> Vec<(Label, Tone)> {
         _ => String::new(),
     };
     let [long, short] = [8, 4].map(|digits| format!("{:0digits$x}…{result}", position >> (64 - 4 * digits)));
-    let hash = Label::of_forms(vec![
+    Label::of_forms(vec![
         say!(lang, "hash {long}", "哈希 {long}"),
         say!(lang, "hash {short}", "哈希 {short}"),
         short,
         result.trim().to_owned(),
-    ]);
+    ])
+}
+
+/// The key's hash, and the response to the reader's command.
+fn notes(spread: &Spread<'_>, name: &str) -> Vec<(Label, Tone)> {
+    let hash = hash_note(&spread.own, name, spread.moment.lang);
     let is_sent = matches!(spread.focus, Focus::Key { is_sent: true, .. });
-    let row = spread.moment.command_row(|_| name.to_owned()).filter(|row| is_sent && !row.stops_load);
-    let response =
-        row.filter(|row| spread.moment.last_command(row.client).is_some_and(|it| **it.key() == *name));
-    let response =
-        response.map(|row| (Label::or(format!("{} {}", row.command, row.response), row.response), row.tone));
-    [(hash, Tone::Plain)].into_iter().chain(response).collect()
+    [(hash, Tone::Plain)].into_iter().chain(response(spread, name).filter(|_| is_sent)).collect()
+}
+
+/// The reader's last command with its response, if it is for this key.
+fn response(spread: &Spread<'_>, name: &str) -> Option<(Label, Tone)> {
+    let row = spread.moment.command_row(|_| name.to_owned()).filter(|row| !row.stops_load)?;
+    let is_for_key = spread.moment.last_command(row.client).is_some_and(|it| **it.key() == *name);
+    is_for_key.then(|| (Label::or(format!("{} {}", row.command, row.response), row.response), row.tone))
 }

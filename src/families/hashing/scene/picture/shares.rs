@@ -7,7 +7,7 @@ use lamplight_scene::picture::{Block, Fill, Lane, Lanes, Pointer, PointerShape, 
 use lamplight_scene::{say, word};
 use lamplight_sim::Address;
 
-use crate::protocol::store::Dynamo;
+use crate::protocol::store::Server;
 
 const COLUMNS: usize = 18;
 
@@ -15,7 +15,7 @@ fn mean(total: usize, members: usize) -> Option<usize> {
     (total + members / 2).checked_div(members).filter(|_| total > 0)
 }
 
-fn even_share(moment: &Moment<'_, Dynamo>, total: usize, members: usize, unit: usize) -> Vec<Pointer> {
+fn even_share(moment: &Moment<'_, Server>, total: usize, members: usize, unit: usize) -> Vec<Pointer> {
     let Some(mean) = mean(total, members) else {
         return Vec::new();
     };
@@ -24,9 +24,9 @@ fn even_share(moment: &Moment<'_, Dynamo>, total: usize, members: usize, unit: u
 }
 
 /// How many requests each of these nodes has coordinated.
-pub(super) fn of_requests(moment: &Moment<'_, Dynamo>, nodes: &[NodeId], members: usize) -> Block {
+pub(super) fn of_requests(moment: &Moment<'_, Server>, nodes: &[NodeId], members: usize) -> Block {
     let lang = moment.lang;
-    let requests = |id| moment.cluster.node(id).map_or(0, Dynamo::coordinated) as usize;
+    let requests = |id| moment.cluster.node(id).map_or(0, Server::coordinated) as usize;
     let total: usize = moment.node_ids().map(requests).sum();
     let unit = moment.node_ids().map(requests).max().unwrap_or(0).div_ceil(COLUMNS).max(1);
     let row = |&id: &NodeId| {

@@ -13,8 +13,7 @@ use lamplight_sim::Intervention;
 
 use super::assignment::{Assignment, Change, Replicas};
 use super::{bars, halves, headline, inputs, ring};
-use crate::protocol::store::{Dynamo, Operation, Options};
-use crate::scenario::STAGING_US;
+use crate::protocol::store::{Operation, Server, ServerOptions};
 use crate::scene::adjusting::{self, COMPARISON, KEY, VIRTUAL_NODES};
 
 /// What the picture answers.
@@ -31,9 +30,11 @@ pub(super) enum Focus<'a> {
 }
 
 pub(super) struct Spread<'a> {
-    pub moment: &'a Moment<'a, Dynamo>,
+    pub moment: &'a Moment<'a, Server>,
     pub placed: &'a Placed,
     pub focus: Focus<'a>,
+    /// The key of the latest action, if that is a command. Its response is shown during a join or leave too.
+    pub sent: Option<&'a str>,
     /// The store's own placement, or the one that the slider previews.
     pub own: Rc<Assignment>,
     /// For each key, the nodes that have it on disk. In a preview, these are its replicas.
@@ -41,7 +42,7 @@ pub(super) struct Spread<'a> {
     pub running: NodeSet,
 }
 
-pub(super) fn picture(moment: &Moment<'_, Dynamo>) -> Picture {
+pub(super) fn picture(moment: &Moment<'_, Server>) -> Picture {
     let lang = moment.lang;
     let nothing = Placed::default();
     let Some(spread) = Spread::of(moment, moment.circle.map_or(&nothing, |circle| &circle.placed)) else {
@@ -50,14 +51,15 @@ pub(super) fn picture(moment: &Moment<'_, Dynamo>) -> Picture {
         return Picture::new(Part::Space.into()).headline(text, tone, headline::detail(moment));
     };
     let compared = moment.shows("comparison").then(|| spread.compared_options());
-    let other =
-        compared.as_ref().and_then(|options| Assignment::of(spread.placed, options, spread.own.change));
+    let other = compared.as_ref().and_then(|options| {
+        Assignment::of(spread.placed, moment.cluster.setup().nodes, options, spread.own.change)
+    });
     let panels = Block::row(bars::panels(&spread, compared.as_ref(), other.as_deref())).gaps(12, 0);
     let mut side = vec![panels];
     if moment.shows("controls") {
         side.push(Block::from(Part::Inputs(inputs::groups(&spread))).with_controls_or(Part::Space.into()));
     }
-    let root = halves(Part::KeyRing(ring::of(&spread)).into(), Block::column(side).gaps(0, 4));
+    let root = halves(Part::KeyRing(ring::of_spread(&spread)).into(), Block::column(side).gaps(0, 4));
     let mut picture = Picture::new(root);
     if moment.shows("moves") || spread.focus == Focus::Change {
         picture = picture
@@ -69,14 +71,18 @@ pub(super) fn picture(moment: &Moment<'_, Dynamo>) -> Picture {
 }
 
 impl<'a> Spread<'a> {
-    fn of(moment: &'a Moment<'a, Dynamo>, placed: &'a Placed) -> Option<Spread<'a>> {
+    fn of(moment: &'a Moment<'a, Server>, placed: &'a Placed) -> Option<Spread<'a>> {
         let mut options = moment.options().clone();
         let initial = moment.node_ids().filter(|node| options.is_initial_member(*node)).collect();
         let members =
             if moment.circle.is_some() { placed.members.then.iter().copied().collect() } else { initial };
         let (mut focus, before) = latest_action(moment, initial, members);
+        let sent = if let Focus::Key { name, .. } = focus { Some(name) } else { None };
         if placed.members.now != placed.members.then && before != members {
             focus = Focus::Change;
+        }
+        if let Some(name) = moment.followed_key() {
+            focus = Focus::Key { name, is_sent: true };
         }
         if let [name] = typed_words(moment)[..] {
             focus = Focus::Key { name, is_sent: false };
@@ -87,23 +93,26 @@ impl<'a> Spread<'a> {
             (options.virtual_nodes, focus) = (*count, Focus::Balance);
         }
         let change = Change { before: if focus == Focus::Change { before } else { members }, after: members };
-        let own = Assignment::of(placed, &options, change)?;
+        let own = Assignment::of(placed, moment.cluster.setup().nodes, &options, change)?;
         let holders = match options == *moment.options() {
             true => holders(moment, placed),
             false => own.keys.iter().map(|key| key.after).collect(),
         };
         let running = moment.node_ids().filter(|node| moment.cluster.node(*node).is_some()).collect();
-        Some(Spread { moment, placed, focus, own, holders, running })
+        Some(Spread { moment, placed, focus, sent, own, holders, running })
     }
 
-    fn compared_options(&self) -> Options {
+    fn compared_options(&self) -> ServerOptions {
         let choices = adjusting::compared_with(self.own.options.algorithm);
         let chosen = match self.moment.preview(COMPARISON) {
             Some(Value::Number(index)) => choices.get(*index as usize),
             _ => None,
         };
         let algorithm = chosen.or(choices.first()).copied().unwrap_or(self.own.options.algorithm);
-        Options { algorithm, virtual_nodes: 0, ..self.own.options.clone() }
+        let mut options = self.own.options.clone();
+        (options.algorithm, options.virtual_nodes) = (algorithm, 0);
+        (options.topology.tokens, options.topology.key_tokens) = Default::default();
+        options
     }
 
     /// Whether every copy that the change creates is on disk, and the members have changed.
@@ -123,37 +132,34 @@ impl<'a> Spread<'a> {
 }
 
 /// What is in the key box, unless that still has its suggestion.
-pub(super) fn typed_words<'a>(moment: &'a Moment<'_, Dynamo>) -> Vec<&'a str> {
-    match moment.preview(KEY) {
-        Some(Value::Text(text)) => adjusting::words(text),
-        _ => Vec::new(),
-    }
+pub(super) fn typed_words<'a>(moment: &'a Moment<'_, Server>) -> Vec<&'a str> {
+    adjusting::words(moment.preview(KEY))
 }
 
 /// What the latest command or membership change is about, and the members before the latest change. An operation that
 /// the store has refused does not lead to its present `members`, and is passed over.
 fn latest_action<'a>(
-    moment: &'a Moment<'_, Dynamo>,
+    moment: &'a Moment<'_, Server>,
     initial: NodeSet,
     members: NodeSet,
 ) -> (Focus<'a>, NodeSet) {
     let mut latest = (Focus::Balance, members);
     let mut expected = initial;
-    for (at_us, action) in moment.past_actions() {
+    for action in moment.past_actions() {
         let before = expected;
         match action {
             Intervention::Operation { node, operation: Operation::Join } => _ = expected.insert(*node),
             Intervention::Operation { operation: Operation::Leave, .. }
-                if expected.len() <= moment.options().replicas => {}
+                if !moment.options().allows_leave(usize::from(expected.len()).saturating_sub(1)) => {}
             Intervention::Operation { node, operation: Operation::Leave }
             | Intervention::Operation { operation: Operation::Remove { node }, .. } => expected.remove(*node),
-            Intervention::Command { command, .. } if at_us != STAGING_US => {
+            Intervention::Command { command, .. } => {
                 latest.0 = Focus::Key { name: command.key(), is_sent: true };
             }
             Intervention::Crash { .. } if latest.0 == Focus::Change => latest.0 = Focus::Balance,
             _ => {}
         }
-        if before != expected && expected == members && at_us != STAGING_US {
+        if before != expected && expected == members {
             latest = (Focus::Change, before);
         }
     }
@@ -161,7 +167,7 @@ fn latest_action<'a>(
 }
 
 /// Each node's keys are sorted by position, so one pass finds them all.
-fn holders(moment: &Moment<'_, Dynamo>, placed: &Placed) -> Vec<NodeSet> {
+fn holders(moment: &Moment<'_, Server>, placed: &Placed) -> Vec<NodeSet> {
     let mut holders = vec![NodeSet::default(); placed.keys.len()];
     let position = |index: &u32| placed.keys.get(*index as usize).map(|key| key.position);
     for (id, node) in moment.node_ids().filter_map(|id| Some((id, moment.state(id)?))) {

@@ -1,29 +1,43 @@
-//! One key's walk to its replicas. Nodes are spaced evenly, in the order in which the walk first meets them.
+//! One key's walk to its replicas, and the versions that each server has of it.
 
-use lamplight_protocol::NodeId;
+use lamplight_protocol::{NodeId, NodeSet};
+use lamplight_scene::circle::Placed;
 use lamplight_scene::lang::plural;
 use lamplight_scene::model::Tone;
 use lamplight_scene::moment::Moment;
-use lamplight_scene::picture::{Block, Fill, Label, Picture, Ring, RingArc, RingStop, Symbol, Tile};
+use lamplight_scene::picture::key_ring::{KeyRing, RingServer, ServerStatus, Turn};
+use lamplight_scene::picture::{Block, Fill, Glyph, Label, Part, Picture, Symbol, Text, Tile};
 use lamplight_scene::{say, word};
-use lamplight_sim::Address;
+use lamplight_sim::Intervention;
 
+use super::assignment::{Assignment, Change, turn};
 use super::copies::{self, Copies, value};
-use super::{CLIENTS_MAX, clients, halves, headline, requests, shares};
-use crate::protocol::store::{Dynamo, Place, Version};
+use super::{CLIENTS_MAX, clients, halves, headline, requests, ring, shares, spacing};
+use crate::protocol::store::{Place, Server, Version};
+use crate::scene::circle::position_of;
 
 const STOPS_MAX: usize = 7;
 
-/// Follows the first of `keys`, and lists the others.
-pub(super) fn picture(moment: &Moment<'_, Dynamo>, keys: &[Place]) -> Picture {
+/// Follows the script's choice, or else the key of the latest command, or else the first of `keys`. It lists them all.
+pub(super) fn picture(moment: &Moment<'_, Server>, keys: &[Place]) -> Picture {
     let cluster = moment.cluster;
     let options = moment.options();
     let lang = moment.lang;
-    let Some(place) = keys.first() else { return Picture::new(Block::column(Vec::new())) };
+    let Some(first) = keys.first() else { return Picture::new(Block::column(Vec::new())) };
+    let latest_key = || {
+        moment.past_actions().rev().find_map(|action| match action {
+            Intervention::Command { command, .. } => Some(command.key().clone()),
+            _ => None,
+        })
+    };
+    let followed = moment.followed_key().map(Into::into).or_else(latest_key);
+    let place = &followed.map_or_else(|| first.clone(), |key| Place::of(&key));
+    // The servers keep their places when the key changes, unless some of them are left out.
+    let first = if usize::from(cluster.setup().nodes) > STOPS_MAX { place } else { first };
     let latest = cluster.nodes().iter().flatten().max_by_key(|node| node.membership().era());
-    let ring = latest.map_or(cluster.monitor().ring(), Dynamo::ring);
+    let ring = latest.map_or(cluster.monitor().ring(), Server::ring);
     let members = ring.members();
-    let mut order = ring.walk(place, STOPS_MAX.min(members.len()));
+    let mut order = ring.walk(first, STOPS_MAX.min(members.len()));
     order.extend(moment.node_ids().filter(|node| !members.contains(node)));
     order.truncate(STOPS_MAX);
     let copies = Copies::new(moment, ring, place, &order);
@@ -38,34 +52,50 @@ pub(super) fn picture(moment: &Moment<'_, Dynamo>, keys: &[Place]) -> Picture {
     } else {
         ("versions", walk.versions())
     };
+    let nothing = Placed::default();
+    let placed = moment.circle.map_or(&nothing, |circle| &circle.placed);
+    let assign = |nodes: NodeSet| {
+        Assignment::of(placed, cluster.setup().nodes, options, Change { before: nodes, after: nodes })
+    };
+    let own = assign(members.iter().copied().collect());
+    let servers = walk.servers(first, assign(moment.node_ids().collect()).as_deref());
+    let hash = own.as_ref().map(|own| ring::hash_note(own, &place.key, lang)).unwrap_or_default();
+    let hash = Label::or(say!(lang, "“{}”: {}", "“{}”：{}", place.key, hash.text), hash.text);
+    let ring = match &own {
+        Some(own) => ring::with_servers(own, servers, Some(&place.key)),
+        None => KeyRing { servers, ..KeyRing::default() },
+    };
     let side = vec![
         moment.part("quorums", walk.rules()),
         moment.part("responses", requests::tally(&walk)),
         moment.part(name, details.aside()),
     ];
-    let side = Block::column(side).gaps(12, 8).weight(4);
-    let ring = walk.ring().block().weight(5);
-    let wide = Block::row(vec![clients(moment), ring.clone(), side.clone()]).gaps(24, 4);
+    let with_hash = [vec![moment.part("hash", Text::new(hash).block())], side.clone()].concat();
+    let narrow = if moment.is_chosen("hash") { with_hash.clone() } else { side };
+    let [side, narrow] = [with_hash, narrow].map(|blocks| Block::column(blocks).gaps(12, 8).weight(4));
+    let has_marks = ring.virtual_nodes.is_empty() && ring.ranges.len() > ring.servers.len();
+    let ring = Block::from(Part::KeyRing(ring)).weight(5);
+    let wide = Block::row(vec![clients(moment), ring.clone(), side]).gaps(24, 4);
     let cards = Block::row(moment.client_cards(CLIENTS_MAX)).gaps(8, 0).secondary();
-    let root = Block::either(wide, halves(ring, Block::column(vec![cards, side]).gaps(0, 6)));
+    let root = Block::either(wide, halves(ring, Block::column(vec![cards, narrow]).gaps(0, 6)));
     let (text, tone) = headline::of_walk(&walk);
-    let picture = Picture::new(root)
+    let mut picture = Picture::new(root)
         .headline(text, tone, headline::freshness(&walk))
-        .explain(
-            Symbol::Arrow { tone: Tone::Member, dashed: false },
-            word!(lang, "replica order", "副本顺序"),
-        )
         .explain(Symbol::Tile(Fill::Filled, Tone::Member), word!(lang, "latest", "最新"))
-        .explain(Symbol::Tile(Fill::Filled, Tone::Owner(0)), word!(lang, "siblings", "并发版本"))
         .explain(Symbol::Tile(Fill::Filled, Tone::Bad), word!(lang, "stale", "过时"));
-    if !options.sloppy_quorum || walk.shows_load {
-        return picture;
+    if options.sloppy_quorum {
+        picture = picture.explain(Symbol::Tile(Fill::Filled, Tone::Contender), word!(lang, "hint", "待移交"));
     }
-    picture.explain(Symbol::Arrow { tone: Tone::Contender, dashed: true }, word!(lang, "hint", "待移交"))
+    if has_marks {
+        let meaning = word!(lang, "replica's virtual node", "副本的虚拟节点");
+        picture = picture.explain(Symbol::Glyph(Glyph::Dot, Tone::Plain), meaning);
+    }
+    picture.command_row = moment.command_row(|_| format!("get {}", place.key));
+    picture
 }
 
 pub(super) struct Walk<'a> {
-    pub moment: &'a Moment<'a, Dynamo>,
+    pub moment: &'a Moment<'a, Server>,
     pub place: &'a Place,
     pub members: &'a [NodeId],
     /// The nodes that are drawn.
@@ -75,37 +105,35 @@ pub(super) struct Walk<'a> {
 }
 
 impl Walk<'_> {
-    /// The key is at the top, between two nodes, which leaves the longest paths for messages.
-    fn position(&self, node: NodeId) -> Option<u16> {
-        let place = self.order.iter().position(|other| *other == node)?;
-        Some(((2 * place + 1) * (1 << 15) / self.order.len()) as u16)
-    }
-
-    fn ring(&self) -> Ring {
-        let lang = self.moment.lang;
-        let key = RingStop {
-            position: 0,
-            address: None,
-            name: self.place.key.to_string().into(),
-            tone: Tone::Plain,
-            caption: word!(lang, "key", "键").into(),
-            tiles: Vec::new(),
+    /// Each server is drawn at one of its virtual nodes, so that they are in the order of the walk from `first`. If there
+    /// are few, that is the one which the walk meets. `all` places the spares too.
+    fn servers(&self, first: &Place, all: Option<&Assignment>) -> Vec<RingServer> {
+        let circle = all.and_then(Assignment::circle);
+        let start = circle.map_or(0, |_| position_of(first, self.moment.options()));
+        let own = |node: &NodeId| {
+            let points = circle.into_iter().flat_map(|it| it.walk(start)).filter(|it| it.node == *node);
+            Vec::from_iter(points.map(|point| turn(point.position).wrapping_sub(turn(start))))
         };
-        let mut stops = vec![key];
-        stops.extend(self.order.iter().filter_map(|node| self.stop(*node)));
-        let to = self.copies.replicas.iter().filter_map(|node| self.position(*node)).max().unwrap_or(0);
-        let mut arcs = vec![RingArc { from: 0, to, tone: Tone::Member, arrow: false, dashed: false }];
-        let first = self.order.first().and_then(|node| self.position(*node)).unwrap_or(0);
-        arcs.push(RingArc { from: 0, to: first / 3 * 2, tone: Tone::Member, arrow: true, dashed: false });
-        arcs.extend(self.copies.hints().filter_map(|(fallback, replica)| {
-            let from = self.position(fallback)?;
-            let to = self.position(replica)?;
-            Some(RingArc { from, to, tone: Tone::Contender, arrow: true, dashed: true })
-        }));
-        Ring { arcs, stops, center: Vec::new() }
+        let candidates = Vec::from_iter(self.order.iter().map(own));
+        let has_many = circle.is_some_and(|it| it.points().len() > ring::VIRTUAL_NODES_MAX);
+        let spaced = has_many.then(|| spacing::widest(&candidates)).flatten().unwrap_or_default();
+        let gap = Turn::MAX / self.order.len().max(1) as Turn;
+        let server = |(index, &node): (usize, &NodeId)| {
+            let chosen = spaced.get(index).or_else(|| candidates.get(index)?.first());
+            let offset = chosen.copied().unwrap_or(index as Turn * gap + gap / 2);
+            RingServer {
+                node,
+                position: turn(start).wrapping_add(offset),
+                is_member: self.members.contains(&node),
+                is_replica: self.copies.replicas.contains(&node),
+                button: None,
+                status: Some(self.status(node)),
+            }
+        };
+        self.order.iter().enumerate().map(server).collect()
     }
 
-    fn stop(&self, node: NodeId) -> Option<RingStop> {
+    fn status(&self, node: NodeId) -> ServerStatus {
         let copies = &self.copies;
         let lang = self.moment.lang;
         let held = copies.on(node);
@@ -129,7 +157,7 @@ impl Walk<'_> {
                 ),
                 Tone::Bad,
             ),
-            (Some(rank), _) => (say!(lang, "replica {rank}", "副本 {rank}").into(), Tone::Member),
+            (Some(rank), _) => (say!(lang, "replica {rank}", "副本 {rank}").into(), Tone::Plain),
             (None, Some(replica)) => (
                 self.moment.label(|names| {
                     let replica = names.of(*replica);
@@ -168,9 +196,7 @@ impl Walk<'_> {
             let text = say!(lang, "{requests} request{}", "{requests} 个请求{:.0}", plural(requests));
             tiles.push(Tile::new(text, Fill::Bare, tone));
         }
-        let address = Some(Address::Node(node));
-        let name = Label::of_address(node);
-        Some(RingStop { position: self.position(node)?, address, name, tone, caption, tiles })
+        ServerStatus { caption, tone, tiles }
     }
 
     /// A workload's values are random numbers that only seem to have an order, so they are named by their age.
@@ -188,6 +214,6 @@ impl Walk<'_> {
     }
 
     pub(super) fn requests(&self, node: NodeId) -> u64 {
-        self.moment.cluster.node(node).map_or(0, Dynamo::coordinated)
+        self.moment.cluster.node(node).map_or(0, Server::coordinated)
     }
 }

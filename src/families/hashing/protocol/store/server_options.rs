@@ -1,0 +1,133 @@
+//! The options of a [`Server`](super::Server). The released [`Options`] is exhaustive, so newer options are added here.
+
+use std::borrow::Cow;
+use std::ops::{Deref, DerefMut};
+use std::sync::Arc;
+
+use lamplight_protocol::key_value::TEXT_BYTES_MAX;
+use lamplight_protocol::{Invalid, NodeId, Problem};
+use serde::{Deserialize, Serialize};
+
+use super::compat::{FlatOptions, StoreOptions};
+use super::options::Options;
+use super::topology::{Topology, repeated_key};
+
+/// The most keys in [`ServerOptions::initial_data`]. Each is a part of a run's link.
+pub(crate) const INITIAL_DATA_MAX: usize = 200;
+
+/// Options for the Dynamo-style store. All nodes use the same values.
+#[derive(Clone, PartialEq, Eq, Debug, Default, Serialize)]
+#[cfg_attr(feature = "schema", derive(schemars::JsonSchema), schemars(rename = "StoreOptions"))]
+#[serde(default, deny_unknown_fields)]
+#[non_exhaustive]
+pub struct ServerOptions {
+    /// The options that [`Dynamo`](super::Dynamo) has too.
+    #[serde(flatten)]
+    pub base: Options,
+    /// The servers' names and tokens.
+    #[serde(flatten)]
+    pub topology: Topology,
+    /// Nodes that wait for a `join` operation, although `initial_members` includes them.
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    pub spares: Vec<NodeId>,
+    /// Keys that the store starts with, in addition to `initial_keys`.
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    #[cfg_attr(feature = "schema", schemars(length(max = INITIAL_DATA_MAX)))]
+    pub initial_data: Vec<KeyValue>,
+}
+
+/// A key with its value.
+#[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
+#[cfg_attr(feature = "schema", derive(schemars::JsonSchema), schemars(inline))]
+#[serde(deny_unknown_fields)]
+pub struct KeyValue {
+    /// The key.
+    pub key: Arc<str>,
+    /// Its value.
+    pub value: Arc<str>,
+}
+
+impl<'de> Deserialize<'de> for ServerOptions {
+    fn deserialize<D: serde::Deserializer<'de>>(deserializer: D) -> Result<Self, D::Error> {
+        FlatOptions::deserialize(deserializer).map(Self::from)
+    }
+}
+
+impl From<Options> for ServerOptions {
+    fn from(base: Options) -> Self {
+        ServerOptions { base, ..ServerOptions::default() }
+    }
+}
+
+impl Deref for ServerOptions {
+    type Target = Options;
+
+    fn deref(&self) -> &Options {
+        &self.base
+    }
+}
+
+impl DerefMut for ServerOptions {
+    fn deref_mut(&mut self) -> &mut Options {
+        &mut self.base
+    }
+}
+
+impl StoreOptions for ServerOptions {
+    fn base(&self) -> &Options {
+        &self.base
+    }
+
+    fn base_mut(&mut self) -> &mut Options {
+        &mut self.base
+    }
+
+    fn whole(&self) -> Cow<'_, ServerOptions> {
+        Cow::Borrowed(self)
+    }
+}
+
+impl ServerOptions {
+    /// Whether a node is a member at the start.
+    pub fn is_initial_member(&self, node: NodeId) -> bool {
+        self.base.is_initial_member(node) && !self.spares.contains(&node)
+    }
+
+    /// Whether a cluster of `nodes` can be run with these options.
+    ///
+    /// # Errors
+    /// All that is wrong, one line for each option.
+    pub fn validate(&self, nodes: u16) -> Result<(), Vec<Invalid>> {
+        let mut wrong = self.base.validate(nodes).err().unwrap_or_default();
+        wrong.extend(self.topology.problems(nodes, self));
+        wrong.extend(self.spare_problem(nodes).map(|problem| Invalid::new("spares", problem)));
+        wrong.extend(self.data_problem().map(|problem| Invalid::new("initial_data", problem)));
+        if wrong.is_empty() { Ok(()) } else { Err(wrong) }
+    }
+
+    fn spare_problem(&self, nodes: u16) -> Option<Problem> {
+        if self.spares.len() > nodes.into() {
+            return Some(Problem::MoreThanNodes);
+        }
+        if let Some(node) = self.spares.iter().find(|node| node.0 >= nodes) {
+            return Some(Problem::NoSuchNode { node: node.0, nodes });
+        }
+        let has_no_member = (0..nodes).all(|node| !self.is_initial_member(NodeId(node)));
+        (has_no_member && !self.spares.is_empty())
+            .then(|| Problem::custom("must leave at least one member", "必须至少留下一个成员"))
+    }
+
+    fn data_problem(&self) -> Option<Problem> {
+        let count = self.initial_data.len();
+        if count > INITIAL_DATA_MAX {
+            return Some(Problem::TooMany { count, most: INITIAL_DATA_MAX });
+        }
+        if self.initial_data.iter().any(|it| it.key.len().max(it.value.len()) > TEXT_BYTES_MAX) {
+            return Some(Problem::custom(
+                &format!("has a key or value of more than {TEXT_BYTES_MAX} bytes"),
+                &format!("中有超过 {TEXT_BYTES_MAX} 字节的键或值"),
+            ));
+        }
+        repeated_key(self.initial_data.iter().map(|entry| &entry.key))
+    }
+}
