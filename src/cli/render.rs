@@ -30,6 +30,9 @@ pub(super) struct RenderArgs {
     /// Least height of the animation's stage in pixels
     #[arg(long, value_name = "N", requires = "animate", value_parser = values::number::<u16>, allow_negative_numbers = true)]
     height: Option<u16>,
+    /// Length of the animation [default: about 20 with `say` stops]
+    #[arg(long, value_name = "N", requires = "animate", value_parser = values::number::<u16>, allow_negative_numbers = true)]
+    seconds: Option<u16>,
     /// Make the colors follow the light or dark theme of the page that shows the image
     #[arg(long)]
     poster: bool,
@@ -78,7 +81,8 @@ pub(super) fn run(args: &RenderArgs, output: &mut dyn Write) -> Result<Ending, C
             steps,
             lang,
         };
-        report.animate(bench.as_mut(), &request).map_err(CliError::Input)?.svg
+        let length = args.seconds.map_or(animation::Length::Brief, animation::Length::Seconds);
+        report.animate(bench.as_mut(), &request, length).map_err(CliError::Input)?.svg
     } else if args.poster {
         poster::in_both_themes(&svg::render_poster(&*bench, lang))
     } else {

@@ -32,6 +32,8 @@ export interface Desired {
   controls: string;
   views: string[];
   drawing: string;
+  /** That of the whole figure, in CSS pixels. */
+  height?: string;
   theme: string;
   loading: string;
   poster?: string;
@@ -105,7 +107,7 @@ export function readDesired({ attribute, file, fetched, program, lang, warn }: M
     warn(`${name}="${value}" is not one of ${words.join(", ")}. Using ${fallback}.`);
     return fallback;
   };
-  const integer = (name: "seed" | "nodes") => {
+  const integer = (name: "seed" | "nodes" | "height") => {
     const [value, { min, max }] = [text(name), DEFINITIONS[name]];
     const isValid = !value || (/^\d{1,20}$/.test(value) && BigInt(value) >= BigInt(min) && BigInt(value) <= BigInt(max));
     return isValid ? value : ignore(name, `an integer from ${min} to ${max}`);
@@ -173,6 +175,7 @@ export function readDesired({ attribute, file, fetched, program, lang, warn }: M
     controls: word("controls"),
     views,
     drawing: word("drawing"),
+    height: integer("height"),
     theme: word("theme"),
     loading: word("loading"),
     poster: text("poster"),

@@ -34,6 +34,7 @@ export interface PlacedInput {
 
 export type InputKind =
   | { operation: { node: number; operation: string } }
+  | { power: { nodes: number[]; restarts: boolean } }
   | { choice: { setting: string; value: number; is_chosen: boolean } }
   | { slider: { setting: string; values: number[]; index: number } }
   | { list: { setting: string; entries: string[]; index: number } };

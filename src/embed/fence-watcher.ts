@@ -1,9 +1,7 @@
 // Watches a page for code blocks in the language `lamplight`. fences.ts, which turns them into figures, loads with the first one.
 
+import { FENCE_SELECTOR as FENCE } from "./fence-marks.ts";
 import { retryImport } from "./retry-import.js";
-
-/** How CommonMark, Sphinx, PyMdown's custom fences, reveal.js and Shiki mark a block's language. */
-const FENCE = ".language-lamplight, .highlight-lamplight, pre.lamplight, pre > code.lamplight, pre[data-language=lamplight]";
 
 export function watchFences(): void {
   let fences: typeof import("./fences.ts") | undefined;

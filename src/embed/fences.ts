@@ -28,7 +28,9 @@ function codeOf(node: Node): string {
 
 function createFigure(script: string, block: HTMLElement): HTMLElement {
   const figure = Object.assign(document.createElement("lamplight-cluster"), { scenarioFile: script });
-  for (const [name, value] of PREPARED?.fences.get(textKey(script)) ?? []) figure.setAttribute(name, value);
+  const attributes = PREPARED?.fences.get(textKey(script));
+  if (PREPARED && !attributes) console.warn("lamplight: `npx lamplight figures` has not checked this block. Run it again.", block);
+  for (const [name, value] of attributes ?? []) figure.setAttribute(name, value);
   // reveal.js has centered the slide around the block, and does so again on a resize.
   if (block.closest(".reveal")) new ResizeObserver(() => requestAnimationFrame(() => dispatchEvent(new Event("resize")))).observe(figure);
   return figure;

@@ -1,7 +1,7 @@
 // Reads the attributes in a script's `figure` lines, which the engine ignores.
 
 /** A script is data that may come from a reader, so it can set nothing that is a URL or opens another run. `src/cli/figure/scripts.rs` has the same list. */
-export const SCRIPT_ATTRIBUTES = "start end until speed autoplay loop controls views drawing theme lang loading caption point challenge".split(" ");
+export const SCRIPT_ATTRIBUTES = "start end until speed autoplay loop controls views drawing theme lang loading caption point challenge height".split(" ");
 
 /** Parses `a=b c="d e" flag # comment`. Text that is not an attribute becomes a name, which the caller then reports as unknown. */
 export function parseAttributes(text: string): [string, string][] {

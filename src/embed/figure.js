@@ -21,6 +21,7 @@ import { Sliders } from "./sliders.ts";
 import { showsPicture } from "./stage-room.ts";
 import { dismissesMenu, menuPlace, openStageMenu } from "./stage-menu.ts";
 import { StageScroller } from "./stage-scroller.ts";
+import { Stills } from "./stills.ts";
 import { StoryView } from "./story.ts";
 import { styleSheet } from "./style.js";
 import { say } from "./words.js";
@@ -60,7 +61,11 @@ export class Figure {
   #stage;
   #scroller = new StageScroller();
   #commandBoxes = new CommandBoxes(this.#scroller.element, (control, command) => this.#send(control, command), (adjustment) => this.#adjust(adjustment));
-  #inputs = new PictureInputs(this.#scroller.element, { operate: (operation) => void this.#offer({ operation }), adjust: (adjustment) => void this.#adjust(adjustment) });
+  #inputs = new PictureInputs(this.#scroller.element, {
+    operate: (operation) => void this.#offer({ operation }),
+    intervene: (interventions) => void this.#intervene(() => interventions).catch((error) => this.#parts.sentence.replaceChildren(error.message)),
+    adjust: (adjustment) => void this.#adjust(adjustment),
+  });
   /** The latest preview that waits for its turn. */
   #preview;
   #isPicture = true;
@@ -69,6 +74,7 @@ export class Figure {
   #diagram;
   #story;
   #guide;
+  #stills;
   #history;
   #isClosed = false;
   #diagramBox = html("div", { className: "diagram" });
@@ -264,6 +270,7 @@ export class Figure {
     this.#storySpan = undefined;
     this.#changes = [];
     this.#story?.invalidate();
+    this.#stills?.forget();
     this.#hasSliders = (await slidersOf(this.cluster)).length > 0;
     const { start, end } = this.#asked;
     const firstStop = await this.#guide.read(this.#asked.run.file);
@@ -803,6 +810,11 @@ export class Figure {
     const inBeat = this.#beats.shot !== undefined;
     // A lesson decides for itself what its reader may do.
     const hasControls = this.#isInLesson ? Boolean(parts?.shown.includes("controls")) : this.#asked.controls === "faults";
+    // A tour's stage has one height, and its many stops would delay its start.
+    if (this.#stage && this.#guide.view?.chapters.every(([title]) => !title) && !this.#guide.view.strip) {
+      this.#stills ??= new Stills(this.#parts.stage);
+      await this.#stills.update((request) => this.cluster.draw(request), { composed, has_controls: hasControls, lang: this.#lang });
+    }
     const show = (picture, drawing) =>
       drawing?.show(say(this.#lang, picture), async (view) => {
         const list = JSON.parse(await this.cluster.draw({ picture, filter, composed, parts, in_beat: inBeat, has_controls: hasControls, scales: this.#sharedScales, ...view, ...marks }));
@@ -1156,6 +1168,7 @@ export class Figure {
     this.#story?.close();
     this.#history?.close();
     this.#guide.close();
+    this.#stills?.close();
     this.#scroller.element.remove();
     this.#parts.stage.querySelector(".stage-menu")?.remove();
     this.#notices.remove();

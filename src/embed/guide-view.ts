@@ -10,9 +10,10 @@ const THUMB = "appearance: none; box-sizing: border-box; inline-size: 16px; bloc
 
 // All captions lie in one grid cell, so the longest one sets the height. The minimum heights are those of a figure that is loading.
 export const GUIDE_STYLE = `${TRACK_STYLE}
-.sentence.guided { block-size: auto; min-block-size: 4.2em; }
-.sentence.guided.on-slide { min-block-size: 2.9em; }
+figure .sentence.guided { block-size: auto; min-block-size: 3.1em; }
+figure .sentence.guided.on-slide { min-block-size: 2.9em; }
 .captions { display: grid; font-size: 1.07em; overflow-wrap: anywhere; }
+.captions code { font: 0.9em ui-monospace, monospace; }
 .captions > * { grid-area: 1 / 1; }
 .captions > [data-text]::before { content: attr(data-text); visibility: hidden; }
 .captions .is-ahead { color: var(--lamplight-muted); }
@@ -34,12 +35,15 @@ export const GUIDE_STYLE = `${TRACK_STYLE}
 .detour { display: flex; gap: 0.6rem; align-items: center; justify-content: space-between; }
 .detour button { flex: none; border-color: var(--lamplight-accent); }
 @container (inline-size < calc(-2px + 30rem)) {
-  .sentence.guided { min-block-size: 6em; }
+  figure .sentence.guided { min-block-size: 4.65em; }
   .previous, .previous ~ button { min-inline-size: 44px; min-block-size: 44px; }
-  .next { flex: 1 1 calc(100% - 8rem); }
-  .stops { flex-basis: 60%; }
+  .next { min-inline-size: 4em; }
+  .stops { flex-basis: 2rem; margin-inline: 0.1rem; }
+  .stops ~ .count { display: none; }
   .next:has(~ .track) { flex: 1 1 0; min-inline-size: 4em; }
-  .previous ~ .open { flex-basis: 100%; min-block-size: 1.75rem; }
+  .track ~ .open { flex-basis: 100%; min-block-size: 1.75rem; }
+  .stops ~ .open { min-block-size: 44px; padding: 0; font-size: 0; text-decoration: none; }
+  .stops ~ .open::after { content: "↗" / ""; font-size: 1.1rem; }
 }
 @media print { .detour button { display: none; } }
 `;
@@ -121,7 +125,7 @@ export class GuideView {
   async show(view: TourView, narration: (Node | string)[]): Promise<void> {
     const { stop, stops, is_ahead: isAhead, fork, strip } = view;
     this.#stop = stop;
-    const spans = view.caption.map(({ text, is_strong: isStrong }) => (isStrong ? html("strong", {}, text) : text));
+    const spans = view.caption.map(({ text, is_strong: isStrong, is_code: isCode }) => (isStrong || isCode ? html(isCode ? "code" : "strong", {}, text) : text));
     const text = html("span", {}, ...(spans.length ? spans : narration));
     // A screen reader would repeat a text that is written again.
     if (this.#text.textContent !== text.textContent) this.#text.replaceChildren(...text.childNodes);

@@ -16,6 +16,7 @@ export const PICTURE_INPUT_STYLE = `
 
 export interface InputHandlers {
   operate(operation: { node: number; operation: string }): void;
+  intervene(interventions: object[]): void;
   adjust(adjustment: Adjustment): void;
 }
 
@@ -68,6 +69,10 @@ export class PictureInputs {
     if ("operation" in kind) {
       element.title = element.ariaLabel ?? "";
       element.onclick = () => this.#handlers.operate(kind.operation);
+    } else if ("power" in kind) {
+      const { nodes, restarts } = kind.power;
+      element.title = element.ariaLabel ?? "";
+      element.onclick = () => this.#handlers.intervene(nodes.map((node) => ({ [restarts ? "restart" : "crash"]: { node } })));
     } else if ("choice" in kind) {
       const { setting, value, is_chosen: isChosen } = kind.choice;
       element.ariaPressed = String(isChosen);

@@ -13,6 +13,12 @@ import { BASE, DARK, IN_WINDOW, ON_SLIDE, hasLightDark, styleSheet, withSupporte
 /** The height of the lowest posters. A lower stage still takes the one that suits its width. */
 const PICTURE_HEIGHT = 440;
 
+/** The font sizes of prose that a figure follows, in pixels. */
+const PROSE_MIN = 15;
+const PROSE_MAX = 40;
+/** An animation of this project stands still if its URL ends with this. */
+const STILL = "#still";
+
 const POSTERS_MAX = 64;
 const posters = new Map<string, Promise<string>>();
 
@@ -64,6 +70,10 @@ export class Shell {
   readonly #load: HTMLButtonElement;
   /** Its text colour tells which colour scheme applies, and its transition tells when that changes. */
   readonly #scheme = html("span", { className: "scheme" });
+  /** Pauses a poster that loops. */
+  readonly #pause = html("button", { className: "still", type: "button", onclick: () => this.#togglePoster() });
+  #lang = "en";
+  #proseStyle = "";
   #failure: HTMLElement | undefined;
   /** The poster that is wanted. One that arrives late is dropped. */
   #poster: Promise<string> | Poster | string | undefined;
@@ -72,7 +82,7 @@ export class Shell {
     this.#host = host;
     this.#load = html("button", { className: "load", type: "button" });
     this.#figure.addEventListener("click", async ({ target }) => {
-      if (!this.#load.isConnected || !(target as Element).closest(".load, .stage, img") || (target as Element).closest("a")) return;
+      if (!this.#load.isConnected || !(target as Element).closest(".load, .stage, img") || (target as Element).closest("a, .still")) return;
       const hadFocus = this.#load.matches(":focus");
       await load();
       // The button has gone, and a reader with a keyboard needs a place to continue from.
@@ -103,6 +113,24 @@ export class Shell {
     this.#figure.style.setProperty("--_scheme", isDark ? "dark" : "light");
   }
 
+  /** A slide's text is far larger than prose, and a lesson has a layout of its own. */
+  #followProse(isOnSlide: boolean): void {
+    const parent = this.#host.parentElement ?? document.documentElement;
+    const size = Math.min(PROSE_MAX, Math.max(PROSE_MIN, Math.round(parseFloat(getComputedStyle(parent).fontSize))));
+    const style = isOnSlide || !size || Symbol.for("lamplight.parts") in this.#host ? "" : `:host { --_prose: ${size}px; }`;
+    if (style === this.#proseStyle) return;
+    this.toggleStyle(this.#proseStyle, false);
+    this.toggleStyle((this.#proseStyle = style), true);
+  }
+
+  #togglePoster(): void {
+    const image = this.parts.stage.querySelector("img") ?? this.#host.querySelector("img");
+    if (!image) return;
+    const plays = image.src.endsWith(STILL);
+    image.src = plays ? image.src.slice(0, -STILL.length) : image.src + STILL;
+    this.#pause.textContent = say(this.#lang, plays ? "pause" : "play");
+  }
+
   /** `isWanted` says whether the figure has been asked to load, and `isLive` whether it is there. */
   write(desired: Desired, isWanted: boolean, isLive: boolean): void {
     const { stage, sentence, challenge, bar, faults, caption } = this.parts;
@@ -119,12 +147,15 @@ export class Shell {
     // A script's `figure` line sets no attribute that a selector could match.
     for (const theme of ["light", "dark"]) this.toggleStyle(`@media screen { :host { color-scheme: ${theme}; } }`, desired.theme === theme);
     this.#followColourScheme();
+    this.#followProse(isOnSlide);
+    this.#figure.style.blockSize = desired.height ? `${desired.height}px` : "";
 
     const story = stopTexts(run.file).join(" ");
     const hasImage = desired.poster || this.#host.querySelector("img, svg");
     const prepared = isLive || hasImage ? undefined : preparedPoster(desired, stage);
     const isAnimated = prepared?.isAnimated ?? Boolean(!isLive && story && hasImage);
     this.#figure.classList.toggle("has-stops", Boolean(story));
+    this.#figure.classList.toggle("is-tour", /^\s*(chapter\s+["“]|whatif\b)/im.test(run.file ?? ""));
     this.#figure.classList.toggle("is-animated", isAnimated);
     this.#figure.style.setProperty("--_poster", `${prepared?.height ?? 0}px`);
     this.#load.textContent = say(run.lang, isAnimated ? "explore" : "load");
@@ -132,6 +163,9 @@ export class Shell {
     const holder = isAnimated && !bar.hidden ? bar : stage;
     if (desired.loading !== "manual" || isWanted) this.#load.remove();
     else if (this.#load.parentNode !== holder) holder.append(this.#load);
+    this.#lang = run.lang;
+    if (!isAnimated || !this.#load.parentNode) this.#pause.remove();
+    else if (this.#pause.parentNode !== holder) holder.append(Object.assign(this.#pause, { textContent: say(run.lang, "pause") }));
     if (isLive) this.#slot.remove();
     else if (!this.#slot.parentNode) stage.prepend(this.#slot);
 

@@ -6,7 +6,7 @@ import { BAD, PUBLIC_COLOURS } from "./public-colours.ts";
 // The figure is a size container, so its content gives it no width. `:host::before` does: 46rem where the parent shrinks to fit,
 // and as little as the parent has. With a height, the stage and the tables shrink.
 // `.stage::before` gives the stage the height that pictures need. A page's own `height` or `aspect-ratio` for the part overrides it.
-// A guided figure's stage grows to its picture. An animated poster has its own captions, so it also takes the sentence's space.
+// A guided figure's stage is lower, and as high as its highest stop needs. An animated poster has its own captions, so it also takes the sentence's space.
 // `--_light` and `--_dark` belong to `withSupportedColours`.
 export const BASE = `${PUBLIC_COLOURS}
 :host {
@@ -28,7 +28,9 @@ figure { --lamplight-font: var(--_font); container-type: inline-size; display: f
 figure > * { flex: none; }
 .stage { position: relative; flex: 1 1 auto; min-block-size: 4rem; inline-size: 100%; overflow: clip; }
 .stage::before { --_stage: max(72cqi, 440px, 27.5rem); content: ""; float: left; block-size: var(--_stage); }
-:where(.has-stops) .stage::before { block-size: max(440px, 27.5rem, var(--_picture, 0px)); }
+:where(.has-stops) .stage::before { block-size: max(var(--_guided, 22.5rem), var(--_stops, 0px), var(--_picture, 0px)); }
+@container (inline-size < calc(-2px + 30rem)) { .stage { --_guided: 25.5rem; } }
+:where(.has-stops.is-tour) .stage { --_guided: max(440px, 27.5rem); }
 :where(.is-animated) .stage::before { block-size: max(var(--_stage) + var(--_sentence, 5.5em), var(--_poster)); }
 @media screen { img.poster, ::slotted(img) { color-scheme: var(--_scheme); } }
 .is-animated .sentence { display: none; }
@@ -36,7 +38,8 @@ figure > * { flex: none; }
 .is-animated .stage .load { inset: 0.5rem 0.5rem auto auto; transform: none; }
 .bar .load { position: static; transform: none; margin-inline: auto; min-block-size: 44px; margin-block: -4px; border-color: var(--lamplight-accent); }
 figure:has(.load) .stage { cursor: pointer; }
-.is-animated:has(.load) .bar { min-block-size: 0; }
+.stage .still { position: absolute; inset: 0.5rem auto auto 0.5rem; }
+figure.is-animated:has(.load) > .bar { min-block-size: 0; }
 .is-animated:has(.load) [part="faults"] { display: none; }
 .scheme { position: absolute; color: CanvasText; transition: color 1ms; }
 .palette, .poster, ::slotted(img), ::slotted(svg) { position: absolute; inset: 0; inline-size: 100%; block-size: 100%; object-fit: contain; display: block; }
@@ -45,7 +48,9 @@ figure:has(.load) .stage { cursor: pointer; }
 .challenge { margin: 0; padding: 0.35rem 0.9rem; min-block-size: 1.5em; border-block-start: 1px solid var(--lamplight-edge); }
 @container (inline-size < calc(-2px + 30rem)) { .sentence { block-size: 6em; } .stage { --_sentence: 7.3em; } }
 .bar { display: flex; flex-wrap: wrap; gap: 0.4rem; align-items: center; padding: 0.5rem 0.7rem; border-block-start: 1px solid var(--lamplight-edge); min-block-size: 2.25rem; }
-@container (inline-size < calc(-2px + 30rem)) { [part="bar"] { min-block-size: 7.3rem; align-content: start; } }
+@container (inline-size < calc(-2px + 30rem)) { figure:not(.has-stops) > [part="bar"], .is-tour > [part="bar"] { min-block-size: 7.3rem; align-content: start; } }
+.has-stops .sentence { block-size: 3.1em; padding-block: 0.45rem; }
+@container (inline-size < calc(-2px + 30rem)) { .has-stops .sentence { block-size: 4.65em; } .has-stops .bar { padding-block: 6px; min-block-size: 44px; } }
 .bar[hidden], .sentence[hidden], .challenge[hidden], .stage[hidden], .more:empty { display: none; }
 button, select, .open { box-sizing: border-box; font: inherit; color: inherit; background: var(--lamplight-raised); border: 1px solid var(--lamplight-edge); border-radius: 7px; min-inline-size: 2.25rem; min-block-size: 2.25rem; padding: 0 0.6rem; cursor: pointer; display: inline-flex; align-items: center; justify-content: center; text-decoration: none; }
 :is(button, input, select, .open):focus-visible { outline: 3px solid var(--lamplight-focus); outline-offset: 2px; }
@@ -65,14 +70,19 @@ figcaption:empty { display: none; }
 @media print {
   :host, :host([theme]) { color-scheme: light; }
   .bar, .load, .loading { display: none; }
-  .sentence { block-size: auto; }
+  .sentence, .has-stops .sentence { block-size: auto; }
+  figure:has(.stills) { block-size: auto !important; border: 0; background: none; overflow: visible; }
+  figure:has(.stills) > :is(.stage, .sentence, .more) { display: none; }
+  .stills li { break-inside: avoid; margin-block-end: 1rem; }
+  .stills svg { display: block; max-inline-size: 100%; block-size: auto; }
 }
+@media screen { .stills { display: none; } }
 `;
 
 /** A reveal.js slide is 700 or 720 px high, and usually has a heading. */
 export const ON_SLIDE = `
 :host { margin: 0.5rem auto; }
-.sentence { block-size: 2.9em; padding-block: 0.35rem; }
+.sentence, .has-stops .sentence { block-size: 2.9em; padding-block: 0.35rem; }
 .bar, figcaption { padding-block: 0.3rem; }
 .stage::before { block-size: 420px; }
 figure:has([part="faults"]:not([hidden])) .stage::before { block-size: 370px; }
@@ -99,8 +109,8 @@ const sheets = new Map();
 export function styleSheet(text) {
   if (!sheets.has(text)) {
     const sheet = new CSSStyleSheet();
-    // Some tools for docs make a rem ten pixels; nobody could read or press what is measured by that.
-    sheet.replaceSync(withSupportedColours(text).replace(/([\d.]*\d)rem(?!\))/g, "calc($1 * max(1rem, 15px))"));
+    // A rem here is the size of the surrounding prose, which the shell measures. Some tools for docs make the page's rem 10 or 20 pixels.
+    sheet.replaceSync(withSupportedColours(text).replace(/([\d.]*\d)rem(?!\))/g, "calc($1 * var(--_prose, max(1rem, 15px)))"));
     sheets.set(text, sheet);
   }
   return sheets.get(text);

@@ -31,7 +31,7 @@ export interface TourView {
   stop: number;
   stops: number;
   is_ahead: boolean;
-  caption: { text: string; is_strong: boolean }[];
+  caption: { text: string; is_strong: boolean; is_code: boolean }[];
   highlighted: Address[];
   chapters: [title: string, position: number][];
   position: number;

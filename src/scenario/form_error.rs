@@ -263,6 +263,9 @@ fn wrong_value(path: &str, found: &str, expected: &str, lang: Lang) -> String {
         (_, Some(r#""c1""#)) => (word!(lang, "a client", "客户端"), ""),
         _ if is_integer => (word!(lang, "an integer", "整数"), "3"),
         ("a boolean", _) => (word!(lang, "a boolean", "布尔值"), "true"),
+        ("a sequence", _) if NODE_LISTS.split(' ').any(|end| path.ends_with(end)) => {
+            (word!(lang, "a list of nodes", "节点列表"), r#"["n1", "n2"]"#)
+        }
         ("a sequence", _) => (word!(lang, "a list", "列表"), "[1, 2]"),
         ("enum" | "string or map" | "map with a single key", _) => {
             (word!(lang, "one choice", "一个选项"), r#""name""#)
@@ -295,6 +298,9 @@ fn wrong_value(path: &str, found: &str, expected: &str, lang: Lang) -> String {
         _ => say!(lang, "found {shown}; {wanted}", "不能是 {shown}；{wanted}"),
     }
 }
+
+/// The ends of the paths of the settings that list nodes. A number there would count from 0.
+pub(crate) const NODE_LISTS: &str = ".voters .learners .proposers .acceptors .spares";
 
 const DURATION: &str = r#""500ms""#;
 

@@ -2,12 +2,14 @@
 //!
 //! Text gets them through [`RunNames`]. They are also read wherever people type a node.
 
+mod deployment;
 mod short;
 
 use std::sync::Arc;
 
 use serde::{Deserialize, Serialize};
 
+pub use self::deployment::{CommandWords, Deployment, RoundTrip, Site};
 use crate::lang::{Lang, Language};
 use crate::names::{Form, Names, Role};
 use crate::protocol::{ClientId, NodeId, NodeSet, RuleSet};
@@ -30,6 +32,7 @@ pub struct Naming {
     /// The names from the setup. They count as given, unless the script gives another.
     hosts: Arc<[(NodeId, String)]>,
     given: Arc<[GivenName]>,
+    deployment: Arc<Deployment>,
 }
 
 #[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
@@ -137,6 +140,15 @@ impl Naming {
     /// The same roles with the names that the setup gives to nodes.
     pub fn with_hosts(self, hosts: Arc<[(NodeId, String)]>) -> Naming {
         Naming { hosts, ..self }.with_given(&[])
+    }
+
+    /// The same names with a script's groups and words.
+    pub fn with_deployment(&self, deployment: Deployment) -> Naming {
+        Naming { deployment: Arc::new(deployment), ..self.clone() }
+    }
+
+    pub fn deployment(&self) -> &Deployment {
+        &self.deployment
     }
 
     /// Whether the setups of both give the same names to their nodes.

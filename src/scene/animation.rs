@@ -19,6 +19,23 @@ const BYTES_MAX: usize = 300_000;
 /// Bounds the time that one attempt takes.
 const FRAMES_MAX: usize = 1_500;
 
+const SECONDS: RangeInclusive<u16> = 2..=600;
+/// The length of an image that stands alone, as in a README.
+const BRIEF_US: f64 = 20e6;
+/// Messages that move faster than this, compared with the live figure, cannot be followed.
+const SPEED_MAX: f64 = 5.0;
+const SPEED_MIN: f64 = 0.25;
+
+/// How long an image plays.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub enum Length {
+    /// As long as the live figure.
+    Natural,
+    /// About 20 seconds if it has stops, or as long as their captions take to read.
+    Brief,
+    Seconds(u16),
+}
+
 /// How long a frame lasts at least.
 #[derive(Clone, Copy)]
 struct Pace {
@@ -66,8 +83,17 @@ pub fn animate(
     runs: &mut [&mut dyn Workbench],
     tour: Option<&Tour>,
     request: &Request,
+    length: Length,
 ) -> Result<Animation, String> {
     let Request { width, lang, .. } = *request;
+    if matches!(length, Length::Seconds(seconds) if !SECONDS.contains(&seconds)) {
+        let (least, most) = SECONDS.into_inner();
+        return Err(say!(
+            lang,
+            "An animation lasts from {least} to {most} seconds.",
+            "动画的时长应在 {least} 到 {most} 秒之间。"
+        ));
+    }
     let height = request.height.unwrap_or(if width < 560 { 480 } else { 420 });
     if !WIDTHS.contains(&width) || !WIDTHS.contains(&height) {
         return Err(say!(
@@ -83,10 +109,13 @@ pub fn animate(
     view.draws_headline = true;
     view.keeps_machines_clear = tour.is_some();
     let cursors = Vec::from_iter(runs.iter().map(|run| run.cursor()));
+    let speed = tour.map_or(1.0, |tour| speed(runs, tour.clone(), length, lang));
     let animation = PACES.into_iter().find_map(|pace| {
         let recorder = Recorder {
             view: view.clone(),
             pace,
+            length,
+            speed,
             layout: StageLayout::default(),
             animator: Animator::default(),
             frames: 0,
@@ -110,10 +139,41 @@ pub fn animate(
     })
 }
 
+/// How many times faster than in the live figure the messages move. The captions keep the time that they take to read.
+fn speed(runs: &mut [&mut dyn Workbench], mut tour: Tour, length: Length, lang: Lang) -> f64 {
+    let (target_us, least) = match length {
+        Length::Natural => return 1.0,
+        Length::Brief => (BRIEF_US, 1.0),
+        Length::Seconds(seconds) => (1e6 * f64::from(seconds), SPEED_MIN),
+    };
+    let (mut played_us, mut held_us) = (0, 0);
+    for index in 0..=tour.last() {
+        tour.select(index, true);
+        let Some(bench) = runs.get_mut(tour.run()) else { continue };
+        bench.seek(tour.leg().start);
+        let mut playback = Playback::default();
+        playback.set_manner(Manner { goal: Some(tour.goal()), lang, ..Manner::default() });
+        let mut elapsed_us = 0;
+        while playback.advance(&mut **bench, elapsed_us) != Advance::Over
+            && let Some(shot) = playback.shot()
+        {
+            elapsed_us = shot.to.screen_us - shot.from.screen_us;
+        }
+        played_us += playback.screen_us();
+        tour.pass(playback.screen_us() / 3);
+        tour.arrive();
+        held_us += tour.unread_us(lang);
+    }
+    (played_us as f64 / (target_us - held_us as f64).max(1.0)).clamp(least, SPEED_MAX)
+}
+
 /// One attempt. Its methods return `None` once the image is too large.
 struct Recorder {
     view: View,
     pace: Pace,
+    length: Length,
+    /// The frames are recorded in the time of the live figure, and the whole image plays this many times faster.
+    speed: f64,
     layout: StageLayout,
     animator: Animator,
     frames: usize,
@@ -133,10 +193,10 @@ impl Recorder {
             let bench = &mut **runs.get_mut(stop.run)?;
             bench.seek(tour.leg().start);
             let played_us = self.play(bench, tour.goal(), parts.as_ref(), Some(&caption))?;
-            tour.pass(played_us);
+            tour.pass((played_us as f64 / self.speed) as u64);
             tour.arrive();
             bench.seek(stop.step);
-            let unread_us = tour.unread_us(self.view.lang);
+            let unread_us = (tour.unread_us(self.view.lang) as f64 * self.speed) as u64;
             self.hold(bench, parts.as_ref(), unread_us, Caption { is_ahead: false, ..caption });
         }
         self.finish(Vec::from_iter(stops.iter().map(|stop| stop.text.as_str())).join(" "))
@@ -215,15 +275,21 @@ impl Recorder {
     }
 
     fn finish(self, description: String) -> Option<Animation> {
-        let duration_ms = self.animator.duration_ms();
-        let Image { svg, width, height } = self.animator.finish(&description, self.view.lang.tag());
+        let recorded_ms = self.animator.duration_ms().max(1);
+        let duration_ms = match self.length {
+            Length::Seconds(seconds) => 1_000 * i64::from(seconds),
+            _ => (recorded_ms as f64 / self.speed) as i64,
+        };
+        let real = |time_ms: i64| time_ms * duration_ms / recorded_ms;
+        let Image { svg, width, height } =
+            self.animator.finish_in(duration_ms, &description, self.view.lang.tag());
         (svg.len() <= BYTES_MAX).then_some(Animation {
             svg,
             width,
             height,
             description,
             duration_ms,
-            stills_ms: self.stills_ms,
+            stills_ms: self.stills_ms.iter().map(|still| real(still.start)..real(still.end)).collect(),
         })
     }
 }

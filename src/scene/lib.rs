@@ -27,6 +27,7 @@ pub mod compare;
 mod compat;
 pub mod condition;
 pub mod cone;
+mod deployment;
 pub mod detail;
 pub mod diagram;
 pub mod export;

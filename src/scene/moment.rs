@@ -3,12 +3,14 @@
 use std::cell::OnceCell;
 use std::rc::Rc;
 
+use lamplight_scenario::script::{HEADLINE, KEY};
+
 use super::broken_rules::broken_rules;
 use super::circle::Circle;
 use super::model::Tone;
-use super::names::{Names, RunNames, phrase};
+use super::names::{Names, Naming, RunNames, phrase};
 use super::parts::Parts;
-use super::picture::{Block, Card, CardStyle, Label, Picture};
+use super::picture::{Block, Card, CardStyle, Label, Picture, Shown};
 use super::recovered::RecoveryCache;
 use super::{Lang, Portray};
 use crate::adjusting::Previews;
@@ -38,7 +40,7 @@ pub struct Moment<'a, P: Portray> {
     cache: &'a RecoveryCache<P>,
     /// `None` shows everything.
     parts: Option<&'a Parts>,
-    /// The same, or a choice of only a key.
+    /// The same, or a choice that only hides parts or follows a key.
     choice: Option<&'a Parts>,
     previews: &'a Previews,
     names: &'a RunNames,
@@ -121,6 +123,7 @@ impl<P: Portray> Moment<'_, P> {
     /// Makes a block an optional part, which a lesson shows only once it has introduced it. Several blocks can share a name.
     pub fn part(&self, name: &str, block: Block) -> Block {
         match self.parts {
+            _ if self.is_hidden(name) => Block { shown: Shown::Never, ..block },
             Some(parts) => parts.apply(name, block),
             None => block,
         }
@@ -128,7 +131,15 @@ impl<P: Portray> Moment<'_, P> {
 
     /// Whether to show an optional detail that is not a block of its own, such as a pointer, a status or an entry of the key.
     pub fn shows(&self, name: &str) -> bool {
-        self.parts.is_none_or(|parts| parts.shows(name))
+        !self.is_hidden(name) && self.parts.is_none_or(|parts| parts.shows(name))
+    }
+
+    fn is_hidden(&self, name: &str) -> bool {
+        self.choice.is_some_and(|choice| choice.hides(name))
+    }
+
+    pub(crate) fn naming(&self) -> &Naming {
+        self.names.naming()
     }
 
     /// Whether a lesson shows this part now or is about to. An arrangement that usually omits it should then include it.
@@ -244,7 +255,11 @@ pub(crate) fn picture<P: Portray>(
     if picture.command_row.is_none() && !picture.root.has_controls() {
         picture.command_row = moment.command_row(|last| moment.prompt_after(last));
     }
-    picture.omits_absent_marks = parts.is_some();
+    picture.omits_absent_marks |= parts.is_some();
+    picture.omits_headline = choice.is_some_and(|choice| choice.omits(HEADLINE));
+    if choice.is_some_and(|choice| choice.omits(KEY)) {
+        picture.key.clear();
+    }
     if !P::RULES.is_empty() {
         let broken = broken_rules(P::RULES, &value_of(&cluster.setup().options));
         picture.bug = bug(&broken, P::rule_text, lang);

@@ -5,6 +5,8 @@
 use lamplight_check::replay::{Checker, Findings};
 use lamplight_scenario::names::ends_in_name;
 
+use lamplight_scenario::naming::Deployment;
+
 use crate::detail::Detail;
 use crate::names::{Names, phrase};
 use crate::portray::{Portray, ViolationOf};
@@ -63,7 +65,17 @@ pub(crate) fn named(text: String, names: &dyn Names) -> String {
 
 /// Keys and values stay text, so a node counts only after `@`, as it does when a command is read.
 pub(crate) fn command<P: Portray>(command: &P::Command, names: &dyn Names) -> String {
-    with_given(P::named_command(command, names), names, |mention| mention.is_place)
+    let own = in_authors_words(names, |deployment| deployment.command(&P::command_text(command)));
+    own.unwrap_or_else(|| with_given(P::named_command(command, names), names, |mention| mention.is_place))
+}
+
+/// What a script's `word` lines make of something, if it has any.
+pub(crate) fn in_authors_words(
+    names: &dyn Names,
+    word: impl FnOnce(&Deployment) -> Option<String>,
+) -> Option<String> {
+    let deployment = names.of_run()?.naming().deployment();
+    (!deployment.commands.is_empty() || !deployment.messages.is_empty()).then(|| word(deployment))?
 }
 
 pub(crate) fn operation<P: Portray>(operation: &P::Operation, names: &dyn Names) -> String {

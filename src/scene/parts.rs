@@ -20,9 +20,11 @@ pub struct Parts {
     /// A picture declares its parts by asking for them, so no list can disagree with it.
     #[serde(skip)]
     offered: RefCell<Vec<String>>,
-    /// Whether the author has chosen only a key.
+    /// Whether the author has not chosen among the parts.
     #[serde(skip)]
     shows_all: bool,
+    #[serde(skip)]
+    hidden: Vec<String>,
     #[serde(skip)]
     followed: Option<String>,
     #[serde(skip)]
@@ -41,12 +43,10 @@ impl Parts {
     }
 
     fn new(stop: &Stop, followed: Option<String>) -> Option<Parts> {
-        match stop.parts.clone() {
-            Some(StopParts { shown, reserved }) => {
-                Some(Parts { shown, reserved, followed, ..Parts::default() })
-            }
-            None => followed.is_some().then(|| Parts { shows_all: true, followed, ..Parts::default() }),
-        }
+        let StopParts { shown, reserved } = stop.parts.clone().unwrap_or_default();
+        let (shows_all, hidden) = (stop.parts.is_none(), stop.hidden.clone());
+        let has_effect = !shows_all || followed.is_some() || !hidden.is_empty();
+        has_effect.then(|| Parts { shown, reserved, shows_all, hidden, followed, ..Parts::default() })
     }
 
     /// `None` if every part is shown.
@@ -70,13 +70,23 @@ impl Parts {
     }
 
     pub(crate) fn shows(&self, name: &str) -> bool {
+        !self.hides(name) && has(&self.shown, name)
+    }
+
+    /// Whether a `hide` line names one of the parts that every picture has.
+    pub(crate) fn omits(&self, name: &str) -> bool {
+        has(&self.hidden, name)
+    }
+
+    /// The same for one of this picture's own.
+    pub(crate) fn hides(&self, name: &str) -> bool {
         if let Ok(mut offered) = self.offered.try_borrow_mut()
             && offered.len() < NAMES_MAX
             && !has(&offered, name)
         {
             offered.push(name.to_owned());
         }
-        has(&self.shown, name)
+        self.omits(name)
     }
 
     pub(crate) fn has_room_for(&self, name: &str) -> bool {

@@ -5,13 +5,17 @@ use crate::model::Tone;
 use crate::moment::Moment;
 use crate::picture::{Block, Fill, Label, Picture, Tile};
 use crate::protocol::key_value::{Command, Store};
-use crate::{Portray, say, word};
+use crate::{Portray, narration, say, word};
 
 /// How many keys a state lists at most.
 const KEYS_MAX: usize = 3;
 
 /// What a log's cell says. It has a value only if a person has chosen that.
-pub fn command_label(command: &Command) -> Label {
+pub fn command_label<P: Portray<Command = Command>>(moment: &Moment<'_, P>, command: &Command) -> Label {
+    if let Some(text) = narration::in_authors_words(moment.names(), |it| it.entry(&P::command_text(command)))
+    {
+        return text.into();
+    }
     match command {
         Command::Put { key, value } if is_quotable(value) => {
             Label::or(format!("{key}={value}"), format!("={value}"))

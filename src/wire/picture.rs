@@ -10,13 +10,13 @@ use crate::scene::draw::diagram::{Diagram, Extent, Filter, FlowQuery, Window, in
 use crate::scene::draw::strip::Strip;
 use crate::scene::draw::svg::{Theme, document};
 use crate::scene::draw::track::track;
-use crate::scene::draw::{DisplayList, Layer, Scale, StageLayout, View};
+use crate::scene::draw::{DisplayList, Item, Layer, Paint, Scale, StageLayout, View};
 use crate::scene::ink::escape;
 use crate::scene::names::{name_lanes, named_tables};
 use crate::scene::parts::Parts;
 use crate::scene::playback::Tour;
 use crate::scene::player::presentation::Presentation;
-use crate::scene::script::Guide;
+use crate::scene::script::{Guide, Stop};
 use crate::scene::story::StoryRequest;
 use crate::scene::{Lang, Refusal, Selection, Workbench, animation};
 use crate::sim::{Address, EventId};
@@ -46,6 +46,7 @@ enum Picture {
     Track,
     Strip,
     Animation,
+    Stills,
 }
 
 #[derive(Deserialize)]
@@ -93,6 +94,8 @@ struct Request {
     step: Option<u32>,
     /// The first step of an animation without stops. It ends at the cursor.
     from: Option<u32>,
+    /// How long an animation plays, or 0 for a brief one. By default, it is as long as the live figure.
+    seconds: Option<u16>,
     /// Whether a story also shows the messages that do not matter.
     #[serde(default)]
     shows_all: bool,
@@ -114,6 +117,14 @@ struct DrawnStrip {
     result: String,
 }
 
+/// The picture at a stop. It is higher than the request if it needs more room.
+#[derive(Serialize)]
+struct Still {
+    svg: String,
+    height: f64,
+    caption: String,
+}
+
 impl Host {
     /// Draws the run at its cursor. The request is JSON: `{"picture": "stage", "width": 700, "height": 500}`.
     /// A `stage` or `diagram` is returned as a display list in JSON, and a `poster` as SVG. A `table`, or the inspector
@@ -121,6 +132,7 @@ impl Host {
     /// A `story` is returned with its display lists as JSON. A `history` is a lab's reads and writes, or `null`.
     /// A `command` is only checked. A `track` and a `strip` show the reader's place in a tour.
     /// A `caption` is the step's sentence in the picture's words. A `guide` has the script's stops and names, and an `animation` an SVG with its size and timing.
+    /// `stills` has the picture of every stop.
     ///
     /// # Errors
     /// If the request is invalid or no run is open.
@@ -183,8 +195,17 @@ impl Host {
             Picture::Animation => {
                 let steps = request.from.unwrap_or(bench.nodes().into())..bench.cursor();
                 let height = Some(request.height).filter(|height| *height > 0);
+                let length = match request.seconds {
+                    None => animation::Length::Natural,
+                    Some(0) => animation::Length::Brief,
+                    Some(seconds) => animation::Length::Seconds(seconds),
+                };
                 let request = animation::Request { width: request.width, height, steps, lang };
-                json(&animation::animate(&mut player.runs_mut(), self.tour.as_ref(), &request)?)
+                json(&animation::animate(&mut player.runs_mut(), self.tour.as_ref(), &request, length)?)
+            }
+            Picture::Stills => {
+                let guide = self.tour.as_ref().map_or(&self.guide, Tour::guide).in_language(lang);
+                json(&stills(&mut player.runs_mut(), &guide, &view_of(&request, lang)))
             }
             Picture::History => json(&bench.accesses()),
             Picture::Sliders => json(&bench.frame(lang).annotations.sliders()),
@@ -204,6 +225,34 @@ impl Host {
     }
 }
 
+fn view_of(request: &Request, lang: Lang) -> View {
+    let mut view = View::new(request.width.into(), request.height.into(), lang);
+    view.composed = request.composed.unwrap_or(request.height >= PICTURE_HEIGHT_MIN);
+    view.draws_headline = true;
+    view.has_controls = request.has_controls;
+    view
+}
+
+/// The cursors stay where they are.
+fn stills(runs: &mut [&mut dyn Workbench], guide: &Guide, view: &View) -> Vec<Still> {
+    let mut view = view.clone();
+    view.keeps_machines_clear = true;
+    let still = |stop: &Stop| {
+        let bench = runs.get_mut(stop.run)?;
+        let cursor = bench.cursor();
+        bench.seek(stop.step);
+        let frame = Parts::of_stop(stop)
+            .map_or_else(|| bench.frame(view.lang), |parts| bench.frame_with(&parts, view.lang));
+        view.highlighted.clone_from(&stop.highlighted);
+        let mut list = StageLayout::default().redraw(&frame, bench.circle().as_deref(), &view);
+        bench.seek(cursor);
+        list.label.clone_from(&frame.stage.headline);
+        let height = list.height * list.scale;
+        Some(Still { svg: document(&list, Theme::Light), height, caption: stop.text.clone() })
+    };
+    guide.stops.iter().filter_map(still).collect()
+}
+
 fn stage(
     bench: &dyn Workbench,
     layout: &mut StageLayout,
@@ -214,6 +263,7 @@ fn stage(
     lang: Lang,
 ) -> DisplayList {
     let stop = tour.as_ref().and_then(Tour::stop);
+    let mut view = view_of(&request, lang);
     let parts = tour.as_ref().and_then(Parts::of_tour).or(request.parts);
     let mut frame = parts.map_or_else(|| bench.frame(lang), |parts| bench.frame_with(&parts, lang));
     if request.in_beat {
@@ -226,10 +276,6 @@ fn stage(
             || request.pointed.contains(&party.name)
             || request.pointed.contains(&party.address.to_string())
     });
-    let mut view = View::new(request.width.into(), request.height.into(), lang);
-    view.composed = request.composed.unwrap_or(request.height >= PICTURE_HEIGHT_MIN);
-    view.draws_headline = true;
-    view.has_controls = request.has_controls;
     view.keeps_machines_clear = stop.is_some();
     view.highlighted = pointed.map(|party| party.address).collect();
     let node = request.selected.map(|node| Selection::Party(Address::Node(node)));
@@ -269,6 +315,9 @@ fn poster(mut list: DisplayList, description: &str) -> String {
     for layer in list.layers.iter_mut().filter(|layer| POSTER_SEGMENTS_MAX < segments(layer)) {
         layer.items.retain(|item| !item.is_dispensable);
     }
+    // Where a browser keeps an image light on a dark page, the text would otherwise be dark on dark.
+    let paper = Item::rect((0.0, 0.0), list.width, list.height, 0.0).fill(Paint::Paper);
+    list.layers.insert(0, Layer::new("paper", vec![paper]));
     let root_end = format!(r#" style="color-scheme:light dark"><desc>{}</desc>"#, escape(description));
     document(&list, Theme::Themed).replacen('>', &root_end, 1)
 }

@@ -1,4 +1,4 @@
-// The example sites of `docs/embedding/`, Material for MkDocs and reveal.js, built by their tools and stepped in Chromium.
+// The example sites of `docs/embedding/`, Material for MkDocs and reveal.js, built by their tools, served under a base path and stepped in Chromium.
 
 import assert from "node:assert/strict";
 import { appendFileSync, cpSync, mkdirSync, readFileSync, writeFileSync } from "node:fs";
@@ -60,7 +60,7 @@ for (const [name, { files, story: [path, markup], build, out }] of Object.entrie
     writeFileSync(join(folder, dirname(path), "story.lamp"), STORY);
     prepare(folder, ".", files);
     build?.(folder);
-    await visit(await host(t, join(folder, out)), async (page) => {
+    await visit(await host(t, join(folder, out), "/docs/"), async (page) => {
       const figures = page.locator("lamplight-cluster");
       await expect(figures).toHaveCount(3);
       await stepFigure(figures.first());

@@ -5,7 +5,7 @@ import { spawnSync } from "node:child_process";
 import { copyFileSync, cpSync, mkdirSync, readFileSync, symlinkSync, writeFileSync } from "node:fs";
 import { delimiter, dirname, join, resolve } from "node:path";
 import { test } from "node:test";
-import { STORY, checkStory, fence } from "./story.mjs";
+import { STORY, checkStory, fence, prepare } from "./story.mjs";
 import { PACKAGE, expect, host, stepFigure, temporary, visit } from "./support.mjs";
 
 const EXAMPLE = "docs/embedding/mdbook";
@@ -49,6 +49,17 @@ test("mdbook: a fence and src have the digest of every other host", async (t) =>
   await visit(`${await published(t, build({ "election.md": chapter, "story.lamp": STORY }))}election.html`, async (page) => {
     for (const index of [0, 1]) await checkStory(page.locator("lamplight-cluster").nth(index));
   });
+});
+
+test("mdbook: the guide's script tag works under a base path, in a nested chapter", async (t) => {
+  const folder = temporary();
+  const [tag] = /<script[^`]*path_to_root[^`]*/.exec(readFileSync("docs/guides/FIGURES.md", "utf8"));
+  for (const name of ["theme", "src/part"]) mkdirSync(join(folder, name), { recursive: true });
+  const files = { "book.toml": "", "theme/head.hbs": tag, "src/SUMMARY.md": "- [A](part/a.md)\n", "src/part/a.md": `# A\n${fence()}` };
+  for (const [name, text] of Object.entries(files)) writeFileSync(join(folder, name), text);
+  prepare(folder, "src", "src/lamplight");
+  const result = spawnSync("mdbook", ["build"], { cwd: folder, encoding: "utf8" });
+  await visit(`${await published(t, { ...result, book: join(folder, "book") }, "/docs/")}part/a.html`, (page) => checkStory(page.locator("lamplight-cluster")));
 });
 
 test("mdbook: a misspelt scenario fails the build with file and line", () => {

@@ -2,7 +2,7 @@
 
 use lamplight_lang::Lang;
 use lamplight_protocol::NodeId;
-use lamplight_scene::animation::Request;
+use lamplight_scene::animation::{Length, Request};
 use lamplight_scene::registry::run_script;
 use lamplight_scene::script::Report;
 use lamplight_sim::Address;
@@ -81,7 +81,7 @@ fn an_animation_has_the_names_and_captions_as_text() {
     let mut bench = report.run.take().unwrap();
     bench.seek(5);
     let request = Request { width: 720, height: None, steps: 0..0, lang: Lang::En };
-    let animation = report.animate(bench.as_mut(), &request).unwrap();
+    let animation = report.animate(bench.as_mut(), &request, Length::Natural).unwrap();
     assert!(animation.svg.contains(">db-east<") && !animation.svg.contains("n1"));
     assert!(animation.svg.contains("&lt;b&gt;") && !animation.svg.contains("<b>"));
     assert_eq!(animation.stills_ms.len(), 2);
@@ -94,7 +94,7 @@ fn an_animation_plays_every_run_of_a_script() {
         run("protocol raft\nnodes 3\n---\nsay \"First run.\"\n---\ncrash n3\nsay \"Second run.\"");
     let mut first = report.run.take().unwrap();
     let request = Request { width: 720, height: None, steps: 0..0, lang: Lang::En };
-    let animation = report.animate(first.as_mut(), &request).unwrap();
+    let animation = report.animate(first.as_mut(), &request, Length::Natural).unwrap();
     assert_eq!(animation.description, "First run. Second run.");
     assert!(animation.svg.contains("crashed"));
 }

@@ -15,6 +15,7 @@
 mod common;
 mod compare;
 mod condition;
+mod deployment;
 mod expectations;
 mod find;
 mod flow;

@@ -1,8 +1,10 @@
+const baseUrl = "/docs/";
+
 export default {
   title: "Lamplight in Docusaurus",
   url: "https://docs.example",
-  baseUrl: "/",
+  baseUrl,
   onBrokenLinks: "throw",
-  scripts: [{ src: "/lamplight/lamplight.js", type: "module" }],
+  scripts: [{ src: `${baseUrl}lamplight/lamplight.js`, type: "module" }],
   presets: [["classic", { docs: { routeBasePath: "/" }, blog: false, theme: {} }]],
 };

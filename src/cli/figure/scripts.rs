@@ -7,14 +7,13 @@ use pulldown_cmark::{CodeBlockKind, Event, Options, Parser, Tag, TagEnd};
 
 use super::{Figure, Poster, find};
 use crate::lang::Lang;
-use crate::scene::animation::{Request, WIDTH};
+use crate::scene::animation::{Length, Request, WIDTH};
 use crate::scene::ink::escape;
 use crate::scene::registry::{PROTOCOLS, run_script};
 use crate::scene::script::protocol_of;
 
 /// What a `figure` line can set, as in `src/embed/figure-line.ts`.
-const SCRIPT_ATTRIBUTES: &str =
-    "start end until speed autoplay loop controls views drawing theme lang loading caption point challenge";
+const SCRIPT_ATTRIBUTES: &str = "start end until speed autoplay loop controls views drawing theme lang loading caption point challenge height";
 
 /// The fences of a Markdown text. The `tag` of each is the whole block.
 pub(in crate::cli) fn fences(markdown: &str, options: Options) -> Vec<Figure> {
@@ -23,7 +22,7 @@ pub(in crate::cli) fn fences(markdown: &str, options: Options) -> Vec<Figure> {
     for (event, tag) in Parser::new_ext(markdown, options).into_offset_iter() {
         match event {
             Event::Start(Tag::CodeBlock(CodeBlockKind::Fenced(info))) => {
-                open = attributes_after("lamplight", &info).map(|figure| Figure {
+                open = attributes_after("lamplight", &plain_info(&info)).map(|figure| Figure {
                     tag,
                     room: None,
                     is_fence: true,
@@ -40,6 +39,16 @@ pub(in crate::cli) fn fences(markdown: &str, options: Options) -> Vec<Figure> {
         }
     }
     figures
+}
+
+/// A fence's info string with its language first, as `fenceInfo` in `src/embed/fence-marks.ts` reads it.
+fn plain_info(info: &str) -> String {
+    let braced = info.trim().strip_prefix('{').and_then(|rest| rest.strip_suffix('}')).unwrap_or_default();
+    if !braced.split_whitespace().any(|word| word == ".lamplight") {
+        return info.to_owned();
+    }
+    let attributes = braced.split(' ').filter(|word| !word.starts_with(['.', '#']));
+    format!("lamplight {}", Vec::from_iter(attributes).join(" "))
 }
 
 /// Reads a line that is a word and then HTML attributes.
@@ -101,7 +110,7 @@ impl Figure {
             .run
             .take()
             .filter(|_| has_stops)
-            .and_then(|mut run| report.animate(run.as_mut(), &request).ok());
+            .and_then(|mut run| report.animate(run.as_mut(), &request, Length::Natural).ok());
         Ok(match animation {
             Some(animation) => Poster { svg: animation.svg, text: animation.description, ..still },
             None => still,

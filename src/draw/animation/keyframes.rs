@@ -165,6 +165,10 @@ impl Keyframes {
         Keyframes { duration_ms, rules: Numbered::default() }
     }
 
+    pub(super) fn reaches_end(&self, shown: &[Range<i64>]) -> bool {
+        shown.last().is_some_and(|last| last.end == self.duration_ms)
+    }
+
     /// The attributes of a group that shows in these intervals. Animating `opacity` leaves ghosts in Chromium after a seek.
     pub(super) fn visibility(&mut self, shown: &[Range<i64>]) -> String {
         let duration = self.duration_ms;
@@ -180,7 +184,7 @@ impl Keyframes {
         let visible = list(&mut shown.iter().map(|it| it.start));
         let number =
             self.rules.number(format!("{visible}{{visibility:visible}}{hidden}{{visibility:hidden}}"));
-        let class = if shown.last().is_some_and(|last| last.end == duration) { "" } else { r#" class="h""# };
+        let class = if self.reaches_end(shown) { "" } else { r#" class="h""# };
         format!(r#"{class} style="--k:k{number}""#)
     }
 
@@ -199,14 +203,15 @@ impl Keyframes {
     }
 
     /// The tests show one moment with `style="--time:2s;--play:paused"` on the root. With reduced motion,
-    /// nothing is animated, which leaves the last frame.
-    pub(super) fn css(&self) -> String {
+    /// or `#still` in the image's URL, nothing is animated, which leaves the last frame.
+    pub(super) fn css(&self, real_ms: i64) -> String {
         let rules = self.rules.0.iter().map(|(frames, number)| format!("@keyframes k{number}{{{frames}}}\n"));
         format!(
-            ".h{{visibility:hidden}}@media (prefers-reduced-motion:reduce){{svg:not([style]) g{{animation:none!important}}}}\
+            ".h{{visibility:hidden}}svg:target g{{animation:none!important}}\
+             @media (prefers-reduced-motion:reduce){{svg:not([style]) g{{animation:none!important}}}}\
              g[style]{{animation:var(--k) {}ms step-end calc(var(--phase,0s) - var(--time,0s)) infinite var(--play,running)}}\
              g.m{{animation-timing-function:linear}}\n{}",
-            self.duration_ms,
+            real_ms,
             String::from_iter(rules)
         )
     }

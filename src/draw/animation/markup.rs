@@ -136,6 +136,22 @@ impl Styles {
         self.classes.number(rules.join(";"))
     }
 
+    /// Repeats the light theme's styles as attributes, for a host that blocks style sheets.
+    pub(super) fn with_attributes(&self, markup: &str) -> String {
+        self.classes.0.iter().fold(markup.to_owned(), |markup, (rules, number)| {
+            let fixed = rules
+                .split(';')
+                .filter(|rule| !rule.contains("var("))
+                .filter_map(|rule| rule.split_once(':'));
+            // A countdown has a dash pattern of its own.
+            let fixed =
+                fixed.filter(|(name, _)| *name != "stroke-dasharray" || !markup.contains("pathLength=\""));
+            let attributes = String::from_iter(fixed.map(|(name, value)| format!(r#" {name}="{value}""#)));
+            let class = format!(r#" class="s{number}""#);
+            markup.replace(&class, &format!("{class}{attributes}"))
+        })
+    }
+
     pub(super) fn css(&self) -> String {
         let theme = |color: fn(Paint) -> &'static str| {
             Vec::from_iter(self.paints.iter().map(|paint| format!("--{}:{}", paint.name(), color(*paint))))

@@ -90,7 +90,13 @@ impl Animator {
     }
 
     /// Writes the document. `description` is its text alternative.
-    pub fn finish(mut self, description: &str, language: &str) -> Image {
+    pub fn finish(self, description: &str, language: &str) -> Image {
+        let real_ms = self.duration_ms;
+        self.finish_in(real_ms, description, language)
+    }
+
+    /// The same, but the image plays at the speed at which it takes `real_ms`.
+    pub fn finish_in(mut self, real_ms: i64, description: &str, language: &str) -> Image {
         let Animator { width, duration_ms, .. } = self;
         let band = self.captions.iter().map(|(_, caption)| caption.height(width)).fold(0.0, f64::max);
         let height = self.height + band;
@@ -101,17 +107,17 @@ impl Animator {
             behind.push(self.styles.sprites(&mut items.iter(), Clock::Stopped(0)), times);
         }
         let mut keyframes = keyframes::Keyframes::new(duration_ms);
-        let behind = behind.markup(&mut keyframes);
-        let stage = self.stage.markup(&mut keyframes);
+        let behind = behind.markup(&mut keyframes, &self.styles);
+        let stage = self.stage.markup(&mut keyframes, &self.styles);
         let svg = format!(
             "<svg xmlns=\"http://www.w3.org/2000/svg\" viewBox=\"0 0 {0} {1}\" width=\"{0}\" height=\"{1}\" \
-             font-family=\"system-ui, sans-serif\" fill=\"none\" role=\"img\" lang=\"{language}\">\n\
+             font-family=\"system-ui, sans-serif\" fill=\"none\" role=\"img\" id=\"still\" lang=\"{language}\">\n\
              <title>{2}</title>\n<style>{3}{4}</style>\n{behind}<g transform=\"scale({5})\">{stage}</g></svg>\n",
             Number(width),
             Number(height),
             escape(description),
             self.styles.css(),
-            keyframes.css(),
+            keyframes.css(real_ms),
             keyframes::thousandths(self.scale),
         );
         Image { svg, width, height }

@@ -4,7 +4,7 @@ use std::ops::Range;
 
 use super::Numbered;
 use super::keyframes::{Keyframes, Move};
-use super::markup::Sprite;
+use super::markup::{Sprite, Styles};
 
 /// A sprite over time.
 struct Track {
@@ -105,7 +105,8 @@ impl Tracks {
         matches
     }
 
-    pub(super) fn markup(&self, keyframes: &mut Keyframes) -> String {
+    /// Without its style sheet, the image paints only the shapes of its last frame.
+    pub(super) fn markup(&self, keyframes: &mut Keyframes, styles: &Styles) -> String {
         let mut svg = String::new();
         for tracks in self.all.chunk_by(|one, next| one.shown == next.shown) {
             let Some(first) = tracks.first() else { continue };
@@ -113,6 +114,7 @@ impl Tracks {
             for Track { markup, moves, .. } in tracks {
                 match keyframes.motion(moves) {
                     Some(attributes) => svg += &format!("<g{attributes}>{markup}</g>"),
+                    None if keyframes.reaches_end(&first.shown) => svg += &styles.with_attributes(markup),
                     None => svg += markup,
                 }
             }

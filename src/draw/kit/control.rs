@@ -34,6 +34,8 @@ pub struct Input {
 pub enum InputKind {
     /// A button that sends an operator's command to a node.
     Operation { node: NodeId, operation: String },
+    /// A button that crashes these nodes, or restarts them.
+    Power { nodes: Vec<NodeId>, restarts: bool },
     /// A button that gives a setting one value.
     Choice { setting: String, value: u32, is_chosen: bool },
     /// A slider through these values. While it is dragged, the picture shows a preview.

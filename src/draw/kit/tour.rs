@@ -78,6 +78,7 @@ impl StripView {
 pub struct Span {
     pub text: String,
     pub is_strong: bool,
+    pub is_code: bool,
 }
 
 /// The reader's own run.

@@ -215,6 +215,9 @@ impl<'t> Parser<'t> {
         if self.takes("sends") {
             return self.letter(false);
         }
+        if let Some(tree) = self.group_claim()? {
+            return Ok(tree);
+        }
         let subject = self.subject()?;
         let test = match subject.fact {
             Some((name, at)) => self.comparison(subject.of, name, at)?,
@@ -222,6 +225,48 @@ impl<'t> Parser<'t> {
         };
         self.tests.push(test);
         Ok(Tree::Parties { who: subject.who, test: self.tests.len() - 1 })
+    }
+
+    /// A claim about each node of one of a script's groups, or `any node in GROUP …`, also with `every` and `no`.
+    fn group_claim(&mut self) -> Read<Option<Tree>> {
+        let is = |ahead, words: &[&str]| {
+            self.peek_word(ahead).is_some_and(|it| words.iter().any(|word| it.eq_ignore_ascii_case(word)))
+        };
+        let is_counted = is(0, &["any", "every", "no"]) && is(1, &["node"]) && is(2, &["in", "of"]);
+        let (is_every, is_none) = (!is_counted || is(0, &["every"]), is_counted && is(0, &["no"]));
+        let name_at = self.next + if is_counted { 3 } else { 0 };
+        let Some(&Token { kind: TokenKind::Word | TokenKind::Quoted, text, at }) = self.tokens.get(name_at)
+        else {
+            return Ok(None);
+        };
+        let deployment = self.vocabulary.roles.deployment();
+        let with_fact = || {
+            text.rsplit_once('.').and_then(|(name, fact)| {
+                Some((deployment.named(name)?, Some((fact, at + name.chars().count() + 1))))
+            })
+        };
+        let Some((site, fact)) = deployment.named(text).map(|site| (site, None)).or_else(with_fact) else {
+            return Ok(None);
+        };
+        // `east 1` is a node, although `east` is a group.
+        let before = self.next;
+        if site.nodes().is_empty() || (!is_counted && self.role(self.vocabulary.roles, true).is_some()) {
+            self.next = before;
+            return Ok(None);
+        }
+        self.next = name_at + 1;
+        let test = match fact {
+            Some((name, at)) => self.comparison(Whom::Nodes, name, at)?,
+            None => self.verb(Whom::Nodes)?,
+        };
+        self.tests.push(test);
+        let of_node = |node: NodeId| Tree::Parties { who: Who::One(node.0), test: self.tests.len() - 1 };
+        let claims = site.nodes().iter().map(of_node).collect();
+        Ok(Some(match (is_every, is_none) {
+            (true, _) => Tree::All(claims),
+            (_, true) => Tree::Not(Box::new(Tree::Any(claims))),
+            _ => Tree::Any(claims),
+        }))
     }
 
     /// A comparison of figures.

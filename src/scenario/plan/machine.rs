@@ -3,9 +3,9 @@
 use super::{Action, Pending};
 use crate::condition::{Condition, Names};
 use crate::lang::Lang;
-use crate::naming::MachineName;
+use crate::naming::Naming;
 use crate::protocol::{ClientId, NodeId};
-use crate::sim::{Problem, Scripted};
+use crate::sim::{LinkOptions, Problem, Scripted};
 
 /// Where a run stands.
 #[derive(Clone, Copy)]
@@ -28,8 +28,14 @@ pub struct Review {
 pub trait Machine {
     fn names(&self) -> Names<'_>;
 
-    /// Sets the names that the script gives to machines.
-    fn set_names(&mut self, names: &[MachineName]);
+    /// Sets the names, groups and words that the script gives.
+    fn set_naming(&mut self, naming: Naming);
+
+    /// The settings of the setup's network.
+    fn network(&self) -> LinkOptions;
+
+    /// The first words of the protocol's commands.
+    fn command_verbs(&self) -> Vec<String>;
 
     fn timers(&self) -> &'static [&'static str];
 

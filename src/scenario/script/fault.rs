@@ -8,6 +8,7 @@ use super::statement::Parser;
 use super::words::{Words, echo};
 use crate::form_error::{FormCause, FormError};
 use crate::json::{set, value_of};
+use crate::naming::Site;
 use crate::plan::{Action, Party, Statement};
 use crate::protocol::{NodeId, NodeSet};
 use crate::sim::Address;
@@ -45,6 +46,9 @@ impl<'t> Parser<'_, 't> {
         if let Some(action) = on_one_node(verb).filter(|_| !is_all_disks) {
             return self.node_fault(verb, action, words);
         }
+        if matches!(verb, "cut" | "mend" | "link") {
+            return self.link_fault(verb, words);
+        }
         let mut named = NamedParties::default();
         let action = self.required_part(verb, words, &mut named)?;
         Ok(named.statement(optional_part(verb, action, words)?))
@@ -60,6 +64,7 @@ impl<'t> Parser<'_, 't> {
         while words.takes("and")
             || self.party(&mut { *words })?.is_some()
             || self.group(&mut { *words }).is_some()
+            || self.site(&mut { *words }).is_some()
         {
             earlier.push(std::mem::replace(&mut last, self.target(words)?));
         }
@@ -72,11 +77,38 @@ impl<'t> Parser<'_, 't> {
         Ok(statement(last))
     }
 
+    /// Two machines or groups, and then the link's fields. It stands for one action on each link between them.
+    fn link_fault(&self, verb: &str, words: &mut Words<'t>) -> Parsed<Statement> {
+        words.takes("from");
+        let senders = self.required_parties(words)?;
+        let is_one_way = verb != "mend" && words.takes("to");
+        if !is_one_way && verb == "link" {
+            return Err(words.expected("`to`"));
+        }
+        words.takes("and");
+        let receivers = self.required_parties(words)?;
+        let options = if verb == "link" { unless_off(words) } else { None };
+        let (fields, is_one_pair) = (*words, senders.len() == 1 && receivers.len() == 1);
+        let mut statements = Vec::new();
+        for (from, to) in senders.iter().flat_map(|from| receivers.iter().map(move |to| (from, to))) {
+            let mut named = NamedParties::default();
+            let [from, to] = [*from, *to].map(|party| named.add(party));
+            let action = match verb {
+                _ if !is_one_pair && (from == to || from.node().or(to.node()).is_none()) => continue,
+                "cut" => Action::Cut { from, to, both_ways: !is_one_way },
+                "mend" => Action::Mend { from, to },
+                _ => Action::Link { from, to, options },
+            };
+            *words = fields;
+            statements.push(named.statement(optional_part(verb, action, words)?));
+        }
+        let last = statements.pop().ok_or_else(|| fields.expected(word!(fields.lang, "a node", "节点")))?;
+        self.leading.borrow_mut().extend(statements);
+        Ok(last)
+    }
+
     /// An action that is not on one node, with its parties, and defaults for everything else.
     fn required_part(&self, verb: &str, words: &mut Words<'t>, named: &mut NamedParties) -> Parsed<Action> {
-        fn unless_off<T: Default>(words: &mut Words<'_>) -> Option<T> {
-            (!words.takes("off")).then(T::default)
-        }
         Ok(match verb {
             "heal" => Action::Heal,
             "partition" => {
@@ -93,21 +125,6 @@ impl<'t> Parser<'_, 't> {
                 groups.push(group);
                 Action::Partition { groups }
             }
-            "cut" | "mend" | "link" => {
-                words.takes("from");
-                let from = named.add(self.required_party(words)?);
-                let is_one_way = verb != "mend" && words.takes("to");
-                if !is_one_way && verb == "link" {
-                    return Err(words.expected("`to`"));
-                }
-                words.takes("and");
-                let to = named.add(self.required_party(words)?);
-                match verb {
-                    "cut" => Action::Cut { from, to, both_ways: !is_one_way },
-                    "mend" => Action::Mend { from, to },
-                    _ => Action::Link { from, to, options: unless_off(words) },
-                }
-            }
             "network" => Action::Network { options: Default::default() },
             "workload" => Action::Workload { workload: unless_off(words) },
             "chaos" => Action::Chaos { chaos: unless_off(words) },
@@ -122,9 +139,9 @@ impl<'t> Parser<'_, 't> {
         node.ok_or_else(|| self.no_party(start, word!(start.lang, "a node", "节点")))
     }
 
-    /// A replica group, `NODE` or `NODE as LABEL`.
+    /// A group, a replica group, `NODE` or `NODE as LABEL`.
     fn target(&self, words: &mut Words<'t>) -> Parsed<Target> {
-        if let Some(members) = self.group(words) {
+        if let Some(members) = self.site(words).map(Site::nodes).or_else(|| self.group(words)) {
             return Ok(Target::Group(members));
         }
         let node = self.node(words)?;
@@ -134,6 +151,10 @@ impl<'t> Parser<'_, 't> {
         }
         Ok(Target::Node(node))
     }
+}
+
+fn unless_off<T: Default>(words: &mut Words<'_>) -> Option<T> {
+    (!words.takes("off")).then(T::default)
 }
 
 enum Target {

@@ -1,8 +1,10 @@
-//! The lines that make a script a guided figure: `say`, `chapter`, `zh`, `show`, `follow`, `name` and `figure`. None of them changes the run.
+//! The lines that make a script a guided figure: `say`, `chapter`, `zh`, `show`, `hide`, `follow`, `name` and `figure`. None of them changes the run.
 
 use serde::Serialize;
 
+use super::deployment;
 use super::labels::is_reserved;
+use super::markup::{self, Piece};
 use super::report::{Parsed, ScriptError};
 use super::statement::{Parser, index_of};
 use super::what_if::nothing_to_translate;
@@ -19,6 +21,9 @@ const STOPS_MAX: usize = 40;
 const CAPTION_CHARS_MAX: usize = 280;
 const TITLE_CHARS_MAX: usize = 32;
 const PARTS_MAX: usize = 64;
+/// The parts that every picture has.
+pub const HEADLINE: &str = "headline";
+pub const KEY: &str = "key";
 const KEY_CHARS_MAX: usize = 256;
 
 /// How an author presents a run.
@@ -32,6 +37,11 @@ pub struct Guide {
     /// `None` if the script has no `show`.
     #[serde(skip)]
     parts: Option<Vec<ShownPart>>,
+    /// The parts that `hide` lines name.
+    #[serde(skip)]
+    hidden: Vec<ShownPart>,
+    #[serde(skip)]
+    shows_headline: bool,
     /// The latest `follow` line, with its key unless that is `none`.
     #[serde(skip)]
     follow: Option<(u32, Option<String>)>,
@@ -51,6 +61,9 @@ pub struct Stop {
     pub highlighted: Vec<Address>,
     /// `None` shows the whole picture.
     pub parts: Option<StopParts>,
+    /// The parts that no stop has.
+    #[serde(skip)]
+    pub hidden: Vec<String>,
     /// The key that the picture follows, instead of that of the latest command.
     #[serde(skip)]
     pub followed: Option<String>,
@@ -97,7 +110,7 @@ impl Chapter {
 }
 
 /// The optional parts of the picture on the way to a stop, and at it.
-#[derive(Clone, PartialEq, Eq, Debug, Serialize)]
+#[derive(Clone, PartialEq, Eq, Debug, Default, Serialize)]
 pub struct StopParts {
     pub shown: Vec<String>,
     /// Those of later stops.
@@ -110,16 +123,19 @@ struct ShownPart {
     line: u32,
 }
 
-/// Whether this is a `name` or `figure` line. `name node` is a spelling of HDFS's NameNode.
+/// Whether this is a `name` or `figure` line, or describes the deployment. `name node` is a spelling of HDFS's NameNode.
 pub(super) fn is_figure_line(mut words: Words<'_>) -> bool {
-    words.takes("figure") || (words.takes("name") && !words.takes("node"))
+    deployment::is_line(words) || words.takes("figure") || (words.takes("name") && !words.takes("node"))
 }
 
 impl Guide {
-    /// A caption cut at its asterisks, so that every second piece is emphasized. Outside a tour, an asterisk is text.
-    pub fn pieces<'a>(&self, caption: &'a str) -> Vec<&'a str> {
-        let has_pairs = caption.matches('*').count().is_multiple_of(2);
-        if has_pairs && !self.chapters.is_empty() { caption.split('*').collect() } else { vec![caption] }
+    pub fn pieces(caption: &str) -> Vec<Piece<'_>> {
+        markup::pieces(caption)
+    }
+
+    /// A caption without its markup.
+    pub fn plain(caption: &str) -> String {
+        markup::pieces(caption).into_iter().map(|piece| piece.text).collect()
     }
 
     /// Adds the stops and chapters of the script's next run.
@@ -134,11 +150,8 @@ impl Guide {
 
     /// The same guide with plain captions in one language.
     pub fn in_language(&self, lang: Lang) -> Guide {
-        let plain = |stop: &Stop| Stop {
-            text: self.pieces(stop.text_in(lang)).concat(),
-            chinese: None,
-            ..stop.clone()
-        };
+        let plain =
+            |stop: &Stop| Stop { text: Guide::plain(stop.text_in(lang)), chinese: None, ..stop.clone() };
         Guide { stops: self.stops.iter().map(plain).collect(), ..self.clone() }
     }
 
@@ -174,20 +187,27 @@ impl Guide {
         Ok(true)
     }
 
-    /// Reads what follows `show`.
-    pub(super) fn read_parts(&mut self, words: &mut Words<'_>) -> Parsed<()> {
-        words.example = "show none";
-        let parts = self.parts.get_or_insert_default();
+    /// Reads what follows `show`, or else `hide`.
+    pub(super) fn read_parts(&mut self, words: &mut Words<'_>, is_shown: bool) -> Parsed<()> {
+        words.example = if is_shown { "show none" } else { "hide key" };
         loop {
-            if words.rest.is_empty() || parts.len() >= PARTS_MAX {
+            if words.rest.is_empty()
+                || self.hidden.len() + self.parts.as_ref().map_or(0, Vec::len) >= PARTS_MAX
+            {
                 return Err(words.expected(&say!(
                     words.lang,
                     "1 to {PARTS_MAX} parts",
                     "1 到 {PARTS_MAX} 个部件"
                 )));
             }
-            if !words.takes("none") {
-                parts.push(ShownPart { line: words.line(), name: words.take().to_lowercase() });
+            let part = ShownPart { line: words.line(), name: words.take().to_lowercase() };
+            match (is_shown, part.name.as_str()) {
+                (false, _) => self.hidden.push(part),
+                // These are not a choice among the picture's own parts.
+                (true, HEADLINE) => self.shows_headline = true,
+                (true, KEY) => {}
+                (true, "none") => _ = self.parts.get_or_insert_default(),
+                (true, _) => self.parts.get_or_insert_default().push(part),
             }
             if words.rest.is_empty() {
                 return Ok(());
@@ -231,12 +251,16 @@ impl Guide {
     }
 
     /// Keeps the stops that the run has reached, and completes them.
-    pub(super) fn placed(mut self, reached: Vec<(u32, Vec<Address>)>) -> Guide {
+    pub(super) fn placed(mut self, reached: Vec<(u32, Vec<Address>)>, is_tour: bool) -> Guide {
+        // A figure in someone's docs has only their prose.
+        let headline = (!is_tour && !self.shows_headline).then(|| HEADLINE.to_owned());
+        let hidden = Vec::from_iter(self.hidden.iter().map(|part| part.name.clone()).chain(headline));
         self.stops.truncate(reached.len());
         self.chapters.retain(|chapter| chapter.first_stop < reached.len());
         for (stop, (step, highlighted)) in self.stops.iter_mut().zip(reached) {
             stop.step = step;
             stop.highlighted = highlighted;
+            stop.hidden.clone_from(&hidden);
             stop.parts = self.parts.as_ref().map(|parts| {
                 let names = |is_shown| {
                     let chosen = parts.iter().filter(|part| (part.line < stop.line) == is_shown);
@@ -251,15 +275,13 @@ impl Guide {
     /// The first `show` that has no effect, given the parts that the stops' pictures offer.
     pub fn part_error(&self, offered: &[String], lang: Lang) -> Option<ScriptError> {
         let last_line = self.stops.last().map_or(0, |stop| stop.line);
-        let ShownPart { name, line } = self
-            .parts
-            .as_ref()?
-            .iter()
-            .find(|part| part.line > last_line || !offered.contains(&part.name))?;
-        let known: Vec<&str> = offered.iter().map(String::as_str).chain(["none"]).collect();
+        let known: Vec<&str> = offered.iter().map(String::as_str).chain([HEADLINE, KEY, "none"]).collect();
+        let is_unknown = |part: &&ShownPart| !known.contains(&part.name.as_str());
+        let late = self.parts.iter().flatten().find(|part| part.line > last_line || is_unknown(part));
+        let ShownPart { name, line } = late.or_else(|| self.hidden.iter().find(is_unknown))?;
         let blank = Line::new(*line, "");
         let at = blank.words(lang);
-        Some(*if *line > last_line {
+        Some(*if late.is_some() && *line > last_line {
             at.error(
                 say!(lang, "No `say` follows this `show`.", "这条 `show` 之后没有 `say`。"),
                 say!(
@@ -292,11 +314,13 @@ impl<'t> Parser<'_, 't> {
             ));
         }
         let mut parties = Vec::new();
-        while !words.rest.starts_with(['"', '“'])
-            && let Some(party) = self.party(words)?
+        while (!words.rest.starts_with(['"', '“']) || self.is_quoted_site(*words))
+            && let Some(named) = self.parties(words)?
         {
-            if !parties.contains(&party) {
-                parties.push(party);
+            for party in named {
+                if !parties.contains(&party) {
+                    parties.push(party);
+                }
             }
         }
         guide.stops.push(Stop {
@@ -327,6 +351,19 @@ impl<'t> Parser<'_, 't> {
             return Err(at.invalid(say!(lang, "`{name}` already has a meaning.", "`{name}` 已有其他含义。")));
         }
         Ok(MachineName { address, name, short })
+    }
+
+    /// Whether a group's name in quotes comes next, and not the caption.
+    fn is_quoted_site(&self, mut words: Words<'t>) -> bool {
+        self.site(&mut words).is_some() && !words.rest.is_empty()
+    }
+
+    /// Whether a word of the language or a machine has this name.
+    pub(super) fn has_meaning(&self, name: &str, lang: Lang) -> bool {
+        let line = Line::new(0, name);
+        let mut words = line.words(lang);
+        let is_party = !matches!(Parser::new(self.machine, self.vocabulary).party(&mut words), Ok(None));
+        (name.len() > 1 && is_reserved(name)) || (is_party && words.rest.is_empty())
     }
 
     fn means_another(&self, name: &str, address: Address, lang: Lang) -> bool {

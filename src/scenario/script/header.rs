@@ -3,13 +3,15 @@
 use super::guide::{addressed_names, is_figure_line};
 use super::report::Parsed;
 use super::words::{Line, Words, echo, raw_lines};
-use super::{BYTES_MAX, FORMAT};
+use super::{BYTES_MAX, FORMAT, deployment};
+use crate::form_error::NODE_LISTS;
 use crate::json::{FileError, JsonError, preset_of, value_of};
 use crate::lang::Lang;
 use crate::naming::Naming;
 use crate::overrides::{self, Given, Override};
 use crate::plan::Machine;
 use crate::problems::errors_text;
+use crate::protocol::NodeId;
 use crate::spelling::{join_words, unquote};
 use crate::{Presets, Scenario, say, word};
 
@@ -87,6 +89,8 @@ pub(super) struct Header<'t, M> {
     places: Vec<Words<'t>>,
     /// What follows each `name`. It is read once the nodes are known.
     pub names: Vec<Words<'t>>,
+    /// The `group`, `rtt` and `word` lines, which are read after the names.
+    pub deployment: Vec<Words<'t>>,
     /// The names that settings can use.
     naming: Naming,
     /// The number of lines.
@@ -108,6 +112,7 @@ impl<'t, M> Header<'t, M> {
             changes: Vec::new(),
             places: Vec::new(),
             names: Vec::new(),
+            deployment: Vec::new(),
             naming: Naming::default(),
             length: 0,
         };
@@ -117,7 +122,9 @@ impl<'t, M> Header<'t, M> {
             let start = words;
             if is_figure_line(words) {
                 // A `figure` line has attributes for the element, which reads them itself.
-                if words.takes("name") {
+                if deployment::is_line(words) {
+                    header.deployment.push(words);
+                } else if words.takes("name") {
                     header.names.push(words);
                 }
                 is_first = false;
@@ -218,6 +225,23 @@ impl<'t, M> Header<'t, M> {
 
     pub(super) fn sets_clients(&self) -> bool {
         self.changes.iter().any(|setting| join_words(&setting.path, '_') == "clients")
+    }
+
+    /// A list of nodes that has numbers, none of them 0, was probably counted from 1.
+    pub(super) fn numbering_hint(&self, lang: Lang) -> Option<String> {
+        let is_node_list = |path: &str| NODE_LISTS.split(' ').any(|end| path.ends_with(end));
+        self.changes.iter().zip(&self.places).find_map(|(change, at)| {
+            let Given::Text(text) = &change.value else { return None };
+            let nodes: Vec<NodeId> = serde_json::from_str(text).ok().filter(|_| is_node_list(&change.path))?;
+            let (line, names) = (at.line(), Vec::from_iter(nodes.iter().map(NodeId::to_string)).join(", "));
+            (!nodes.is_empty() && !text.contains('"') && !nodes.contains(&NodeId(0))).then(|| {
+                say!(
+                    lang,
+                    "Line {line}: numbers count nodes from 0, so {text} means [{names}]. Write the nodes' names instead.",
+                    "第 {line} 行：节点的数字编号从 0 开始，所以 {text} 表示 [{names}]。请改写节点的名称。"
+                )
+            })
+        })
     }
 
     /// Says which of these defaults of format 2 a script misses because it names no format.

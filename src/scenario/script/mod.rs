@@ -2,20 +2,24 @@
 //!
 //! A script is a header, which describes a setup, and the text of a [`Plan`](crate::plan::Plan).
 
+mod deployment;
 mod fault;
 mod guide;
 mod header;
 mod labels;
+mod markup;
 mod print;
 mod report;
 mod run;
+mod slips;
 mod statement;
 mod variation;
 mod what_if;
 mod words;
 
-pub use guide::{Chapter, Guide, Stop, StopParts, Text};
+pub use guide::{Chapter, Guide, HEADLINE, KEY, Stop, StopParts, Text};
 pub use header::{Source, Start, protocol_of};
+pub use markup::{Piece, Style};
 pub use print::{lines, print};
 pub use report::{Expectation, ScriptError};
 pub use run::{Execution, run};

@@ -1,6 +1,5 @@
 //! Runs a script: parses all of it into a plan, runs the plan, and words the outcome.
 
-use super::BYTES_MAX;
 use super::guide::Guide;
 use super::header::{Header, Start, protocol_of};
 use super::report::{Expectation, Parsed, ScriptError};
@@ -8,10 +7,11 @@ use super::statement::{Body, Origin, parse, parse_names, second_what_if};
 use super::variation::Variation;
 use super::what_if::{self, WhatIf};
 use super::words::{Line, echo, raw_lines};
+use super::{BYTES_MAX, deployment, slips};
 use crate::condition::Names;
 use crate::lang::{Lang, time};
 use crate::names::sentence;
-use crate::naming::Naming;
+use crate::naming::{MachineName, Naming};
 use crate::plan::{
     Action, Halt, HaltCause, Machine, Observation, Party, Plan, Refusal, STEPS_MAX, Statement,
 };
@@ -64,12 +64,16 @@ pub fn run<M: AsMut<dyn Machine>>(
     };
     let runs = match lines_of_runs(among, text, lang) {
         Ok(runs) => runs,
-        Err(error) => return vec![Execution { error: Some(*error), ..unstarted() }],
+        Err(error) => {
+            return vec![Execution { error: Some(*slips::explained(error, text, lang)), ..unstarted() }];
+        }
     };
     let mut executions: Vec<Execution<M>> = Vec::new();
     for (start, lines) in &runs {
         let mut execution = unstarted();
-        let result = run_into(&mut execution, among, lines, variation, lang);
+        let is_tour = executions.iter().any(|earlier| !earlier.guide.chapters.is_empty());
+        let result = run_into(&mut execution, among, (lines, is_tour), variation, lang);
+        let result = result.map_err(|error| slips::explained(error, text, lang));
         let result = result.and_then(|()| continues(&mut executions, &mut execution, *start, lang));
         execution.error = result.err().map(|error| *error);
         executions.push(execution);
@@ -141,7 +145,7 @@ fn continues<M: AsMut<dyn Machine>>(
 fn run_into<M: AsMut<dyn Machine>>(
     execution: &mut Execution<M>,
     among: &[(&'static str, Start<M>)],
-    lines: &[Line<'_>],
+    (lines, is_tour): (&[Line<'_>], bool),
     variation: Variation<'_>,
     lang: Lang,
 ) -> Parsed<()> {
@@ -154,30 +158,47 @@ fn run_into<M: AsMut<dyn Machine>>(
     }
     let body = lines.get(header.length..).unwrap_or_default();
     let mut started = header.start(first)?;
+    if let Some(at) =
+        header.deployment.iter().copied().find(|line| line.peek().eq_ignore_ascii_case("replicas"))
+    {
+        name_machines(&header, started.as_mut(), limits::CLIENTS_MAX)?;
+        header.push(at, "options.racks", deployment::racks(started.as_mut().names()))?;
+        started = header.start(first)?;
+    }
     if !header.sets_clients() {
         let machine = started.as_mut();
-        machine.set_names(&parse_names(&header.names, machine, limits::CLIENTS_MAX)?);
+        let unnamed = machine.names().roles.clone();
+        name_machines(&header, machine, limits::CLIENTS_MAX)?;
         let names = Names { clients: limits::CLIENTS_MAX, ..machine.names() };
         let clients = clients_needed(&parse(body, machine, names, lang)?.plan, machine);
-        machine.set_names(&[]);
+        machine.set_naming(unnamed);
         if clients > machine.names().clients {
             header.push_number(first, "clients", clients.into())?;
             started = header.start(first)?;
         }
     }
     let machine = started.as_mut();
-    let given = parse_names(&header.names, machine, machine.names().clients)?;
-    machine.set_names(&given);
-    let Body { mut plan, origins, mut guide, what_if } = parse(body, machine, machine.names(), lang)?;
+    let clients = machine.names().clients;
+    let given = name_machines(&header, machine, clients)?;
+    let Body { mut plan, mut origins, mut guide, what_if } = parse(body, machine, machine.names(), lang)?;
     guide.names = given;
+    let is_tour = is_tour || !guide.chapters.is_empty();
+    plan.timed = deployment::links(machine.names().roles.deployment(), machine.network());
+    if !plan.timed.is_empty() {
+        // The links are set before the first statement can send anything.
+        plan.sequence.insert(0, Statement::UntilTime(0));
+        origins.insert(0, Origin { start: first, leader: None });
+    }
     plan.timed.extend_from_slice(variation.timed);
     execution.hints.extend(header.format_hint(machine.format_2_defaults(), lang));
+    execution.hints.extend(header.numbering_hint(lang));
+    execution.hints.extend(slips::trailing_marks(&plan.sequence, &origins));
     let outcome = plan.run(machine, variation.on_step, lang);
     let roles = machine.names().roles.clone();
     let origin =
         |statement: usize| origins.get(statement).copied().unwrap_or(Origin { start: first, leader: None });
     (execution.machine, execution.plan) = (Some(started), plan);
-    execution.guide = guide.placed(outcome.stops);
+    execution.guide = guide.placed(outcome.stops, is_tour);
     execution.expectations =
         outcome.observations.iter().map(|seen| expectation(seen, origin(seen.statement))).collect();
     execution.warnings =
@@ -193,6 +214,19 @@ fn run_into<M: AsMut<dyn Machine>>(
     outcome.halt.map_or(Ok(()), |halt| Err(error(&halt, origin(halt.statement), &roles)))?;
     execution.what_if = what_if.map(|block| within_limit(block, &execution.guide, lang)).transpose()?;
     Ok(())
+}
+
+/// Gives the machine the header's names, groups and words, and returns the names.
+fn name_machines<M>(
+    header: &Header<'_, M>,
+    machine: &mut dyn Machine,
+    clients: u16,
+) -> Parsed<Vec<MachineName>> {
+    let given = parse_names(&header.names, machine, clients)?;
+    machine.set_naming(machine.names().roles.with_given(&given));
+    let deployment = deployment::parse(&header.deployment, machine, clients)?;
+    machine.set_naming(machine.names().roles.with_deployment(deployment));
+    Ok(given)
 }
 
 fn within_limit(block: WhatIf, guide: &Guide, lang: Lang) -> Parsed<WhatIf> {

@@ -10,7 +10,7 @@ use super::what_if::WhatIf;
 use super::words::{Line, Words, echo};
 use crate::condition::{self, Condition, ConditionProblem, Names};
 use crate::lang::Lang;
-use crate::naming::{MachineName, Naming};
+use crate::naming::{MachineName, Naming, Site};
 use crate::plan::{Action, CLIENT_KINDS, Machine, OTHER_KINDS, Party, Pattern, Plan, Statement, Treatment};
 use crate::protocol::{ClientId, NodeId, NodeSet};
 use crate::sim::{Address, EventId, limits};
@@ -116,7 +116,10 @@ pub(super) fn parse<'t>(
             let statements = if !is_label && body.guide.read_heading_or_translation(&mut words)? {
                 continue;
             } else if !is_label && words.takes("show") {
-                body.guide.read_parts(&mut words)?;
+                body.guide.read_parts(&mut words, true)?;
+                continue;
+            } else if !is_label && !parser.is_party(words) && words.takes("hide") {
+                body.guide.read_parts(&mut words, false)?;
                 continue;
             } else if !is_label && !parser.is_party(words) && words.takes("follow") {
                 body.guide.read_followed_key(&mut words)?;
@@ -194,8 +197,9 @@ impl<'m, 't> Parser<'m, 't> {
                 say!(start.lang, "Move it above the first action.", "请将它移到第一个操作之前。"),
             ));
         }
-        let verbs = [VERBS.map(|(verb, _)| verb).as_slice(), &["say", "show", "chapter", "whatif", "follow"]]
-            .concat();
+        let verbs =
+            [VERBS.map(|(verb, _)| verb).as_slice(), &["say", "show", "chapter", "whatif", "follow", "hide"]]
+                .concat();
         let index =
             words.choose(&verbs, word!(words.lang, "a statement", "语句")).map_err(|error| {
                 match self
@@ -308,6 +312,26 @@ impl<'m, 't> Parser<'m, 't> {
     /// Takes the next words if they name a node or a client.
     pub(super) fn party(&self, words: &mut Words<'t>) -> Parsed<Option<Party>> {
         Ok(self.addressed_party(words)?.or_else(|| self.role(words)))
+    }
+
+    /// Takes the next word if it is one of the script's groups.
+    pub(super) fn site(&self, words: &mut Words<'t>) -> Option<&'m Site> {
+        let site = self.vocabulary.roles.deployment().named(unquote(words.peek()))?;
+        // `east 1` is a node, although `east` is a group.
+        let is_longer_name = self.role(&mut { *words }).is_some();
+        (!is_longer_name).then(|| words.take()).map(|_| site)
+    }
+
+    /// Takes the next words if they name a machine, or one of the script's groups.
+    pub(super) fn parties(&self, words: &mut Words<'t>) -> Parsed<Option<Vec<Party>>> {
+        match self.site(words) {
+            Some(site) => Ok(Some(site.members.iter().copied().map(Party::Fixed).collect())),
+            None => Ok(self.party(words)?.map(|party| vec![party])),
+        }
+    }
+
+    pub(super) fn required_parties(&self, words: &mut Words<'t>) -> Parsed<Vec<Party>> {
+        self.parties(words)?.map_or_else(|| Ok(vec![self.required_party(words)?]), Ok)
     }
 
     /// Takes the next words if they are a role name.
@@ -492,12 +516,14 @@ impl<'m, 't> Parser<'m, 't> {
             } else {
                 return Ok(());
             };
-            let mut party = Some(self.required_party(words)?);
-            while let Some(address) = party {
-                if !list.contains(&address) {
-                    list.push(address);
+            let mut named = Some(self.required_parties(words)?);
+            while let Some(parties) = named {
+                for party in parties {
+                    if !list.contains(&party) {
+                        list.push(party);
+                    }
                 }
-                party = self.party(words)?;
+                named = self.parties(words)?;
             }
         }
     }

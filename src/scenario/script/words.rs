@@ -24,6 +24,7 @@ pub(super) fn raw_lines(text: &str) -> impl Iterator<Item = (u32, &str)> {
     let lines = text.trim_start_matches('\u{feff}').split('\n');
     (1..).zip(lines.flat_map(|line| line.trim_end_matches('\r').split('\r'))).filter(|(_, line)| {
         !matches!(line.chars().map(fold).find(|letter| *letter != ' '), None | Some('#' | '`'))
+            && !line.trim_start().starts_with("//")
     })
 }
 
@@ -68,6 +69,10 @@ impl<'t> Line<'t> {
             match fold(letter) {
                 _ if quotes.cover(letter) => text.push(letter),
                 '#' if text.ends_with(' ') => break,
+                ' ' if text.ends_with(" //") => {
+                    text.truncate(text.len() - "//".len());
+                    break;
+                }
                 folded => text.push(folded),
             }
         }

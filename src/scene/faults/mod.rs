@@ -134,6 +134,10 @@ impl FaultLog {
             }
             for detail in Detail::of_all(recording, &unknown) {
                 let fault = match &detail.happening {
+                    // A link that is slow from the start belongs to the deployment.
+                    Happening::Intervention { act: Intervention::Link { .. }, .. } if detail.time_us == 0 => {
+                        None
+                    }
                     Happening::Intervention { act, .. } => Fault::of(act, usual),
                     _ => None,
                 };

@@ -80,6 +80,19 @@ pub(super) fn label<P: Portray>(
     setup: &ClusterSetup<P>,
     names: &dyn Names,
 ) -> TokenLabel {
+    let label = usual_label(envelope, setup, names);
+    let kind = match &envelope.body {
+        Body::Request { .. } => "Request",
+        Body::Answer { .. } => "Answer",
+        Body::Peer(message) => P::message_kind_name(message),
+    };
+    match narration::in_authors_words(names, |deployment| deployment.message_label(kind).map(str::to_owned)) {
+        Some(name) => TokenLabel { name, face: String::new(), ..label },
+        None => label,
+    }
+}
+
+fn usual_label<P: Portray>(envelope: &Envelope<P>, setup: &ClusterSetup<P>, names: &dyn Names) -> TokenLabel {
     let lang = names.lang();
     if let Some(label) = P::pill(&envelope.body, setup, names) {
         return label;

@@ -4,7 +4,7 @@ use std::ops::Range;
 use std::rc::Rc;
 
 use lamplight_draw::kit::tour::{Fork, Span, StripView, TRACK_END, TourView, TrackPosition};
-use lamplight_scenario::script::{Guide, Stop};
+use lamplight_scenario::script::{Guide, Piece, Stop, Style};
 
 use super::strip::{self, Marker};
 use super::{Goal, reading_us};
@@ -80,7 +80,7 @@ impl Tour {
         let verdicts = self.forks.iter().flat_map(|(_, forks)| forks.block.rows.iter().flatten());
         let explanations = verdicts.filter_map(|verdict| Some(verdict.explanation.as_ref()?.get(lang)));
         let texts = self.guide.stops.iter().map(|stop| stop.text_in(lang)).chain(explanations);
-        texts.map(|text| self.guide.pieces(text).concat()).collect()
+        texts.map(|text| Guide::plain(text)).collect()
     }
 
     pub fn index(&self) -> usize {
@@ -281,17 +281,16 @@ impl Tour {
             Some(_) => self.explanation(cursor, lang),
             None => self.stop().map(|stop| stop.text_in(lang)),
         };
-        let span = |(at, text): (usize, &str)| Span { text: text.to_owned(), is_strong: at % 2 == 1 };
+        let span = |Piece { text, style }| Span {
+            text: text.to_owned(),
+            is_strong: style == Style::Strong,
+            is_code: style == Style::Code,
+        };
         TourView {
             stop: self.index,
             stops: self.guide.stops.len(),
             is_ahead: self.is_ahead,
-            caption: text
-                .into_iter()
-                .flat_map(|text| self.guide.pieces(text))
-                .enumerate()
-                .map(span)
-                .collect(),
+            caption: text.into_iter().flat_map(Guide::pieces).map(span).collect(),
             highlighted: self
                 .stop()
                 .filter(|_| fork.is_none())

@@ -17,14 +17,16 @@ use serde_json::Value;
 use crate::condition::{self, Condition, Vocabulary};
 use crate::detail::Detail;
 use crate::lang::Lang;
-use crate::names::{MachineName, Naming, naming};
+use crate::names::{Naming, naming};
 use crate::open_run::OpenRun;
 use crate::portray::Portray;
 use crate::protocol::{ClientId, NodeId};
 use crate::refusal::refusal;
 use crate::scenario::Scenario;
 use crate::sim::cluster::kind_code;
-use crate::sim::{Cluster, Doer, EventId, InterventionOf, Problem, Recording, Scratch, Scripted};
+use crate::sim::{
+    Cluster, Doer, EventId, InterventionOf, LinkOptions, Problem, Recording, Scratch, Scripted,
+};
 use crate::typed::{self, Parse};
 use crate::verdict;
 use crate::workbench::{Action, Workbench};
@@ -167,8 +169,21 @@ impl<P: Portray> Machine for MachineOf<P> {
         self.vocabulary.names(&self.roles)
     }
 
-    fn set_names(&mut self, names: &[MachineName]) {
-        self.roles = self.roles.with_given(names);
+    fn set_naming(&mut self, naming: Naming) {
+        self.roles = naming;
+    }
+
+    fn network(&self) -> LinkOptions {
+        self.scenario.setup.network
+    }
+
+    fn command_verbs(&self) -> Vec<String> {
+        let prompts = P::commands_for(&self.scenario.setup.options, Lang::En);
+        let mut verbs =
+            Vec::from_iter(prompts.iter().filter_map(|it| Some(it.example.split(' ').next()?.to_owned())));
+        verbs.sort();
+        verbs.dedup();
+        verbs
     }
 
     fn timers(&self) -> &'static [&'static str] {

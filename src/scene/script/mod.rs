@@ -20,7 +20,7 @@ use serde::de::DeserializeOwned;
 
 pub(crate) use self::machine::{schedule, start};
 pub(crate) use self::what_if::Forks;
-use crate::animation::{Animation, Request, animate};
+use crate::animation::{Animation, Length, Request, animate};
 use crate::lang::Lang;
 use crate::parts::Parts;
 use crate::playback::Tour;
@@ -73,10 +73,15 @@ impl Report {
 
     /// Animates all runs of the script. The caller has taken the first one out.
     #[doc(hidden)]
-    pub fn animate(&mut self, first: &mut dyn Workbench, request: &Request) -> Result<Animation, String> {
+    pub fn animate(
+        &mut self,
+        first: &mut dyn Workbench,
+        request: &Request,
+        length: Length,
+    ) -> Result<Animation, String> {
         let mut runs: Vec<&mut dyn Workbench> = vec![first];
         runs.extend(self.later_runs.iter_mut().map(|run| run.as_mut() as &mut dyn Workbench));
-        animate(&mut runs, self.tour.as_ref(), request)
+        animate(&mut runs, self.tour.as_ref(), request, length)
     }
 }
 

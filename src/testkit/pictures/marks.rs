@@ -89,6 +89,14 @@ impl Key<'_> {
                     ring.servers.iter().flat_map(|server| &server.status).flat_map(|status| &status.tiles);
                 found.extend(tiles.filter_map(|tile| self.tile(tile, None)));
             }
+            Part::Sites(part) => {
+                let hosts = part.sites.iter().flat_map(|site| &site.hosts);
+                found.extend(
+                    hosts
+                        .flat_map(|host| host.cells.iter().flatten())
+                        .filter_map(|tile| self.tile(tile, None)),
+                );
+            }
             Part::Queue(queue) => {
                 let glyphs = queue.waiting.iter().chain(queue.serving.iter().flatten());
                 let glyphs = glyphs.filter(|(glyph, _)| !self.has_glyph(*glyph));

@@ -54,6 +54,15 @@ pub(super) fn PictureInput(Props { ui, placed, scale }: &Props) -> Html {
             let act = Command::Act(Intervention::Operation { node: *node, operation: operation.clone() });
             html! { <button type="button" class="picture-input" ref={element} aria-label={label.clone()} title={label} onclick={ui.on_play(act)} /> }
         }
+        InputKind::Power { nodes, restarts } => {
+            let act = |&node| match restarts {
+                true => Intervention::Restart { node },
+                false => Intervention::Crash { node, unsynced: Default::default(), unsent: 0 },
+            };
+            let (ui, acts) = (ui.clone(), Vec::from_iter(nodes.iter().map(act)));
+            let onclick = move |_| acts.iter().for_each(|act| ui.play(Command::Act(act.clone())));
+            html! { <button type="button" class="picture-input" ref={element} aria-label={label.clone()} title={label} {onclick} /> }
+        }
         InputKind::Choice { setting, value, is_chosen } => html! {
             <button type="button" class="picture-input" ref={element} aria-label={label} aria-pressed={is_chosen.to_string()}
                 onclick={(!is_chosen).then(|| ui.on(adjust(setting, *value, true)))} />

@@ -57,7 +57,7 @@ pub(crate) fn Caption(props: &CaptionProps) -> Html {
         html! {
             <p class={classes!("stop", stop.is_ahead.then_some("is-ahead"))}>
                 for span in &stop.caption {
-                    if span.is_strong { <strong>{ span.text.clone() }</strong> } else { { span.text.clone() } }
+                    if span.is_strong { <strong>{ span.text.clone() }</strong> } else if span.is_code { <code>{ span.text.clone() }</code> } else { { span.text.clone() } }
                 }
             </p>
         }

@@ -1,5 +1,8 @@
+const base = "/docs/";
+
 export default {
   title: "Lamplight in VitePress",
-  head: [["script", { type: "module", src: "/lamplight/lamplight.js" }]],
+  base,
+  head: [["script", { type: "module", src: `${base}lamplight/lamplight.js` }]],
   vue: { template: { compilerOptions: { isCustomElement: (tag) => tag.startsWith("lamplight-") } } },
 };

@@ -8,6 +8,8 @@
 //! stable. The fields, and the further parts that the built-in families use, are hidden because they may change.
 
 #[doc(hidden)]
+pub mod deployment;
+#[doc(hidden)]
 pub mod key_ring;
 mod lanes;
 mod parts;
@@ -66,6 +68,10 @@ pub struct Picture {
     #[serde(default)]
     #[doc(hidden)]
     pub omits_absent_marks: bool,
+    /// Whether a figure leaves the headline out. The workbench shows it in any case.
+    #[serde(default)]
+    #[doc(hidden)]
+    pub omits_headline: bool,
     /// The reader's box, if no card has it. A host with controls shows it below the parts, if they leave room.
     #[serde(default)]
     #[doc(hidden)]
@@ -96,6 +102,7 @@ impl Picture {
             faults: Vec::new(),
             bug: None,
             omits_absent_marks: false,
+            omits_headline: false,
         }
     }
 
@@ -124,7 +131,7 @@ impl Picture {
 pub enum Symbol {
     /// With the tone of an era or an owner, it shows several such colors.
     Tile(Fill, Tone),
-    /// A tile with this text, to explain what the text of tiles means.
+    /// A tile with this text, to explain what the text of tiles means. Without text, it is a host's narrow tile.
     Sample(String),
     /// The small text in the corner of a tile.
     Corner(String),
@@ -245,6 +252,8 @@ pub enum Part {
     Tree(TreeView),
     KeyRing(key_ring::KeyRing),
     Bars(key_ring::Bars),
+    Sites(deployment::Sites),
+    Exchange(deployment::Exchange),
     /// Buttons and sliders in a row. Only a host with controls can show them.
     Inputs(Vec<key_ring::InputGroup>),
     SpaceTime(spacetime::SpaceTime),

@@ -3,8 +3,8 @@
 use super::rect::{Extent, Rect};
 use super::sheet::{LINE, Sheet};
 use super::{
-    bars, card, command_box, inputs, key_ring, lanes, peers, plot, replicas, slots, small_parts, spacetime,
-    timeline,
+    bars, card, command_box, hosts, inputs, key_ring, lanes, peers, plot, replicas, sites, slots,
+    small_parts, spacetime, timeline,
 };
 use crate::kit::picture::{Block, Part, Shown};
 use crate::path::Point;
@@ -56,9 +56,11 @@ pub(super) fn extent(sheet: &Sheet<'_>, block: &Block, width: f64) -> Extent {
         Part::Timeline(title, timeline) => timeline::extent(title, timeline),
         Part::SpaceTime(part) => spacetime::extent(part),
         Part::Tree(_) => small_parts::TREE,
-        Part::KeyRing(ring) => key_ring::extent(ring, width, sheet.is_tight),
+        Part::KeyRing(ring) => key_ring::extent(sheet, ring, width),
         Part::Bars(_) => bars::extent(sheet, width),
         Part::Inputs(_) => inputs::EXTENT,
+        Part::Sites(part) => sites::extent(part, width),
+        Part::Exchange(_) => hosts::EXCHANGE,
     }
 }
 
@@ -92,6 +94,8 @@ pub(super) fn draw(sheet: &mut Sheet<'_>, block: &Block, rect: Rect) {
         Part::SpaceTime(part) => spacetime::draw(sheet, part, rect),
         Part::Tree(tree) => small_parts::tree(sheet, tree, rect),
         Part::KeyRing(ring) => key_ring::draw(sheet, ring, rect),
+        Part::Sites(part) => sites::draw(sheet, part, rect),
+        Part::Exchange(part) => hosts::exchange(sheet, part, rect),
         Part::Bars(bars) => bars::draw(sheet, bars, rect),
         Part::Inputs(groups) => inputs::draw(sheet, groups, rect),
     }

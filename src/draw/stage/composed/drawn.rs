@@ -53,7 +53,7 @@ impl Drawn {
         };
         let has_entry = |drawn: &Symbol| key.iter().any(|(known, _)| general(known) == *drawn);
         self.is_incomplete
-            || matches!(symbol, Symbol::Sample(_) | Symbol::Corner(_))
+            || matches!(&symbol, Symbol::Sample(text) | Symbol::Corner(text) if !text.is_empty())
             || self.symbols.iter().any(|drawn| *drawn == symbol || (is_similar(drawn) && !has_entry(drawn)))
     }
 }

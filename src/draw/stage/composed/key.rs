@@ -182,6 +182,10 @@ fn entry(sheet: &Sheet<'_>, symbol: &Symbol, meaning: &Label) -> Entry {
             Item::group([(0, -10.0), (1, 0.0), (2, 10.0)].map(sample).into())
         }
         Symbol::Tile(fill, tone) => tiles::painted(tile(SYMBOL), *fill, *tone),
+        Symbol::Sample(text) if text.is_empty() => {
+            width = super::hosts::BLANK_WIDTH;
+            tiles::painted(tile(width), Fill::Solid, sheet.marks.latest_era.map_or(Tone::Plain, Tone::Era))
+        }
         Symbol::Sample(text) | Symbol::Corner(text) => {
             let is_corner = matches!(symbol, Symbol::Corner(_));
             width = (TEXT.width(text) + if is_corner { 14.0 } else { 6.0 }).max(SYMBOL);

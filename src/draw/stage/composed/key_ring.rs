@@ -61,10 +61,13 @@ pub(super) fn color(sheet: &Sheet<'_>, node: NodeId) -> Paint {
     Paint::line(if is_down { Tone::Absent } else { Tone::Owner(node.0) })
 }
 
-pub(super) fn extent(ring: &KeyRing, width: f64, is_tight: bool) -> Extent {
-    let least = match (is_tight, ring.has_statuses()) {
+pub(super) fn extent(sheet: &Sheet<'_>, ring: &KeyRing, width: f64) -> Extent {
+    let has_names = ring.servers.iter().any(|server| sheet.given_name(&[server.node.into()]).is_some());
+    let least = match (sheet.is_tight, ring.has_statuses()) {
         (true, false) => 186.0,
         (true, true) => 210.0,
+        // A name is one more line of each label.
+        (false, true) if has_names => 270.0,
         (false, _) => 230.0,
     };
     Extent::new(least, (0.92 * width).clamp(least, 2.0 * RADIUS_MAX + 80.0))

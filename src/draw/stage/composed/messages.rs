@@ -294,6 +294,8 @@ impl Composed {
         let heads = placed.iter().take(SPARSE_MAX).map(Placed::arrowhead);
         let avoided: Vec<Area> = heads.chain(self.routes.obstacles().iter().copied()).collect();
         let mut named = Vec::new();
+        // In someone's docs, the author's sentence says what matters.
+        let pills_max = if self.picture.omits_headline { 1 } else { STILL_PILLS_MAX };
         let selected = placed.iter().filter(|it| is_selected(it.token, view));
         // What happens inside a folded group is a detail.
         let between_cards = placed
@@ -302,7 +304,7 @@ impl Composed {
             .filter(|it| self.ends(it.token.from, it.token.to).is_none_or(|(from, to)| from != to));
         for it in selected.chain(between_cards).take(4 * STILL_PILLS_MAX) {
             let label = it.token.label.as_ref().filter(|label| !named.contains(label));
-            let Some(label) = label.filter(|_| named.len() < STILL_PILLS_MAX) else { continue };
+            let Some(label) = label.filter(|_| named.len() < pills_max) else { continue };
             let others = || placed.iter().zip(&dots).filter(|(other, _)| other.token.id != it.token.id);
             let taken = || pills.iter().chain(&contents).chain(others().map(|(_, dot)| dot));
             let is_free = |area: &Area| taken().all(|other| other.gap(*area) >= 2.0);

@@ -15,6 +15,7 @@ mod drawn;
 mod footer;
 mod group;
 mod halves;
+mod hosts;
 mod inputs;
 pub(super) mod insets;
 mod key;
@@ -37,6 +38,7 @@ mod ring_keys;
 mod ring_labels;
 mod routes;
 mod sheet;
+mod sites;
 mod slots;
 mod small_parts;
 mod spacetime;
@@ -166,7 +168,7 @@ impl Composed {
         // The margins are also the channels through which messages pass a machine.
         let margin = if sheet.is_wide { 24.0 } else { ((width - PHONE_INNER) / 2.0).clamp(11.5, 14.0) };
         let inner = width - 2.0 * margin;
-        let headline = picture.headline.as_ref().filter(|_| view.draws_headline);
+        let headline = picture.headline.as_ref().filter(|_| view.draws_headline && !picture.omits_headline);
         let top = headline.map_or(0.0, |headline| small_parts::headline(&mut sheet, headline, margin, inner));
         let height = height - top;
         let Fit { halves, extent, key_height } = fit(&mut sheet, picture, (inner, height));

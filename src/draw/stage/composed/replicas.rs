@@ -113,7 +113,7 @@ fn draw_server(sheet: &mut Sheet<'_>, peer: &Peer, disc: Area, band: Rect) {
     machine::timer(sheet, peer.address, disc, peer.tone);
 }
 
-fn crown((x, y): Point) -> Item {
+pub(super) fn crown((x, y): Point) -> Item {
     let corners = [
         (-8.0, 0.0),
         (-9.0, -9.0),

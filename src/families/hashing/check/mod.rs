@@ -227,7 +227,8 @@ impl<O: StoreOptions> Checkable for Store<O> {
     /// In some runs several nodes join, leave and are removed at once, and one of them may hear nothing of another. What that one
     /// misses makes most of a difference where each write is on all N disks: then all but one of them may be out of reach.
     /// Other runs have stragglers, or lose any number of disks, fewer than W at a time. Half of all runs are then switched to
-    /// quorums that guarantee fresh reads, and a few to timers that make tombstone collection hard. Some get an unusual option.
+    /// quorums that guarantee fresh reads, and a few to timers that make tombstone collection hard. Some get an unusual option,
+    /// or racks.
     fn harden(setup: &mut ClusterSetup<Store<O>>, faults: &mut FaultModel, stream: &mut Stream) {
         let mut variant = Stream::new(stream.clone().bits().into(), VARIANT_STREAM);
         let replicas = setup.options.base().replicas;
@@ -262,6 +263,10 @@ impl<O: StoreOptions> Checkable for Store<O> {
         }
         if is_fresh && setup.options.base().replicas > 1 && !faults.stragglers && variant.chance(250_000) {
             expose_refills(setup, faults);
+        }
+        if let Some(topology) = setup.options.topology_mut().filter(|_| variant.chance(150_000)) {
+            topology.racks =
+                (0..setup.nodes).map(|_| format!("rack{}", variant.between(1, 3)).into()).collect();
         }
     }
 

@@ -37,6 +37,7 @@ pub mod measure;
 pub mod modulo;
 pub mod multi_probe;
 mod placement;
+mod racks;
 pub mod rendezvous;
 pub mod ring;
 mod roster;

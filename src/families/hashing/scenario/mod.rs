@@ -19,6 +19,7 @@ pub(crate) const FIELD_KINDS: &[(&str, FieldKind)] = &[
     ("algorithm", FieldKind::HyphenatedChoice),
     ("spares", FieldKind::Nodes),
     ("server_names", FieldKind::Word),
+    ("racks", FieldKind::Word),
     ("key", FieldKind::Word),
     ("value", FieldKind::Word),
 ];

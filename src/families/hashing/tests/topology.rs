@@ -124,3 +124,20 @@ fn the_released_type_has_the_same_scenarios_in_the_same_form() {
         assert_eq!(released, current);
     }
 }
+
+#[test]
+fn replicas_are_in_distinct_racks_and_skipped_nodes_follow() {
+    let script = |racks: &str, holders: [u8; 3]| {
+        let header = "protocol consistent-hashing\nformat 2\nnodes 5\nset options.tokens = [1, 3, 5, 7, 9]\n\
+                      set options.key_tokens = [{key: a, token: 0}]";
+        let claims =
+            (1..=5).map(|node| format!("expect now n{node}.keys = {}\n", u8::from(holders.contains(&node))));
+        format!("{header}\n{racks}\nc1 put a 1\nwait 2s\n{}say \"Stored.\"", String::from_iter(claims))
+    };
+    let three = "rack \"r1\" n1 n2\nrack \"r2\" n3 n4\nrack \"r3\" n5";
+    pictures(&script(three, [1, 2, 3]));
+    let picture = pictures(&script(&format!("{three}\nreplicas across racks"), [1, 3, 5])).concat();
+    assert!(picture.contains("replica 3 · r3"), "{picture}");
+    pictures(&script("set options.racks = [a, a, a, a, b]", [1, 5, 2]));
+    assert!(error(&script("set options.racks = [a, b]", [1, 2, 3])).contains("each of the 5 nodes"));
+}

@@ -1,5 +1,6 @@
 // Finds figures in HTML, JSX and Vue templates. An HTML parser would misread the last two, and hide a missing end tag.
 
+import { isFenceMarkup } from "../../../embed/fence-marks.ts";
 import markdownIt from "markdown-it";
 import { ATTRIBUTES } from "../../../embed/desired.ts";
 import { dedented } from "../../../embed/program.ts";
@@ -10,7 +11,6 @@ import { lineAt } from "./input.ts";
 const BRACES = String.raw`\{(?:[^{}]|\{[^{}]*\})*\}`;
 const START_TAG = String.raw`<!--[^]*?-->|<(lamplight-cluster|script|textarea|pre)(?=[\s/>])((?:"[^"]*"|'[^']*'|${BRACES}|[^>"'{])*)>`;
 const ATTRIBUTE = new RegExp(String.raw`([^\s=/]+)(?:\s*=\s*(?:"([^"]*)"|'([^']*)'|(${BRACES})|(\S+)))?`, "g");
-const FENCE_CLASS = /class=["']?(?:[^"'>]*\s)?(?:language-)?lamplight(?![\w-])/;
 
 const { unescapeAll } = markdownIt().utils;
 const decoded = (text: string) => text.replace(/&#?\w+;/g, (entity) => unescapeAll(entity));
@@ -48,7 +48,7 @@ export function findInHtml(text: string, inMarkdown: (text: string) => Found[], 
     if (name === "lamplight-cluster") {
       const isOpen = length < 0 || /<lamplight-cluster/i.test(content);
       figures.push({ ...readElement(tag, content, line), error: isOpen ? message("noEndTag") : undefined });
-    } else if (name === "pre" && FENCE_CLASS.test(tag + /^\s*<code[^>]*/.exec(content))) {
+    } else if (name === "pre" && isFenceMarkup(tag + /^\s*<code[^>]*/.exec(content))) {
       figures.push({ line, attributes: [], isFence: true, inline: { text: decoded(content.replace(/<\/?[a-z][^>]*>/gi, "")), line: contentLine } });
     } else if (/data-template|text\/template/.test(tag)) {
       const markdown = dedented(name === "textarea" ? decoded(content) : content);

@@ -1,14 +1,13 @@
 // Finds figures in Markdown and MDX.
 
 import markdownIt from "markdown-it";
+import { fenceInfo } from "../../../embed/fence-marks.ts";
 import { parseAttributes } from "../../../embed/figure-line.ts";
 import { findInHtml } from "./find-html.ts";
 import { type Found, shifted } from "./found.ts";
 
 /** An admonition or a tab of MkDocs. Its content is indented, which CommonMark reads as code. */
 const MKDOCS_BLOCK = /^ *(!!!|\?\?\?\+?|===[+!]*) +\S.*/;
-/** Also as a directive of MyST. */
-const FENCE = /^\s*(?:\{code(?:-block)?\}\s+)?lamplight(?:[\s,](.*))?$/;
 const CODE_SPAN = /(?<![`{])(`+)(?![`}])[^]*?(?<!`)\1(?!`)/g;
 
 const blanked = (text: string) => text.replace(/[^\n]/g, "");
@@ -23,9 +22,9 @@ export function findInMarkdown(text: string, isMdx = false): Found[] {
   let first = 0;
   for (const { type, info, content, map } of markdownIt({ html: !isMdx }).parse(source.join("\n"), {})) {
     first = map?.[0] ?? first;
-    const fence = type === "fence" && FENCE.exec(info);
-    if (fence) {
-      figures.push({ line: first + 1, isFence: true, attributes: parseAttributes(fence[1] ?? ""), inline: { text: content, line: first + 2 } });
+    const attributes = type === "fence" ? fenceInfo(info) : undefined;
+    if (attributes !== undefined) {
+      figures.push({ line: first + 1, isFence: true, attributes: parseAttributes(attributes), inline: { text: content, line: first + 2 } });
     } else if (type === "fence" && /^\{raw\} +html/.test(info)) {
       figures.push(...shifted(findInHtml(content, findInMarkdown), first + 1));
     } else if (type === "code_block" && (isMdx || MKDOCS_BLOCK.test(lines.slice(0, first).findLast((line) => line.trim()) ?? ""))) {

@@ -12,6 +12,7 @@ import { Output } from "./output.ts";
 import { figuresIn, findSource, pagesIn } from "./pages.ts";
 import { type Span, drawPosters } from "./posters.ts";
 import { type Run, openRun } from "./runs.ts";
+import { repeatedStops, stepsAndStops } from "./stops.ts";
 
 class Site {
   readonly problems: Problems = { errors: new Set(), warnings: new Set() };
@@ -22,8 +23,11 @@ class Site {
   /** Every `src` so far. */
   readonly #sources = new Set<string>();
 
-  constructor(roots: string[]) {
+  readonly #printsSteps: boolean;
+
+  constructor(roots: string[], printsSteps: boolean) {
     this.#roots = roots;
+    this.#printsSteps = printsSteps;
   }
 
   async addPage(path: string): Promise<void> {
@@ -53,6 +57,10 @@ class Site {
     const run = await openRun(desired.run);
     try {
       const span = await checkRun(run, desired, scriptEnd);
+      if (file && scriptEnd !== undefined) {
+        for (const text of await repeatedStops(run, file)) this.problems.warnings.add(text);
+        if (this.#printsSteps) console.log((await stepsAndStops(run, file)).join("\n"));
+      }
       this.output.protocols.add(run.state().place.protocol);
       if (this.problems.errors.size || found.hasImage || desired.poster || !desired.views.includes("stage")) return;
       for (const variant of variants) await this.#addPosters(run, span, variant, variant === desired ? warn : () => undefined);
@@ -97,14 +105,24 @@ class Site {
   }
 }
 
+/** Rewrites one line of a terminal. A log gets nothing. */
+function showProgress(text: string): void {
+  if (process.stderr.isTTY) process.stderr.write(`\r\x1b[K${text.slice(0, (process.stderr.columns || 80) - 12)}`);
+}
+
 /** Prints the warnings. Throws one error that lists every mistake. */
-export async function prepareFigures(docs: string[], out: string): Promise<{ count: number; files: Map<string, Buffer> }> {
+export async function prepareFigures(docs: string[], out: string, printsSteps = false): Promise<{ count: number; files: Map<string, Buffer> }> {
   const missing = docs.find((path) => !existsSync(path));
   if (missing !== undefined) throw new Error(message("noDocs", missing));
-  const site = new Site([dirname(out), ...docs.map((path) => (isFile(path) ? dirname(path) : path))]);
+  const site = new Site([dirname(out), ...docs.map((path) => (isFile(path) ? dirname(path) : path))], printsSteps);
   const { errors, warnings } = site.problems;
   const seen = new Set<string>();
-  for (const page of docs.flatMap((path) => pagesIn(path, seen))) await site.addPage(page).catch((error) => errors.add(reason(error)));
+  const pages = docs.flatMap((path) => pagesIn(path, seen));
+  for (const [index, page] of pages.entries()) {
+    if (!printsSteps) showProgress(message("progress", String(index + 1), String(pages.length), page));
+    await site.addPage(page).catch((error) => errors.add(reason(error)));
+  }
+  showProgress("");
   for (const text of warnings) console.error(message("warning", text));
   // A wrong directory must not remove the posters of an earlier run.
   if (!site.count && !errors.size) errors.add(message("noFigures", docs.join(", ")));

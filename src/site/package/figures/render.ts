@@ -8,10 +8,10 @@ import { isFile, readText } from "./input.ts";
 import { drawStill } from "./posters.ts";
 import { type Run, checkScript, goTo, openRun, stepOf, stopsOf } from "./runs.ts";
 
-type Options = { animate?: boolean; poster?: boolean } & Partial<Record<"width" | "height" | "step" | "until" | "lang" | "output", string>>;
+type Options = { animate?: boolean; poster?: boolean } & Partial<Record<"width" | "height" | "seconds" | "step" | "until" | "lang" | "output", string>>;
 
 const WIDTH = 720;
-const RANGES = { width: [320, 1_600], height: [320, 1_600], step: [0, 2 ** 32 - 1] };
+const RANGES = { width: [320, 1_600], height: [320, 1_600], seconds: [2, 600], step: [0, 2 ** 32 - 1] };
 
 function integer(options: Options, name: keyof typeof RANGES): number | undefined {
   const [text, [min, max]] = [options[name]?.normalize("NFKC").trim().replace(/[,_](?=\d{3})/g, ""), RANGES[name]];
@@ -43,7 +43,7 @@ async function draw(run: Run, options: Options): Promise<string> {
   if (animate ? !hasStops && stepOf(run) <= nodes : !end) throw new Error(message(animate ? "noEnd" : "noMoment"));
   if (!/^(en|zh)([-_]|$)/i.test(lang)) console.error(message("language", lang));
   await run.speak(lang);
-  if (animate) return JSON.parse(await run.draw({ picture: "animation", width, height })).svg;
+  if (animate) return JSON.parse(await run.draw({ picture: "animation", width, height, seconds: integer(options, "seconds") ?? 0 })).svg;
   return poster ? drawStill(run, POSTER_SIZES[0]) : run.exportSvg();
 }
 
@@ -51,7 +51,7 @@ async function draw(run: Run, options: Options): Promise<string> {
 export async function render(operand: string, options: Options): Promise<number> {
   const { animate, output = "-" } = options;
   if (options.step !== undefined && options.until !== undefined) throw new Error(message("stepAndUntil"));
-  if (!animate && (options.width ?? options.height) !== undefined) throw new Error(message("sizeOfStill"));
+  if (!animate && (options.width ?? options.height ?? options.seconds) !== undefined) throw new Error(message("sizeOfStill"));
   if (isFile(operand) && isFile(output) && realpathSync(operand) === realpathSync(output)) throw new Error(message("ownInput", output));
   const source = sourceOf(operand);
   const { file } = source;

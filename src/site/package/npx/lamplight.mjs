@@ -22,8 +22,8 @@ const BAD_USAGE = 2;
 const COMMANDS = new Map([
   ["serve", ["port", "engine"]],
   ["site", ["engine", "students"]],
-  ["figures", ["out"]],
-  ["render", ["animate", "width", "height", "step", "until", "poster", "lang", "output"]],
+  ["figures", ["out", "steps"]],
+  ["render", ["animate", "width", "height", "seconds", "step", "until", "poster", "lang", "output"]],
   ["build", ["out", "dev", "no-source"]],
   ["grade", ["seeds", "script", "class", "links", "encoding", "variants", "json"]],
 ]);
@@ -79,6 +79,8 @@ function parse() {
         animate: { type: "boolean" },
         width: { type: "string" },
         height: { type: "string" },
+        seconds: { type: "string" },
+        steps: { type: "boolean" },
         step: { type: "string" },
         until: { type: "string" },
         poster: { type: "boolean" },
@@ -151,10 +153,10 @@ async function runGrade(operands, options) {
   process.exitCode = typeof result === "string" ? fail(BAD_USAGE, result) : result;
 }
 
-/** @type {(docs: string[], out: string) => Promise<void>} */
-async function runFigures(docs, out) {
+/** @type {(docs: string[], out: string, printsSteps?: boolean) => Promise<void>} */
+async function runFigures(docs, out, printsSteps) {
   const { prepareFigures } = await import("../figures/index.ts");
-  const { count, files } = await prepareFigures(docs, out);
+  const { count, files } = await prepareFigures(docs, out, printsSteps);
   write(files, out, ".lamplight-figures.json");
   const bytes = [...files.values()].reduce((sum, { length }) => sum + length, 0);
   console.log(message("prepared", String(count), (bytes / 1e6).toFixed(1), out));
@@ -184,7 +186,7 @@ else if ((command === "grade" || values.students || values.engine) && siteFiles(
 else if (command === "grade") await runGrade(operands, values);
 else if (command === "serve" && operands.length === 0) await runServe(values.port ?? "8080", values.engine ?? []).catch(refuse);
 else if (command === "site" && operands.length === 1 && operands[0]) await runSite(operands[0], values).catch(refuse);
-else if (command === "figures" && operands.length && values.out) await runFigures(operands, values.out).catch(refuse);
+else if (command === "figures" && operands.length && values.out) await runFigures(operands, values.out, values.steps).catch(refuse);
 else if (command === "render" && operands.length === 1) await runRender(operands[0], values);
 else if (command === "build" && operands.length <= 1 && values.out !== "") await runBuild(operands[0] || ".", values).catch(refuse);
 else fail(BAD_USAGE, message("arguments", args.join(" ")));

@@ -12,9 +12,9 @@ Learn, and host the site:
   Example: npx lamplight site public --students
 
 Put figures in your pages (manual/guides/figures.html):
-  lamplight figures DOCS... --out DIR
+  lamplight figures DOCS... --out DIR [--steps]
                                Check the figures in your pages, and write their posters and scripts to DIR
-  lamplight render FILE [--animate [--width N] [--height N]] [--step N | --until CONDITION] [--poster] [--lang en|zh] [--output FILE.svg]
+  lamplight render FILE [--animate [--width N] [--height N] [--seconds N]] [--step N | --until CONDITION] [--poster] [--lang en|zh] [--output FILE.svg]
                                Draw a script, scenario or link as SVG
   Example: npx lamplight figures docs --out static/lamplight
            npx lamplight render raft/calm --until "any node leads" --output raft.svg
@@ -82,6 +82,9 @@ For the steps, run \`npx lamplight serve\` and open manual/reference/cli.html#in
   scriptSettings: "`nodes` and `settings` would discard the script's actions. Put them in its header.",
   noMachine: 'The run has no machine "{}".',
   stillPoster: "The poster is a still. {}",
+  sameStop: "This stop has the same picture as the one before. Wait for an effect with `expect` or `when` above this `say`.",
+  moreSteps: "… and {} more steps",
+  progress: "Checking page {} of {}: {}",
   noStep: "The run ends after {} steps, so it has no step {}.",
   neverHolds: '"{}" does not come true in this run.',
   isPage: "{} is a page. Save its figure's script as a .lamp file, and render that.",
@@ -89,7 +92,7 @@ For the steps, run \`npx lamplight serve\` and open manual/reference/cli.html#in
   integer: "--{} must be an integer from {} to {}.",
   language: 'Unknown language "{}", using English. Choose en or zh.',
   stepAndUntil: "Use either --step or --until.",
-  sizeOfStill: "--width and --height need --animate.",
+  sizeOfStill: "--width and --height need --animate, as does --seconds.",
   endsAtStop: "This animation ends at the script's last `say`. Omit --step and --until.",
   noEnd: "Nothing happens before the animation ends. Choose its end with --step or --until.",
   noMoment: "Choose the step to draw with --step or --until, or add --animate.",
@@ -110,9 +113,9 @@ const CHINESE = {
   示例：npx lamplight site public --students
 
 在页面中插图（manual/guides/figures.zh.html）：
-  lamplight figures DOCS... --out DIR
+  lamplight figures DOCS... --out DIR [--steps]
                                检查页面中的图，并将预览图和所需脚本写入 DIR
-  lamplight render FILE [--animate [--width N] [--height N]] [--step N | --until CONDITION] [--poster] [--lang en|zh] [--output FILE.svg]
+  lamplight render FILE [--animate [--width N] [--height N] [--seconds N]] [--step N | --until CONDITION] [--poster] [--lang en|zh] [--output FILE.svg]
                                将脚本、场景或链接绘制为 SVG
   示例：npx lamplight figures docs --out static/lamplight
         npx lamplight render raft/calm --until "any node leads" --lang zh --output raft.svg
@@ -180,6 +183,9 @@ run、check、search、test 等命令属于原生命令行工具（manual/refere
   scriptSettings: "`nodes` 和 `settings` 会丢弃脚本中的操作。请将它们写在脚本头部。",
   noMachine: "运行中没有机器“{}”。",
   stillPoster: "预览图改用静态图。{}",
+  sameStop: "这个讲解点的图与上一个相同。请在这条 `say` 之前用 `expect` 或 `when` 等待效果出现。",
+  moreSteps: "……还有 {} 步",
+  progress: "正在检查第 {} 页，共 {} 页：{}",
   noStep: "运行在 {} 步后结束，没有第 {} 步。",
   neverHolds: "“{}”在本次运行中始终不成立。",
   isPage: "{} 是页面。请将其中图的脚本另存为 .lamp 文件，再渲染该文件。",
@@ -187,7 +193,7 @@ run、check、search、test 等命令属于原生命令行工具（manual/refere
   integer: "--{} 应为 {} 到 {} 之间的整数。",
   language: "未知语言“{}”，改用英文。可选 en 或 zh。",
   stepAndUntil: "--step 和 --until 只能二选一。",
-  sizeOfStill: "--width 和 --height 需要与 --animate 一起使用。",
+  sizeOfStill: "--width 和 --height 需要与 --animate 一起使用，--seconds 也是如此。",
   endsAtStop: "此动画在脚本的最后一条 `say` 处结束。请去掉 --step 和 --until。",
   noEnd: "动画结束前没有任何事件。请用 --step 或 --until 指定终点。",
   noMoment: "请用 --step 或 --until 指定要绘制的步骤，或加上 --animate。",

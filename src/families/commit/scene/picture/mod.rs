@@ -13,12 +13,13 @@ pub(super) mod verdict;
 use lamplight_protocol::NodeId;
 use lamplight_scene::model::Tone;
 use lamplight_scene::moment::Moment;
+use lamplight_scene::picture::deployment::Host;
 use lamplight_scene::picture::{Block, Fill, Part, Picture, Symbol};
 use lamplight_scene::word;
 
 use self::focus::Focus;
 use self::verdict::Verdict;
-use crate::protocol::Node;
+use crate::protocol::{COORDINATOR, Node};
 use crate::scenario::Staged;
 
 /// How many cards fit in the row of banks.
@@ -42,6 +43,19 @@ pub(super) fn picture<V: Staged>(moment: &Moment<'_, Node<V>>) -> Picture {
     let changed =
         money.as_ref().filter(|_| verdict.tone != Tone::Bad).and_then(|it| total::verdict(moment, it));
     let verdict = changed.unwrap_or(verdict);
+    let explained = |picture: Picture| {
+        picture
+            .headline(verdict.text.clone(), verdict.tone, verdict.detail.clone())
+            .explain(Symbol::Tile(Fill::Filled, Tone::Member), word!(lang, "on disk", "已落盘"))
+            .explain(Symbol::Tile(Fill::Outlined, Tone::Member), word!(lang, "not on disk", "未落盘"))
+    };
+    if moment.has_groups() {
+        let card = |id| match id {
+            COORDINATOR => coordinator::card(moment, focus, false),
+            site => participant::card(moment, focus, site, false, verdict.tone),
+        };
+        return explained(moment.deployed(None, &|id| Host::of_card(id.into(), card(id))));
+    }
     let sites: Vec<NodeId> = moment.node_ids().skip(1).collect();
     let is_in_doubt = |site| {
         moment.cluster.node(site).and_then(Node::site).is_some_and(|site| site.in_doubt().next().is_some())
@@ -80,8 +94,5 @@ pub(super) fn picture<V: Staged>(moment: &Moment<'_, Node<V>>) -> Picture {
         let narrow = above_banks(Block::column(vec![first, coordinator(false)]).gaps(0, 20));
         root = Block::either(wide(beside), narrow).with_controls_or(root);
     }
-    Picture::new(root)
-        .headline(verdict.text, verdict.tone, verdict.detail)
-        .explain(Symbol::Tile(Fill::Filled, Tone::Member), word!(lang, "on disk", "已落盘"))
-        .explain(Symbol::Tile(Fill::Outlined, Tone::Member), word!(lang, "not on disk", "未落盘"))
+    explained(Picture::new(root))
 }

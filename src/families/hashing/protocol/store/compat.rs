@@ -26,6 +26,11 @@ pub trait StoreOptions:
 
     /// These options, with the defaults of those that they lack.
     fn whole(&self) -> Cow<'_, ServerOptions>;
+
+    /// The topology, if these options have one.
+    fn topology_mut(&mut self) -> Option<&mut Topology> {
+        None
+    }
 }
 
 impl StoreOptions for Options {
@@ -98,6 +103,7 @@ flat_options! {
         tokens: Vec<u64>,
         token_range: u64,
         key_tokens: Vec<KeyToken>,
+        racks: Vec<Arc<str>>,
     ] => topology: Topology,
     spares: Vec<NodeId>,
     initial_data: Vec<KeyValue>,

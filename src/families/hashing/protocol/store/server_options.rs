@@ -74,6 +74,10 @@ impl DerefMut for ServerOptions {
 }
 
 impl StoreOptions for ServerOptions {
+    fn topology_mut(&mut self) -> Option<&mut Topology> {
+        Some(&mut self.topology)
+    }
+
     fn base(&self) -> &Options {
         &self.base
     }

@@ -7,6 +7,7 @@ use lamplight_protocol::{Invalid, NodeId, Problem};
 use serde::{Deserialize, Serialize};
 
 use super::options::Options;
+use crate::protocol::racks::AcrossRacks;
 use crate::protocol::tokens::TokenRing;
 use crate::protocol::{Algorithm, Node, Placement, PlacementError, RingPoint, Roster};
 
@@ -15,7 +16,7 @@ const TOKENS_MAX: usize = 1_000;
 /// That of a 32-bit hash.
 const TOKEN_RANGE_MAX: u64 = 1 << 32;
 
-/// The servers' names and tokens. By default, a server's positions are hashes of its address.
+/// The servers' names, tokens and racks. By default, a server's positions are hashes of its address.
 #[derive(Clone, PartialEq, Eq, Debug, Default, Serialize)]
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 #[serde(default)]
@@ -38,6 +39,9 @@ pub struct Topology {
     #[serde(skip_serializing_if = "Vec::is_empty")]
     #[cfg_attr(feature = "schema", schemars(length(max = TOKENS_MAX)))]
     pub key_tokens: Vec<KeyToken>,
+    /// The rack or zone of each node, in order. A key's replicas are then in distinct racks, as far as there are enough.
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    pub racks: Vec<Arc<str>>,
 }
 
 /// A key with a given position on the ring.
@@ -105,6 +109,9 @@ impl Topology {
             let keys = self.key_tokens.iter().map(|it| (it.key.as_bytes().into(), self.position(it.token)));
             Box::new(TokenRing::new(self.dealt(nodes).map(point).collect(), keys.collect()))
         };
+        if !self.racks.is_empty() {
+            placement = Box::new(AcrossRacks { inner: placement, racks: self.racks.clone() });
+        }
         placement.set_roster(self.roster(members, options)?)?;
         Ok(placement)
     }
@@ -115,6 +122,7 @@ impl Topology {
             ("tokens", self.token_problem(nodes, options)),
             ("token_range", Problem::of_range(self.token_range, 0, TOKEN_RANGE_MAX)),
             ("key_tokens", self.key_problem()),
+            ("racks", self.rack_problem(nodes)),
         ];
         problems.into_iter().filter_map(|(field, problem)| Some(Invalid::new(field, problem?)))
     }
@@ -170,6 +178,19 @@ impl Topology {
             return Some(Problem::custom(&format!("has {token} twice"), &format!("中的 {token} 出现了两次")));
         }
         self.tokens.iter().find_map(|token| self.range_problem(*token))
+    }
+
+    fn rack_problem(&self, nodes: u16) -> Option<Problem> {
+        let is_complete = self.racks.is_empty() || self.racks.len() == usize::from(nodes);
+        let are_short = self.racks.iter().all(|rack| rack.chars().count() <= NAME_CHARS_MAX);
+        (!is_complete || !are_short).then(|| {
+            Problem::custom(
+                &format!(
+                    "must have a name of at most {NAME_CHARS_MAX} characters for each of the {nodes} nodes"
+                ),
+                &format!("必须为 {nodes} 个节点各提供一个不超过 {NAME_CHARS_MAX} 个字符的名称"),
+            )
+        })
     }
 
     fn key_problem(&self) -> Option<Problem> {

@@ -18,7 +18,7 @@ mod walk;
 use std::sync::Arc;
 
 use lamplight_scene::moment::Moment;
-use lamplight_scene::picture::{Block, Picture};
+use lamplight_scene::picture::{Block, Part, Picture, Shown};
 use lamplight_sim::Intervention;
 
 use crate::protocol::store::{Place, Server, key_name};
@@ -48,6 +48,11 @@ pub(super) fn picture(moment: &Moment<'_, Server>) -> Picture {
 /// Side by side in a widget, and stacked on a phone.
 fn halves(left: Block, right: Block) -> Block {
     Block::wrap(HALF_MIN, vec![left, right]).gaps(12, 4)
+}
+
+/// A server's place on the ring is its hash, so the script's groups are listed beside it.
+fn groups(moment: &Moment<'_, Server>) -> Block {
+    if moment.has_groups() { moment.sites(None) } else { Block { shown: Shown::Never, ..Part::Space.into() } }
 }
 
 fn clients(moment: &Moment<'_, Server>) -> Block {

@@ -12,7 +12,7 @@ use lamplight_scene::{say, word};
 use lamplight_sim::Intervention;
 
 use super::assignment::{Assignment, Change, Replicas};
-use super::{bars, halves, headline, inputs, ring};
+use super::{bars, groups, halves, headline, inputs, ring};
 use crate::protocol::store::{Operation, Server, ServerOptions};
 use crate::scene::adjusting::{self, COMPARISON, KEY, VIRTUAL_NODES};
 
@@ -55,7 +55,7 @@ pub(super) fn picture(moment: &Moment<'_, Server>) -> Picture {
         Assignment::of(spread.placed, moment.cluster.setup().nodes, options, spread.own.change)
     });
     let panels = Block::row(bars::panels(&spread, compared.as_ref(), other.as_deref())).gaps(12, 0);
-    let mut side = vec![panels];
+    let mut side = vec![groups(moment), panels];
     if moment.shows("controls") {
         side.push(Block::from(Part::Inputs(inputs::groups(&spread))).with_controls_or(Part::Space.into()));
     }

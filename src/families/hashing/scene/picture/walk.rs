@@ -12,7 +12,7 @@ use lamplight_sim::Intervention;
 
 use super::assignment::{Assignment, Change, turn};
 use super::copies::{self, Copies, value};
-use super::{CLIENTS_MAX, clients, halves, headline, requests, ring, shares, spacing};
+use super::{CLIENTS_MAX, clients, groups, halves, headline, requests, ring, shares, spacing};
 use crate::protocol::store::{Place, Server, Version};
 use crate::scene::circle::position_of;
 
@@ -66,6 +66,7 @@ pub(super) fn picture(moment: &Moment<'_, Server>, keys: &[Place]) -> Picture {
         None => KeyRing { servers, ..KeyRing::default() },
     };
     let side = vec![
+        groups(moment),
         moment.part("quorums", walk.rules()),
         moment.part("responses", requests::tally(&walk)),
         moment.part(name, details.aside()),
@@ -170,6 +171,14 @@ impl Walk<'_> {
             ),
             (None, None) if self.members.contains(&node) => (Label::default(), Tone::Plain),
             (None, None) => (Label::or(word!(lang, "not a member", "不是成员"), ""), Tone::Absent),
+        };
+        let caption = match self.moment.group_of(node) {
+            Some(group) if caption.text.is_empty() => Label::or(group, ""),
+            Some(group) => {
+                let longer = format!("{} · {group}", caption.text);
+                Label::of_forms([longer].into_iter().chain(caption.forms().map(str::to_owned)).collect())
+            }
+            None => caption,
         };
         let tile = |(place, version)| {
             let name = self.name(version);

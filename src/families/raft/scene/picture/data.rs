@@ -2,10 +2,12 @@
 
 use lamplight_protocol::key_value::{Command, Store};
 use lamplight_scene::key_value::is_quotable;
+use lamplight_scene::moment::Moment;
 use lamplight_scene::picture::Label;
 use lamplight_scene::replicas::command_label;
-use lamplight_scene::{Lang, word};
+use lamplight_scene::word;
 
+use crate::Server;
 use crate::group::PayloadRef;
 
 /// A write of a value that a person has chosen.
@@ -19,10 +21,11 @@ pub(in crate::scene) fn assignment(payload: PayloadRef<'_, Store>) -> Option<Str
 }
 
 /// What an entry's cell says.
-pub(super) fn entry(payload: PayloadRef<'_, Store>, lang: Lang) -> Label {
+pub(super) fn entry(moment: &Moment<'_, Server>, payload: PayloadRef<'_, Store>) -> Label {
+    let lang = moment.lang;
     match payload {
         PayloadRef::NoOp => word!(lang, "no-op", "空操作").into(),
-        PayloadRef::Command(_, command) => command_label(command),
+        PayloadRef::Command(_, command) => command_label(moment, command),
         PayloadRef::Readmit(..) => word!(lang, "readmit", "接纳").into(),
         PayloadRef::Configuration(configuration) if configuration.is_joint() => {
             word!(lang, "joint", "联合").into()

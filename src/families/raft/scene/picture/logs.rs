@@ -3,6 +3,7 @@
 use lamplight_protocol::NodeId;
 use lamplight_scene::draw::Font;
 use lamplight_scene::model::Tone;
+use lamplight_scene::picture::deployment::Host;
 use lamplight_scene::picture::{
     Block, Fill, Label, Lane, Lanes, Part, Peer, Pointer, PointerShape, Replicas, Tile,
 };
@@ -13,7 +14,7 @@ use super::situation::Situation;
 use super::window::Window;
 use super::{data, peers};
 use crate::Server;
-use crate::group::{Index, LogPayload, Term};
+use crate::group::{Index, LogPayload, PayloadRef, Term};
 use crate::scene::entry_hint;
 
 const WIDE_ROWS_MAX: usize = 7;
@@ -22,6 +23,7 @@ const NARROW_ROWS_MAX: usize = 5;
 const COMMAND_WIDTH_MIN: u16 = 52;
 const COMMAND_WIDTH_MAX: u16 = 100;
 const COLUMNS: u64 = 8;
+const HOST_COLUMNS: u64 = 4;
 /// Commands that an author points at get wider cells.
 const COMMAND_COLUMNS: u64 = 6;
 /// Larger clusters have room for the logs of the paper's Figure 7.
@@ -59,6 +61,23 @@ pub(super) fn lanes(now: &Situation<'_>, is_wide: bool) -> Block {
         logs.rows.iter_mut().for_each(|row| (row.tiles, row.on_disk) = (Vec::new(), 0));
     }
     replicas(now, peers::all(now), logs, &nodes, true)
+}
+
+/// A node with its last entries.
+pub(super) fn host(now: &Situation<'_>, id: NodeId) -> Host {
+    let last =
+        now.moment.node_ids().filter_map(|id| now.moment.state(id)).map(|node| node.log().last_index()).max();
+    let last = last.unwrap_or(0).max(HOST_COLUMNS);
+    let cell = |index| {
+        let node = now.moment.state(id)?;
+        let tile = tile(now, node, index, now.is_down(id), now.moment.shows("commands"))?;
+        let is_no_op =
+            node.log().get(index).is_some_and(|entry| matches!(entry.payload.view(), PayloadRef::NoOp));
+        Some(if is_no_op { Tile { text: tile.text.or_else(""), ..tile } } else { tile })
+    };
+    let Peer { address, name, role: status, tone, .. } = peers::peer(now, id);
+    let cells = (last - HOST_COLUMNS + 1..=last).filter(|_| now.moment.shows("log")).map(cell).collect();
+    Host { address, name, status, tone, cells }
 }
 
 /// The logs alone, for nodes that are on a ring.
@@ -209,7 +228,7 @@ fn tile(now: &Situation<'_>, node: &Server, index: Index, is_down: bool, has_dat
         (term.clone(), Tone::Era(entry.term))
     };
     let tile = match has_data {
-        true => Tile::new(data::entry(entry.payload.view(), now.lang), fill, tone).corner(marked),
+        true => Tile::new(data::entry(now.moment, entry.payload.view()), fill, tone).corner(marked),
         false => Tile::new(Label::from(marked).or_else(&term), fill, tone),
     };
     let hint = entry_hint(index, entry.term, &entry.payload, is_committed, now.moment.names());

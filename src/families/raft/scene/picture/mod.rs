@@ -34,6 +34,16 @@ pub(super) fn of(moment: &Moment<'_, Server>) -> Picture {
     let now = &Situation::of(moment);
     let nodes = moment.cluster.setup().nodes;
     let tallies = || tally::optional(now, tally::of_cluster(now));
+    let (headline, tone) = verdict::of(now);
+    if moment.has_groups() || moment.has_named_nodes() {
+        let picture =
+            moment.deployed(Some(tallies()), &|id| logs::host(now, id)).headline(headline, tone, "");
+        return Picture { omits_absent_marks: true, ..picture }
+            .explain(Symbol::Tile(Fill::Filled, Tone::Era(1)), word!(now.lang, "committed", "已提交"))
+            .explain(Symbol::Tile(Fill::Outlined, Tone::Era(1)), word!(now.lang, "pending", "待提交"))
+            .explain(Symbol::Tile(Fill::Outlined, now.outdated_tone()), word!(now.lang, "conflict", "冲突"))
+            .explain(Symbol::Sample(String::new()), word!(now.lang, "no-op", "空操作"));
+    }
     let ring = |clients: Block| Block::row(vec![clients, Part::Peers(peers::all(now)).into()]).gaps(4, 8);
     let table =
         |is_wide| Block::column(vec![tallies(), moment.part("log", logs::table(now, is_wide))]).gaps(8, 4);
@@ -61,7 +71,6 @@ pub(super) fn of(moment: &Moment<'_, Server>) -> Picture {
         let narrow = Block::column([vec![reader.clone()], servers].concat()).gaps(0, 6);
         root = Block::either(wide(reader.width(READER_WIDTH)), narrow).with_controls_or(root);
     }
-    let (headline, tone) = verdict::of(now);
     replicas::with_command_row(moment, explain(now, Picture::new(root).headline(headline, tone, "")))
 }
 

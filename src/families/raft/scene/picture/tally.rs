@@ -12,6 +12,7 @@ use crate::group::quorum::majority;
 use crate::group::{MessageOf, Role};
 
 const VOTE_WIDTH: u16 = 42;
+const NAMED_VOTE_WIDTH: u16 = 64;
 /// The room for a node's own tally, with its title beside the threshold's.
 const TALLY_WIDTH: u16 = 165;
 const PARTS: [&str; 3] = ["votes", "copies", "reads"];
@@ -79,7 +80,12 @@ fn tallies(now: &Situation<'_>, node: &Server) -> Vec<Block> {
     let heading = |title: &str| {
         let named =
             now.moment.label(|names| say!(now.lang, "{}: {title}", "{}：{title}", names.of(node.id())));
-        named.or_else(title)
+        // A long name would crowd out the threshold's label.
+        if now.moment.has_named_nodes() && now.rival.is_none() && now.has_room_for("log") {
+            title.into()
+        } else {
+            named.or_else(title)
+        }
     };
     let tally = |title: &str, voters| slots(now, &count, voters).titled(heading(title)).block();
     if !configuration.is_joint() && has_just_won_pre_vote(now, node) {
@@ -193,6 +199,6 @@ fn slots(now: &Situation<'_>, count: &Count, voters: NodeSet) -> Slots {
     let tiles = granted.chain(silent).chain(refused).map(|tile| Content::from(tile).into());
     Slots {
         threshold: Some((majority(voters.len()) as u16, word!(lang, "majority", "多数派").into())),
-        ..Slots::new(VOTE_WIDTH, tiles)
+        ..Slots::new(if now.moment.has_named_nodes() { NAMED_VOTE_WIDTH } else { VOTE_WIDTH }, tiles)
     }
 }

@@ -115,16 +115,15 @@ fn short_text(value: &Value, lang: Lang) -> String {
     }
 }
 
-fn tile_text(value: &Value, lang: Lang) -> Label {
+fn tile_text(value: &Value, log: &Log) -> Label {
     match value {
-        Value::Command(command) => replicas::command_label(&command.command),
-        Value::NoOp => short_text(value, lang).into(),
+        Value::Command(command) => replicas::command_label(log.moment, &command.command),
+        Value::NoOp => short_text(value, log.lang).into(),
     }
 }
 
-pub(super) fn picture(moment: &Moment<'_, MultiPaxos>) -> Picture {
-    let log = &Log::of(moment);
-    let lang = moment.lang;
+fn usual(log: &Log) -> Picture {
+    let moment = log.moment;
     let has_lanes = |nodes_max| moment.cluster.setup().nodes <= nodes_max && moment.shows("log");
     let ring = || Block::from(Part::Peers(moment.node_ids().map(|id| nodes::peer(log, id)).collect()));
     let table = || Block::column(vec![tallies::both(log), moment.part("log", nodes::table(log).block())]);
@@ -154,13 +153,26 @@ pub(super) fn picture(moment: &Moment<'_, MultiPaxos>) -> Picture {
         let narrow = Block::column([vec![reader.clone()], servers].concat()).gaps(0, 6);
         root = Block::either(wide(reader.width(READER_WIDTH)), narrow).with_controls_or(root);
     }
+    replicas::with_command_row(moment, Picture::new(root))
+}
+
+pub(super) fn picture(moment: &Moment<'_, MultiPaxos>) -> Picture {
+    let (log, lang) = (&Log::of(moment), moment.lang);
+    let is_deployed = moment.has_groups() || moment.has_named_nodes();
+    let picture = if is_deployed {
+        moment.deployed(Some(tallies::both(log)), &|id| nodes::host(log, id))
+    } else {
+        usual(log)
+    };
     let (headline, tone) = verdict::headline(log);
-    let mut picture =
-        replicas::with_command_row(moment, Picture::new(root)).headline(headline, tone, verdict::detail(log));
+    let mut picture = picture.headline(headline, tone, verdict::detail(log));
     if moment.shows("log") {
         picture = picture
             .explain(Symbol::Tile(Fill::Outlined, Tone::Era(0)), word!(lang, "accepted", "已接受"))
             .explain(Symbol::Tile(Fill::Solid, Tone::Era(0)), word!(lang, "learned", "已获知"));
+    }
+    if is_deployed {
+        return picture;
     }
     picture
         .explain(Symbol::Sample("1.n1".to_owned()), word!(lang, "ballot", "编号"))

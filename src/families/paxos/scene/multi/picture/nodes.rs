@@ -2,6 +2,7 @@
 
 use lamplight_protocol::{NodeId, NodeSet};
 use lamplight_scene::model::Tone;
+use lamplight_scene::picture::deployment::Host;
 use lamplight_scene::picture::{Block, Fill, Label, Lane, Lanes, Part, Peer, Replicas, Tile};
 use lamplight_scene::{replicas, word};
 use lamplight_sim::Address;
@@ -96,6 +97,19 @@ pub(super) fn lanes(log: &Log) -> Block {
     .into()
 }
 
+/// A node with its latest slots.
+pub(super) fn host(log: &Log, id: NodeId) -> Host {
+    let Peer { address, name, role, tone, .. } = peer(log, id);
+    let status = if tone == Tone::Member && log.acceptors.contains(id) {
+        word!(log.lang, "acceptor", "接受者").into()
+    } else {
+        role
+    };
+    let cells =
+        log.window().filter(|_| log.moment.shows("log")).map(|slot| tile(log, id, slot, NodeSet::of(id)));
+    Host { address, name, status, tone, cells: cells.collect() }
+}
+
 /// The nodes that get a row. In a large cluster, the last of these rows goes to the node in charge.
 fn with_rows(nodes: u16, in_charge: Option<NodeId>) -> NodeSet {
     if nodes <= ROWS_MAX {
@@ -135,7 +149,7 @@ fn tile(log: &Log, id: NodeId, slot: Slot, shown: NodeSet) -> Option<Tile> {
         Some(ballot) if !is_known && ballot.node != id && is_saving(log, id, slot, ballot) => {
             word!(lang, "saving", "写盘中").into()
         }
-        _ => tile_text(value, lang),
+        _ => tile_text(value, log),
     };
     let fill = if is_known { Fill::Filled } else { Fill::Outlined };
     Some(Tile::new(text, fill, tone).corner(corner).hint(hint))
@@ -153,7 +167,7 @@ fn chosen_tile(log: &Log, slot: Slot) -> Option<Tile> {
     let lang = log.lang;
     Some(match log.also_chosen(slot) {
         Some(_) => Tile::new(Label::or(word!(lang, "2 values", "两个值"), "2!"), Fill::Solid, Tone::Bad),
-        None => Tile::new(tile_text(log.chosen(slot)?, lang), Fill::Solid, Tone::Good),
+        None => Tile::new(tile_text(log.chosen(slot)?, log), Fill::Solid, Tone::Good),
     })
 }
 

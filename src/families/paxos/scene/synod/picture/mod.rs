@@ -102,15 +102,8 @@ pub(super) fn picture(moment: &Moment<'_, Synod>) -> Picture {
     let (decree, lang) = (Decree::of(moment), moment.lang);
     let (headline, tone) = notes::headline(&decree);
     let detail = [notes::cause(&decree), notes::adoption(&decree)].join(word!(lang, " ", ""));
-    let arranged = |has_boxes| Block::either(wide(&decree, has_boxes), narrow(&decree, has_boxes));
-    let root = match main_proposers(&decree).iter().any(|id| proposer::client(&decree, *id).is_some()) {
-        true => arranged(true).with_controls_or(arranged(false)),
-        false => arranged(false),
-    };
-    let mut picture = Picture::new(root).headline(headline, tone, detail);
-    if moment.shows("quorums") {
-        picture.regions = quorums::regions(&decree);
-    }
+    let picture = if moment.has_groups() { deployed(&decree) } else { usual(&decree) };
+    let mut picture = picture.headline(headline, tone, detail);
     if moment.shows("accepted") {
         let latest = decree.votes().filter(|(_, by)| !by.is_empty()).last();
         let tone = latest.map_or(Tone::Member, |(proposal, _)| ballot_tone(proposal.ballot));
@@ -122,6 +115,26 @@ pub(super) fn picture(moment: &Moment<'_, Synod>) -> Picture {
         true => picture.explain(Symbol::Sample("1.n1".to_owned()), word!(lang, "ballot", "编号")),
         false => picture,
     }
+}
+
+fn usual(decree: &Decree) -> Picture {
+    let arranged = |has_boxes| Block::either(wide(decree, has_boxes), narrow(decree, has_boxes));
+    let mut picture =
+        Picture::new(match main_proposers(decree).iter().any(|id| proposer::client(decree, *id).is_some()) {
+            true => arranged(true).with_controls_or(arranged(false)),
+            false => arranged(false),
+        });
+    if decree.moment.shows("quorums") {
+        picture.regions = quorums::regions(decree);
+    }
+    picture
+}
+
+/// The tally is that of the highest ballot.
+fn deployed(decree: &Decree) -> Picture {
+    let leading = decree.highest().map(|ballot| ballot.node).or(decree.proposers.first());
+    let tally = leading.and_then(|id| proposer::tallies(decree, id, true, false).pop());
+    decree.moment.deployed(tally, &|id| nodes::host(decree, id))
 }
 
 fn main_proposers(decree: &Decree) -> Vec<NodeId> {

@@ -2,6 +2,7 @@
 
 use lamplight_protocol::NodeId;
 use lamplight_scene::model::Tone;
+use lamplight_scene::picture::deployment::Host;
 use lamplight_scene::picture::{Block, Card, CardStyle, Content, Fill, Label, Slots, Text, Tile};
 use lamplight_scene::{say, word};
 use lamplight_sim::client::Client;
@@ -64,6 +65,24 @@ pub(super) fn card(decree: &Decree, id: NodeId, form: Form) -> Block {
         _ => card.body.extend(command_box.into_iter().chain(tallies)),
     }
     card.block()
+}
+
+/// A node with its promise and its accepted value.
+pub(super) fn host(decree: &Decree, id: NodeId) -> Host {
+    let moment = decree.moment;
+    let (status, tone) =
+        moment.cluster.node(id).map_or((Label::default(), Tone::Plain), |node| status(decree, id, node));
+    let cells = [("promised", promised(decree, id)), ("accepted", accepted(decree, id))];
+    let cells = cells.into_iter().filter(|(part, _)| decree.acceptors.contains(id) && moment.shows(part));
+    // The crown is for a leader, which this protocol does not have.
+    let tone = if tone == Tone::Leader { Tone::Contender } else { tone };
+    Host {
+        address: Address::Node(id),
+        name: id.to_string().into(),
+        status,
+        tone,
+        cells: cells.map(|(_, cell)| cell).collect(),
+    }
 }
 
 fn status(decree: &Decree, id: NodeId, node: &Synod) -> (Label, Tone) {

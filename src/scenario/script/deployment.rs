@@ -1,0 +1,180 @@
+//! The header lines that describe an author's own system: `group`, `rtt`, `replicas across` and `word`.
+
+use super::guide::{first_quoted, quoted};
+use super::report::Parsed;
+use super::statement::Parser;
+use super::words::{Words, echo};
+use crate::condition::Names;
+use crate::naming::{CommandWords, Deployment, NAME_CHARS_MAX, RoundTrip, Site};
+use crate::overrides::Given;
+use crate::plan::{Action, CLIENT_KINDS, Machine, Party};
+use crate::protocol::NodeId;
+use crate::sim::{Address, LinkOptions, Scripted};
+use crate::spelling::{same_name, unquote};
+use crate::{say, word};
+
+const GROUP_KEYWORDS: [&str; 4] = ["group", "region", "zone", "rack"];
+const SITES_MAX: usize = 12;
+const WORDS_MAX: usize = 32;
+/// Each direction between two machines is one action of the setup, and one step of the run.
+const LINKED_MAX: usize = 25;
+/// The round-trip time within a group, unless the script gives it or a shorter one between groups.
+const LOCAL_US: u64 = 500;
+/// The mean jitter is at most this share of a link's latency.
+const JITTER_SHARE: u64 = 20;
+
+/// Whether this is such a line. Their first words are not reserved, because an older script may use them as names.
+pub(super) fn is_line(mut words: Words<'_>) -> bool {
+    let is_quoted = |words: &Words<'_>| words.rest.starts_with(['"', '“']);
+    match words.take().to_ascii_lowercase().as_str() {
+        "rtt" => true,
+        "replicas" => words.takes("across"),
+        "word" => !words.take().is_empty() && is_quoted(&words),
+        first => GROUP_KEYWORDS.contains(&first) && (is_quoted(&words) || first == "group"),
+    }
+}
+
+/// Reads the lines in order, once the machines have their names.
+pub(super) fn parse(lines: &[Words<'_>], machine: &dyn Machine, clients: u16) -> Parsed<Deployment> {
+    let parser = Parser::new(machine, Names { clients, ..machine.names() });
+    let mut deployment = Deployment::default();
+    for mut words in lines.iter().copied() {
+        match words.take().to_ascii_lowercase().as_str() {
+            "rtt" => read_round_trip(words.with_example("rtt us-east us-west 65ms"), &mut deployment)?,
+            "replicas" => read_placement(words.with_example("replicas across groups"), &deployment)?,
+            "word" => read_words(
+                words.with_example(r#"word put "publish {1}" "confirmed""#),
+                machine,
+                &mut deployment,
+            )?,
+            _ => read_site(words.with_example(r#"group "us-east" n1 n2"#), &parser, &mut deployment)?,
+        }
+    }
+    Ok(deployment)
+}
+
+fn read_site<'t>(mut words: Words<'t>, parser: &Parser<'_, 't>, deployment: &mut Deployment) -> Parsed<()> {
+    let (start, lang) = (words, words.lang);
+    let name = first_quoted(&mut words, NAME_CHARS_MAX)?;
+    if deployment.position(&name).is_some() || parser.has_meaning(&name, lang) {
+        return Err(start.invalid(say!(lang, "`{name}` already has a meaning.", "`{name}` 已有其他含义。")));
+    }
+    if deployment.sites.len() == SITES_MAX {
+        return Err(start.invalid(say!(
+            lang,
+            "A script has at most {SITES_MAX} groups.",
+            "一个脚本最多有 {SITES_MAX} 个分组。"
+        )));
+    }
+    let mut members = Vec::new();
+    while members.is_empty() || !words.rest.is_empty() {
+        let at = words;
+        match parser.required_party(&mut words)? {
+            Party::Fixed(member) if !members.contains(&member) && deployment.site_of(member).is_none() => {
+                members.push(member)
+            }
+            _ => return Err(at.expected(word!(lang, "a machine that is in no group yet", "尚未分组的机器"))),
+        }
+    }
+    deployment.sites.push(Site { name, members });
+    Ok(())
+}
+
+/// It has become a setting by now: see [`racks`].
+fn read_placement(mut words: Words<'_>, deployment: &Deployment) -> Parsed<()> {
+    if deployment.sites.is_empty() {
+        let message = say!(words.lang, "No `group` line is above this one.", "这一行之前没有 `group` 行。");
+        return Err(words.with_example(r#"group "rack-a" n1 n2"#).invalid(message));
+    }
+    words.take();
+    words.choose(&["groups", "regions", "zones", "racks"], "`groups`")?;
+    words.end()
+}
+
+/// The value of the store's option `racks`. A node that is in no group is a rack of its own.
+pub(super) fn racks(names: Names<'_>) -> Given {
+    let deployment = names.roles.deployment();
+    let rack =
+        |node: NodeId| deployment.site_of(node.into()).map_or(node.to_string(), |site| site.name.clone());
+    Given::Value((0..names.nodes).map(NodeId).map(rack).collect())
+}
+
+fn read_round_trip(mut words: Words<'_>, deployment: &mut Deployment) -> Parsed<()> {
+    let (start, lang) = (words, words.lang);
+    let site = |words: &mut Words<'_>| {
+        let (at, name) = (*words, unquote(words.take()));
+        deployment.position(name).ok_or_else(|| {
+            let known = Vec::from_iter(deployment.sites.iter().map(|site| site.name.as_str()));
+            let message = say!(
+                lang,
+                "No `group` line above defines `{}`.",
+                "前面没有定义 `{}` 的 `group` 行。",
+                echo(name)
+            );
+            if known.is_empty() {
+                at.with_example(r#"group "us-east" n1 n2"#).invalid(message)
+            } else {
+                at.error(message, at.suggest(name, &known))
+            }
+        })
+    };
+    let first = site(&mut words)?;
+    words.takes("and");
+    let second = site(&mut words)?;
+    let trip = RoundTrip { between: [first.min(second), first.max(second)], us: words.delay_us()? };
+    words.end()?;
+    if deployment.sites.iter().map(|site| site.members.len()).sum::<usize>() > LINKED_MAX {
+        return Err(start.error(
+            say!(
+                lang,
+                "With `rtt`, the groups have at most {LINKED_MAX} machines.",
+                "使用 `rtt` 时，各分组最多共有 {LINKED_MAX} 台机器。"
+            ),
+            String::new(),
+        ));
+    }
+    deployment.round_trips.retain(|other| other.between != trip.between);
+    deployment.round_trips.push(trip);
+    Ok(())
+}
+
+fn read_words(mut words: Words<'_>, machine: &dyn Machine, deployment: &mut Deployment) -> Parsed<()> {
+    let (kinds, verbs) = ([machine.names().kinds, &CLIENT_KINDS].concat(), machine.command_verbs());
+    if deployment.messages.len() + deployment.commands.len() == WORDS_MAX {
+        return Err(words.expected(word!(words.lang, "fewer `word` lines", "更少的 `word` 行")));
+    }
+    // A command and a message can differ only in their case, as `read` and `Read` do.
+    let is_kind = kinds.contains(&words.peek());
+    if let Some(verb) = verbs.iter().find(|verb| same_name(verb, words.peek()) && !is_kind) {
+        words.take();
+        let mut next =
+            || (!words.rest.is_empty()).then(|| first_quoted(&mut words, NAME_CHARS_MAX)).transpose();
+        let (command, response, entry) = (next()?.unwrap_or_default(), next()?, next()?);
+        deployment.commands.insert(0, CommandWords { verb: verb.clone(), command, response, entry });
+        return words.end();
+    }
+    let known = Vec::from_iter(kinds.into_iter().chain(verbs.iter().map(String::as_str)));
+    let index = words.choose(&known, word!(words.lang, "a message kind or a command", "消息类型或命令"))?;
+    let kind = known.get(index).copied().unwrap_or_default().to_owned();
+    deployment.messages.insert(0, (kind, quoted(&mut words, NAME_CHARS_MAX)?));
+    Ok(())
+}
+
+/// The actions that give each link its half of a round trip, on average. `usual` has the network's other settings.
+pub(super) fn links(deployment: &Deployment, usual: LinkOptions) -> Vec<Scripted<Action>> {
+    let Deployment { sites, round_trips, .. } = deployment;
+    let Some(shortest_us) = round_trips.iter().map(|trip| trip.us).min() else { return Vec::new() };
+    let machines =
+        || sites.iter().enumerate().flat_map(|(index, site)| site.members.iter().map(move |it| (index, *it)));
+    let link = |((one, from), (other, to)): ((usize, Address), (usize, Address))| {
+        let given = round_trips.iter().find(|trip| trip.between == [one.min(other), one.max(other)]);
+        let one_way_us =
+            given.map(|trip| trip.us).or((one == other).then_some(LOCAL_US.min(shortest_us)))? / 2;
+        let jitter_us_mean = usual.jitter_us_mean.min(one_way_us / JITTER_SHARE);
+        let options =
+            Some(LinkOptions { latency_us_min: one_way_us - jitter_us_mean, jitter_us_mean, ..usual });
+        let is_used = from != to && from.node().or(to.node()).is_some();
+        is_used.then_some(Scripted { at_us: 0, from_leader: false, act: Action::Link { from, to, options } })
+    };
+    machines().flat_map(|from| machines().map(move |to| (from, to))).filter_map(link).collect()
+}

@@ -1,0 +1,170 @@
+//! The arrangement for an author's own system: each machine by its name, in its group, below the clients' commands.
+
+use lamplight_scenario::naming::Site as Group;
+
+use crate::control::{Input, InputKind};
+use crate::detail::Detail;
+use crate::lang::time;
+use crate::model::Tone;
+use crate::moment::Moment;
+use crate::picture::deployment::{Exchange, Host, Site, Sites};
+use crate::picture::{Block, Label, Part, Picture};
+use crate::protocol::{ClientId, NodeId};
+use crate::sim::cluster::kind_code;
+use crate::sim::{Address, Happening, Intervention};
+use crate::{Portray, names, narration, say, word};
+
+/// A larger cluster keeps its protocol's own picture.
+const GROUPED_NODES_MAX: u16 = 12;
+const NAMED_NODES_MAX: u16 = 7;
+const CLIENTS_MAX: usize = 2;
+/// The least width of the clients, and of the tally beside them.
+const HALF_WIDTH_MIN: u16 = 290;
+/// How many steps back a response is looked for, and how many of a client's responses there are replayed.
+const STEPS_BACK_MAX: usize = 20_000;
+const RESPONSES_MAX: usize = 4;
+
+#[doc(hidden)]
+impl<P: Portray> Moment<'_, P> {
+    /// Whether the script has groups that the picture has room for.
+    pub fn has_groups(&self) -> bool {
+        !self.naming().deployment().sites.is_empty() && self.cluster.setup().nodes <= GROUPED_NODES_MAX
+    }
+
+    /// The name of a node's group.
+    pub fn group_of(&self, node: NodeId) -> Option<&str> {
+        Some(&self.naming().deployment().site_of(Address::Node(node))?.name)
+    }
+
+    /// Whether a few nodes have names, which need more room than a disc has.
+    pub fn has_named_nodes(&self) -> bool {
+        self.cluster.setup().nodes <= NAMED_NODES_MAX
+            && self.naming().given().any(|(it, _)| it.node().is_some())
+    }
+
+    /// The whole picture, with a family's tally and hosts.
+    pub fn deployed(&self, tally: Option<Block>, host: &dyn Fn(NodeId) -> Host) -> Picture {
+        let top = Block::wrap(
+            HALF_WIDTH_MIN,
+            [self.part("clients", self.exchanges())].into_iter().chain(tally).collect(),
+        );
+        let sites = self.sites(Some(host));
+        let mut picture = Picture::new(Block::column(vec![top.gaps(20, 2), sites]).gaps(0, 12));
+        picture.command_row = self.command_row(|last| self.prompt_after(last));
+        picture.command_row.iter_mut().for_each(|row| row.shows_response = row.stops_load);
+        picture
+    }
+
+    /// The groups. Without hosts, each only lists its members.
+    pub fn sites(&self, host: Option<&dyn Fn(NodeId) -> Host>) -> Block {
+        let deployment = self.naming().deployment();
+        let mut sites = Vec::from_iter(deployment.sites.iter().map(|group| self.site(group, host)));
+        let others = self.node_ids().filter(|node| deployment.site_of(Address::Node(*node)).is_none());
+        let alone = |host| Site {
+            name: String::new(),
+            hosts: vec![host],
+            note: Label::default(),
+            is_down: false,
+            button: None,
+        };
+        sites.extend(others.filter_map(|node| Some(alone(host?(node)))));
+        let between_sites = deployment.round_trips.iter().filter(|trip| trip.between[0] != trip.between[1]);
+        let round_trips = between_sites.map(|trip| (trip.between, duration(trip.us, self))).collect();
+        Part::Sites(Sites { sites, round_trips }).into()
+    }
+
+    fn site(&self, group: &Group, host: Option<&dyn Fn(NodeId) -> Host>) -> Site {
+        let (name, nodes, lang) = (&group.name, group.nodes(), self.lang);
+        let running = Vec::from_iter(nodes.iter().filter(|node| self.cluster.node(*node).is_some()));
+        let has_started = self.cluster.steps() >= self.cluster.setup().nodes.into();
+        let is_down = has_started && running.is_empty() && !nodes.is_empty();
+        let (label, kind) = match is_down {
+            true => (
+                say!(lang, "Restart {name}", "重启 {name}"),
+                InputKind::Power { nodes: nodes.iter().collect(), restarts: true },
+            ),
+            false => (
+                say!(lang, "Take {name} down", "让 {name} 宕机"),
+                InputKind::Power { nodes: running, restarts: false },
+            ),
+        };
+        let listed = || group.members.iter().filter(|member| host.is_none() || member.node().is_none());
+        Site {
+            name: name.clone(),
+            hosts: host.into_iter().flat_map(|host| nodes.iter().map(host)).collect(),
+            note: self.label(|names| {
+                Vec::from_iter(listed().map(|it| names.party(*it))).join(word!(lang, ", ", "、"))
+            }),
+            is_down,
+            button: (has_started && !nodes.is_empty()).then_some(Input { label, kind }),
+        }
+    }
+
+    fn exchanges(&self) -> Block {
+        let is_used = |client: &ClientId| {
+            self.actions().any(|it| matches!(it, Intervention::Command { client: own, .. } if own == client))
+        };
+        let mut clients = Vec::from_iter((0..self.cluster.setup().clients).map(ClientId).filter(is_used));
+        if self.has_workload() || clients.len() > CLIENTS_MAX {
+            return Block::row(self.client_cards(CLIENTS_MAX));
+        }
+        clients.extend(self.reader().filter(|_| clients.is_empty()));
+        Block::column(
+            clients.into_iter().map(|client| Part::Exchange(self.exchange(client)).into()).collect(),
+        )
+        .gaps(0, 4)
+    }
+
+    fn exchange(&self, client: ClientId) -> Exchange {
+        let (lang, names) = (self.lang, self.picture_names());
+        let command = self.past_actions().rev().find_map(|action| match action {
+            Intervention::Command { client: own, command } if *own == client => Some(command),
+            _ => None,
+        });
+        let response = |(command, answer)| {
+            let usual = names::phrase(&names, &|names| narration::answer::<P>(answer, names));
+            let own =
+                narration::in_authors_words(&names, |it| it.response(&P::command_text(command), &usual));
+            let text = format!("→ {}", own.unwrap_or(usual));
+            let timed = self.response_us(client).map(|us| format!("{text} · {}", duration(us, self)));
+            (Label::of_forms(timed.into_iter().chain([text]).collect()), Tone::Member)
+        };
+        let waiting =
+            || (command.map(|_| word!(lang, "waiting…", "等待中……")).unwrap_or_default().into(), Tone::Plain);
+        let (response, tone) = command.zip(self.response(client)).map_or_else(waiting, response);
+        Exchange {
+            client: client.into(),
+            name: self.name_or(
+                client,
+                Label::or(say!(lang, "client {client}", "客户端 {client}"), client.to_string()),
+            ),
+            command: command.map(|it| narration::command::<P>(it, &names)).unwrap_or_default(),
+            response,
+            tone,
+        }
+    }
+
+    /// How long a client has waited for its last response, if the script gives round-trip times.
+    fn response_us(&self, client: ClientId) -> Option<u64> {
+        let recording = self.recording.filter(|_| !self.naming().deployment().round_trips.is_empty())?;
+        let steps =
+            (0..self.cluster.steps()).rev().take(STEPS_BACK_MAX).filter_map(|index| recording.info(index));
+        let responses =
+            steps.filter(|step| step.kind == kind_code::ANSWER && step.party == Some(client.into()));
+        // A retry can get a second response, which the client ignores.
+        responses.take(RESPONSES_MAX).find_map(|step| {
+            match Detail::of_all(recording, &[step.index]).pop()?.happening {
+                Happening::Answered { since_us, .. } => Some(step.time_us.saturating_sub(since_us)),
+                _ => None,
+            }
+        })
+    }
+}
+
+/// Whole milliseconds, as a page about regions gives them.
+fn duration<P: Portray>(us: u64, moment: &Moment<'_, P>) -> String {
+    if (10_000..1_000_000).contains(&us) || (us < 10_000 && us.is_multiple_of(1_000)) {
+        return format!("{} ms", (us + 500) / 1_000);
+    }
+    time(us, moment.lang)
+}

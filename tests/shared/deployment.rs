@@ -1,0 +1,166 @@
+//! An author's own system: groups, round-trip times and words, and the scripts that authors have written.
+
+use lamplight_lang::Lang;
+use lamplight_scene::animation::{Animation, Length, Request};
+use lamplight_scene::registry::run_script;
+use lamplight_scene::script::Report;
+
+use crate::support::PROTOCOLS;
+
+fn field(name: &str) -> String {
+    std::fs::read_to_string(format!("{}/tests/field/figures/{name}.lamp", env!("CARGO_MANIFEST_DIR")))
+        .unwrap()
+}
+
+fn run(script: &str) -> Report {
+    run_script(PROTOCOLS, script, None, Lang::En)
+}
+
+fn passing(script: &str) -> Report {
+    let report = run(script);
+    assert_eq!(report.error, None, "{script}");
+    assert!(report.expectations.iter().all(|it| it.holds), "{:#?}", report.expectations);
+    report
+}
+
+fn animation(script: &str, length: Length) -> Animation {
+    let mut report = passing(script);
+    let mut bench = report.run.take().unwrap();
+    let request = Request { width: 720, height: None, steps: 0..0, lang: Lang::En };
+    report.animate(bench.as_mut(), &request, length).unwrap()
+}
+
+fn assert_drawn(script: &str, texts: &[&str]) -> String {
+    let svg = animation(script, Length::Natural).svg;
+    for text in texts {
+        assert!(svg.contains(&format!(">{text}")), "no `{text}` in the picture of\n{script}");
+    }
+    svg
+}
+
+#[test]
+fn the_authors_scripts_hold() {
+    let names =
+        "ballot bank etcd hints learner name-in-command partition rabbit regions table two-sites zones";
+    for name in names.split(' ') {
+        passing(&field(name));
+    }
+}
+
+#[test]
+fn a_misread_number_or_mark_gets_a_hint() {
+    assert!(run(&field("voters")).hints.concat().contains("[1, 2, 3] means [n2, n3, n4]"));
+    assert!(run(&field("comma")).hints.concat().contains("part of the word `1,`"));
+    assert_eq!(run(&field("learner")).hints, Vec::<String>::new());
+}
+
+#[test]
+fn groups_and_words_do_not_change_the_run() {
+    let words =
+        field("zones").replace("name c1", "word put \"set {1}\"\nword AppendEntries \"MsgApp\"\nname c1");
+    let [grouped, worded, plain] =
+        [field("regions"), words, field("zones")].map(|script| passing(&script).run.unwrap().link());
+    assert_eq!([&grouped, &worded], [&plain, &plain]);
+}
+
+#[test]
+fn a_write_takes_the_round_trip_to_the_nearest_majority_for_the_whole_run() {
+    let script = r#"protocol raft
+format 2
+nodes 3
+group "east" n1 c1
+group "west" n2
+group "far" n3
+rtt east west 30ms
+rtt east far 70ms
+rtt west far 70ms
+fire election timer of n1
+wait 60s
+say "Before."
+c1 put a 1
+when c1.answered = 1: say "With west."
+crash west
+expect now west is down and no node in east is down
+c1 put a 2
+when c1.answered = 2: say "Without west."
+"#;
+    let report = passing(script);
+    let mut bench = report.run.unwrap();
+    let times_ms = Vec::from_iter(report.guide.stops.iter().map(|stop| {
+        bench.seek(stop.step);
+        bench.now_us() / 1_000
+    }));
+    let (near, far) = (times_ms[1] - times_ms[0], times_ms[2] - times_ms[1]);
+    assert!((28..50).contains(&near) && (66..90).contains(&far), "{near} ms and {far} ms");
+}
+
+#[test]
+fn every_protocol_draws_its_groups_and_takes_one_down() {
+    for (protocol, command) in [
+        ("raft", "put a 1"),
+        ("multi-paxos", "put a 1"),
+        ("paxos", "propose tea"),
+        ("two-phase-commit", "transfer 30 from alice@n2 to bob@n3"),
+        ("consistent-hashing", "put a 1"),
+    ] {
+        let script = format!(
+            "protocol {protocol}\nformat 2\nnodes 3\nzone \"a <1>\" n1 n2\nzone \"west\" n3\nrtt \"a <1>\" west 8ms\n\
+             say \"Up.\"\nc1 {command}\nexpect c1 was answered\ncrash west\nsay west \"Down.\"\nrestart west\nexpect not west is down"
+        );
+        assert_drawn(&script, &["a &lt;1&gt;<", "west<", "8 ms<", "down<"]);
+    }
+}
+
+#[test]
+fn a_figure_has_the_authors_words_and_no_headline() {
+    let words =
+        "word put \"publish {1}-{2}\" \"confirmed\" \"{1}-{2}\"\nword AppendEntries \"replicate\"\nname c1";
+    let script = field("rabbit").replace("name c1", words);
+    let svg =
+        assert_drawn(&script, &["publish order-1<", "→ confirmed<", "order-2<", "replicate<", "committed<"]);
+    assert!(!svg.contains("put order") && !svg.contains(">AppendEntries<") && !svg.contains(" leads"));
+    let svg = assert_drawn(&script.replacen("fire", "hide key\nshow headline\nfire", 1), &[]);
+    assert!(!svg.contains(">committed<") && svg.contains(" leads"));
+}
+
+#[test]
+fn a_mistake_has_its_cause() {
+    for (script, cause) in [
+        ("Failover\nprotocol raft", "no title or front matter"),
+        ("---\ntitle: A\n---\nprotocol raft", "no title or front matter"),
+        ("protocol raft\nsay 'A'", "double quotes instead of '"),
+        ("protocol raft\nsay 「A」", "double quotes instead of 「"),
+        ("protocol raft\ncrash n1;", "Remove the `;`"),
+        ("protocol raft\nset options.voters = n1 n2", r#"such as ["n1", "n2"]"#),
+        ("protocol raft\ngroup \"a\" n1\ngroup \"b\" n1", "in no group yet"),
+        ("protocol raft\ngroup \"east\" n1\nrtt east eest 5ms", "Did you mean `east`?"),
+        ("protocol raft\nword Append \"a\"", "a message kind or a command"),
+        ("protocol consistent-hashing\nreplicas across groups", "No `group` line"),
+    ] {
+        let error = run(script).error.unwrap_or_else(|| panic!("{script}"));
+        assert!(error.text.contains(cause), "{}", error.text);
+    }
+    passing("// A comment\nprotocol raft // another\ncrash n1 // and a third");
+}
+
+#[test]
+fn an_image_is_brief_but_leaves_time_to_read() {
+    let [natural, brief, chosen] =
+        [Length::Natural, Length::Brief, Length::Seconds(45)].map(|length| animation(&field("etcd"), length));
+    assert!((18_000..26_000).contains(&brief.duration_ms), "{} ms", brief.duration_ms);
+    assert!(brief.duration_ms < natural.duration_ms);
+    assert!(brief.stills_ms.iter().all(|still| still.end - still.start >= 1_990), "{:?}", brief.stills_ms);
+    assert!(chosen.duration_ms == 45_000 && chosen.svg.contains(" 45000ms step-end"));
+}
+
+#[test]
+fn without_its_style_sheet_an_image_paints_its_last_stop() {
+    let svg = animation(&field("etcd"), Length::Brief).svg;
+    let is_painted = |text: &str| {
+        svg.split("<text")
+            .any(|element| element.contains(text) && element.split('>').next().unwrap().contains(" fill="))
+    };
+    assert!(
+        is_painted(">With us-east1 down") && is_painted(">europe-west1<") && !is_painted(">A write needs")
+    );
+}
