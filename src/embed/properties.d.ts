@@ -22,6 +22,7 @@ export interface LamplightAttributes {
   controls?: "none" | "transport" | "faults" | null | undefined;
   views?: string | readonly string[] | null | undefined;
   drawing?: "auto" | "picture" | "network" | null | undefined;
+  height?: number | bigint | string | null | undefined;
   theme?: "auto" | "light" | "dark" | null | undefined;
   lang?: string | null | undefined;
   loading?: "lazy" | "eager" | "manual" | null | undefined;
@@ -68,6 +69,8 @@ export interface LamplightProperties {
   set views(value: LamplightAttributes["views"]);
   get drawing(): "auto" | "picture" | "network" | undefined;
   set drawing(value: LamplightAttributes["drawing"]);
+  get height(): string | undefined;
+  set height(value: LamplightAttributes["height"]);
   get theme(): "auto" | "light" | "dark" | undefined;
   set theme(value: LamplightAttributes["theme"]);
   get loading(): "lazy" | "eager" | "manual" | undefined;

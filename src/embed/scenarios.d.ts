@@ -567,6 +567,7 @@ export interface Settings {
   "options.initial_members"?: number;
   [path: `options.key_tokens.${number}.key`]: string;
   [path: `options.key_tokens.${number}.token`]: number;
+  [path: `options.racks.${number}`]: string;
   "options.read_load_factor_thousandths"?: number;
   "options.read_quorum"?: number;
   "options.read_repair"?: boolean;
@@ -5073,6 +5074,7 @@ export interface StoreOptions {
     key: string;
     token: number;
   }[];
+  racks?: string[];
   read_load_factor_thousandths?: number;
   read_quorum?: number;
   read_repair?: boolean;

@@ -6,7 +6,6 @@ use lamplight_scenario::script::{Stop, StopParts};
 use serde::Deserialize;
 
 use super::picture::{Block, Importance, Shown};
-use super::playback::Tour;
 
 const NAMES_MAX: usize = 64;
 
@@ -36,13 +35,7 @@ impl Parts {
         Parts::new(stop, stop.followed.clone())
     }
 
-    /// A fork keeps the parts of its stop, so that nothing moves. But it follows the reader's key.
-    pub fn of_tour(tour: &Tour) -> Option<Parts> {
-        let stop = tour.stop()?;
-        Parts::new(stop, stop.followed.clone().filter(|_| tour.fork().is_none()))
-    }
-
-    fn new(stop: &Stop, followed: Option<String>) -> Option<Parts> {
+    pub(crate) fn new(stop: &Stop, followed: Option<String>) -> Option<Parts> {
         let StopParts { shown, reserved } = stop.parts.clone().unwrap_or_default();
         let (shows_all, hidden) = (stop.parts.is_none(), stop.hidden.clone());
         let has_effect = !shows_all || followed.is_some() || !hidden.is_empty();

@@ -264,7 +264,7 @@ fn stage(
 ) -> DisplayList {
     let stop = tour.as_ref().and_then(Tour::stop);
     let mut view = view_of(&request, lang);
-    let parts = tour.as_ref().and_then(Parts::of_tour).or(request.parts);
+    let parts = tour.as_ref().and_then(Tour::parts).or(request.parts);
     let mut frame = parts.map_or_else(|| bench.frame(lang), |parts| bench.frame_with(&parts, lang));
     if request.in_beat {
         playback.animate(&mut frame, bench.cursor());

@@ -8,8 +8,7 @@ use lamplight_scene::script::Report;
 use crate::support::PROTOCOLS;
 
 fn field(name: &str) -> String {
-    std::fs::read_to_string(format!("{}/tests/field/figures/{name}.lamp", env!("CARGO_MANIFEST_DIR")))
-        .unwrap()
+    std::fs::read_to_string(format!("{}/../field/figures/{name}.lamp", env!("CARGO_MANIFEST_DIR"))).unwrap()
 }
 
 fn run(script: &str) -> Report {
@@ -40,8 +39,7 @@ fn assert_drawn(script: &str, texts: &[&str]) -> String {
 
 #[test]
 fn the_authors_scripts_hold() {
-    let names =
-        "ballot bank etcd hints learner name-in-command partition rabbit regions table two-sites zones";
+    let names = "ballot bank etcd hints learner name-in-command partition rabbit regions table zones";
     for name in names.split(' ') {
         passing(&field(name));
     }
@@ -52,6 +50,14 @@ fn a_misread_number_or_mark_gets_a_hint() {
     assert!(run(&field("voters")).hints.concat().contains("[1, 2, 3] means [n2, n3, n4]"));
     assert!(run(&field("comma")).hints.concat().contains("part of the word `1,`"));
     assert_eq!(run(&field("learner")).hints, Vec::<String>::new());
+}
+
+#[test]
+fn rtt_lasts_where_delay_runs_out_of_interventions() {
+    let script = field("two-sites");
+    assert!(run(&script).hints.concat().contains("use `group` and `rtt`"));
+    let (before, after) = (script.split_once("delay").unwrap().0, script.split_once("workload").unwrap().1);
+    passing(&format!("{before}group \"a\" n1 n2 n3\ngroup \"b\" n4 n5\nrtt a b 60ms\nworkload{after}"));
 }
 
 #[test]

@@ -211,6 +211,9 @@ fn run_into<M: AsMut<dyn Machine>>(
             "第 {line} 行：该条件从未成立，但 `{condition}` 成立过。文本比较区分大小写。"
         )
     }));
+    if matches!(outcome.halt, Some(Halt { cause: HaltCause::Impossible(_), .. })) {
+        execution.hints.extend(slips::lasting_delay(&origins));
+    }
     outcome.halt.map_or(Ok(()), |halt| Err(error(&halt, origin(halt.statement), &roles)))?;
     execution.what_if = what_if.map(|block| within_limit(block, &execution.guide, lang)).transpose()?;
     Ok(())

@@ -61,3 +61,17 @@ pub(super) fn trailing_marks(statements: &[Statement], origins: &[Origin<'_>]) -
     };
     statements.iter().zip(origins).filter_map(hint).collect()
 }
+
+/// Each message that a standing `delay` holds up is an intervention, and a run has a limited number of those.
+pub(super) fn lasting_delay(origins: &[Origin<'_>]) -> Option<String> {
+    let at = origins.iter().map(|origin| origin.start).find(|start| {
+        let mut words = *start;
+        words.takes("delay") && !words.takes("next")
+    })?;
+    let line = at.line();
+    Some(say!(
+        at.lang,
+        "Line {line}: `delay` uses an intervention for each message. For a lasting latency, use `group` and `rtt`.",
+        "第 {line} 行：`delay` 对每条消息都要用一次干预。要设置持续的延迟，请使用 `group` 和 `rtt`。"
+    ))
+}

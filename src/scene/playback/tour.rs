@@ -8,6 +8,7 @@ use lamplight_scenario::script::{Guide, Piece, Stop, Style};
 
 use super::strip::{self, Marker};
 use super::{Goal, reading_us};
+use crate::parts::Parts;
 use crate::script::Forks;
 use crate::{Lang, Workbench};
 
@@ -80,7 +81,7 @@ impl Tour {
         let verdicts = self.forks.iter().flat_map(|(_, forks)| forks.block.rows.iter().flatten());
         let explanations = verdicts.filter_map(|verdict| Some(verdict.explanation.as_ref()?.get(lang)));
         let texts = self.guide.stops.iter().map(|stop| stop.text_in(lang)).chain(explanations);
-        texts.map(|text| Guide::plain(text)).collect()
+        texts.map(Guide::plain).collect()
     }
 
     pub fn index(&self) -> usize {
@@ -89,6 +90,12 @@ impl Tour {
 
     pub fn stop(&self) -> Option<&Stop> {
         self.guide.stops.get(self.index)
+    }
+
+    /// A fork keeps the parts of its stop, so that nothing moves. But it follows the reader's key.
+    pub fn parts(&self) -> Option<Parts> {
+        let stop = self.stop()?;
+        Parts::new(stop, stop.followed.clone().filter(|_| self.fork().is_none()))
     }
 
     pub(crate) fn last(&self) -> usize {

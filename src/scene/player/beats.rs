@@ -3,7 +3,6 @@
 use super::{Action, Change, Motion, Notice, Player, initial_slowdown};
 use crate::Lang;
 use crate::draw::Frame;
-use crate::parts::Parts;
 use crate::playback::traffic::Bookmark;
 use crate::playback::{Advance, Goal, Manner, Pace, Tour};
 use crate::sim::Problem;
@@ -46,7 +45,7 @@ impl Player {
     #[doc(hidden)]
     pub fn frame(&self, layouts: Layouts, lang: Lang) -> Frame {
         let tour = self.tour.as_ref().filter(|_| self.beats.is_some());
-        let mut frame = match tour.and_then(Parts::of_tour) {
+        let mut frame = match tour.and_then(|tour| tour.parts()) {
             Some(parts) => self.bench.frame_with(&parts, lang),
             None => self.bench.frame_for(layouts, lang),
         };

@@ -250,7 +250,7 @@ pub enum Part {
     /// Its kinds of bar join the key. The first field is a title.
     Timeline(Label, Timeline),
     Tree(TreeView),
-    KeyRing(key_ring::KeyRing),
+    KeyRing(Box<key_ring::KeyRing>),
     Bars(key_ring::Bars),
     Sites(deployment::Sites),
     Exchange(deployment::Exchange),

@@ -11,6 +11,8 @@ use lamplight_sim::ClusterSetup;
 use lamplight_sim::random::Stream;
 use lamplight_testkit::rules::rerun;
 
+use crate::topology::without_racks;
+
 fn protocol(nodes: u16, adjust: fn(&mut ClusterSetup<Server>)) -> Subject<Server> {
     Subject::Protocol { nodes, adjust, broken: None }
 }
@@ -50,7 +52,7 @@ fn members_that_refill_at_the_same_time_need_not_have_what_another_one_saved() {
     let plan = Plan { steps: 2_000, ..Plan::of::<Server>() };
     for seed in [4_922_344, 4_925_931] {
         assert_eq!(
-            rerun(&protocol(7, |_| {}), seed, plan).map(|failure| failure.finding),
+            rerun(&protocol(7, without_racks), seed, plan).map(|failure| failure.finding),
             None,
             "seed {seed}"
         );
@@ -61,7 +63,7 @@ fn members_that_refill_at_the_same_time_need_not_have_what_another_one_saved() {
 /// n3; n3 loses it and tells n1 the same. Every key was on some disk all along, so n1 must not go on without them (§4.9).
 #[test]
 fn sources_that_lost_their_disks_one_after_the_other_are_asked_again() {
-    let failure = rerun(&protocol(4, |_| {}), 4_984_182, Plan::of::<Server>());
+    let failure = rerun(&protocol(4, without_racks), 4_984_182, Plan::of::<Server>());
     assert_eq!(failure.map(|failure| failure.finding), None);
 }
 

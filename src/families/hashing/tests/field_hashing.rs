@@ -21,6 +21,8 @@ use lamplight_sim::{
 };
 use lamplight_testkit::rules::rerun;
 
+use crate::topology::without_racks;
+
 #[derive(Default)]
 struct Violations {
     found: Vec<String>,
@@ -288,7 +290,7 @@ fn a_node_that_was_removed_is_still_removed_when_it_says_so_itself() {
 #[test]
 fn a_member_that_fetches_what_it_gained_takes_the_place_of_one_that_may_fail() {
     for (nodes, seed) in [(5, 4_900_499), (7, 4_900_497)] {
-        let subject: Subject<Server> = Subject::Protocol { nodes, adjust: |_| {}, broken: None };
+        let subject: Subject<Server> = Subject::Protocol { nodes, adjust: without_racks, broken: None };
         assert_eq!(rerun(&subject, seed, Plan::of::<Server>()).map(|failure| failure.finding), None);
     }
 }
@@ -313,7 +315,7 @@ fn a_disk_that_is_refilled_lacks_what_only_removed_nodes_hold_until_they_come_ba
     run.until_us(20_000_000);
     assert_eq!(lacking(&run), []);
     // The same where another one had its lost disk back already, and who asked had not been told.
-    let subject: Subject<Server> = Subject::Protocol { nodes: 7, adjust: |_| {}, broken: None };
+    let subject: Subject<Server> = Subject::Protocol { nodes: 7, adjust: without_racks, broken: None };
     assert_eq!(rerun(&subject, 4_960_029, Plan::of::<Server>()).map(|failure| failure.finding), None);
 }
 
@@ -352,7 +354,7 @@ fn whoever_joins_is_told_of_another_member_before_it_takes_what_the_others_have_
         run.seen.found
     );
     // The same where an operator had a node removed that held a key, and another one had its lost disk back.
-    let subject: Subject<Server> = Subject::Protocol { nodes: 7, adjust: |_| {}, broken: None };
+    let subject: Subject<Server> = Subject::Protocol { nodes: 7, adjust: without_racks, broken: None };
     assert_eq!(rerun(&subject, 9_102_534, Plan::of::<Server>()).map(|failure| failure.finding), None);
 }
 
@@ -407,7 +409,7 @@ fn whoever_joins_counts_those_as_gone_whose_ranges_the_members_have_not_got_back
 /// answer of one replica was long under way. Nobody needs to have what was deleted.
 #[test]
 fn a_write_that_a_client_hears_of_after_its_delete_was_forgotten_is_not_lost() {
-    let subject: Subject<Server> = Subject::Protocol { nodes: 3, adjust: |_| {}, broken: None };
+    let subject: Subject<Server> = Subject::Protocol { nodes: 3, adjust: without_racks, broken: None };
     assert_eq!(rerun(&subject, 9_300_597, Plan::of::<Server>()).map(|failure| failure.finding), None);
 }
 

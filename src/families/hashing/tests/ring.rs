@@ -38,7 +38,7 @@ fn shown(player: &Player) -> Shown {
             Part::Row(blocks) | Part::Column(blocks) | Part::Wrap { blocks, .. } => {
                 blocks.iter().for_each(|block| collect(block, shown));
             }
-            Part::KeyRing(ring) => shown.ring = ring.clone(),
+            Part::KeyRing(ring) => shown.ring = (**ring).clone(),
             Part::Bars(bars) => shown.panels.push(bars.clone()),
             _ => {}
         }

@@ -141,3 +141,8 @@ fn replicas_are_in_distinct_racks_and_skipped_nodes_follow() {
     pictures(&script("set options.racks = [a, a, a, a, b]", [1, 5, 2]));
     assert!(error(&script("set options.racks = [a, b]", [1, 2, 3])).contains("each of the 5 nodes"));
 }
+
+/// Keeps the setup with which a seed has found a defect.
+pub(crate) fn without_racks(setup: &mut ClusterSetup<Server>) {
+    setup.options.topology.racks.clear();
+}

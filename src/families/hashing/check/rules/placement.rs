@@ -127,7 +127,12 @@ fn rank(points: &BTreeMap<NodeId, Vec<u64>>, key: &str, options: &ServerOptions)
     };
     let mut ranking: Vec<(u64, NodeId)> = points.iter().map(least).collect();
     ranking.sort_unstable();
-    ranking.into_iter().map(|(_, node)| node).collect()
+    let rack = |(_, node): &(u64, NodeId)| options.topology.racks.get(node.index());
+    // The nearest node of each rack comes before all others.
+    let is_repeat = |it: &(u64, NodeId)| ranking.iter().any(|other| other < it && rack(other) == rack(it));
+    let mut by_rack = ranking.clone();
+    by_rack.sort_by_cached_key(is_repeat);
+    by_rack.into_iter().map(|(_, node)| node).collect()
 }
 
 struct Layout {

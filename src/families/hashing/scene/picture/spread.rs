@@ -59,7 +59,8 @@ pub(super) fn picture(moment: &Moment<'_, Server>) -> Picture {
     if moment.shows("controls") {
         side.push(Block::from(Part::Inputs(inputs::groups(&spread))).with_controls_or(Part::Space.into()));
     }
-    let root = halves(Part::KeyRing(ring::of_spread(&spread)).into(), Block::column(side).gaps(0, 4));
+    let root =
+        halves(Part::KeyRing(Box::new(ring::of_spread(&spread))).into(), Block::column(side).gaps(0, 4));
     let mut picture = Picture::new(root);
     if moment.shows("moves") || spread.focus == Focus::Change {
         picture = picture

@@ -75,7 +75,7 @@ pub(super) fn picture(moment: &Moment<'_, Server>, keys: &[Place]) -> Picture {
     let narrow = if moment.is_chosen("hash") { with_hash.clone() } else { side };
     let [side, narrow] = [with_hash, narrow].map(|blocks| Block::column(blocks).gaps(12, 8).weight(4));
     let has_marks = ring.virtual_nodes.is_empty() && ring.ranges.len() > ring.servers.len();
-    let ring = Block::from(Part::KeyRing(ring)).weight(5);
+    let ring = Block::from(Part::KeyRing(Box::new(ring))).weight(5);
     let wide = Block::row(vec![clients(moment), ring.clone(), side]).gaps(24, 4);
     let cards = Block::row(moment.client_cards(CLIENTS_MAX)).gaps(8, 0).secondary();
     let root = Block::either(wide, halves(ring, Block::column(vec![cards, narrow]).gaps(0, 6)));
