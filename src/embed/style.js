@@ -28,7 +28,7 @@ figure { --lamplight-font: var(--_font); container-type: inline-size; display: f
 figure > * { flex: none; }
 .stage { position: relative; flex: 1 1 auto; min-block-size: 4rem; inline-size: 100%; overflow: clip; }
 .stage::before { --_stage: max(72cqi, 440px, 27.5rem); content: ""; float: left; block-size: var(--_stage); }
-:where(.has-stops) .stage::before { block-size: max(var(--_guided, 22.5rem), var(--_stops, 0px), var(--_picture, 0px)); }
+:where(.has-stops) .stage::before { block-size: max(var(--_guided, 22.5rem * 1), var(--_stops, 0px), var(--_picture, 0px)); }
 @container (inline-size < calc(-2px + 30rem)) { .stage { --_guided: 25.5rem; } }
 :where(.has-stops.is-tour) .stage { --_guided: max(440px, 27.5rem); }
 :where(.is-animated) .stage::before { block-size: max(var(--_stage) + var(--_sentence, 5.5em), var(--_poster)); }

@@ -58,6 +58,34 @@ test("figures names the file and line of every mistake, and writes nothing", () 
   assert.ok(!existsSync(join(folder, "out")));
 });
 
+test("figures checks every kind of fence that the browser runs", () => {
+  const infos = ["{ .lamplight #id }", "{#id .lamplight}", "lamplight{1,3}", "lamplight:line-numbers"];
+  const pages = Object.fromEntries(infos.map((info, index) => [`${index}.md`, `\`\`\`${info}\n${FALSE}\`\`\`\n`]));
+  const folder = project({ ...pages, "4.html": `<pre data-language="lamplight">${FALSE}</pre>`, "braces.md": readFileSync("tests/field/figures/braces.md") });
+  assert.equal(lamplight(folder, FIGURES, 1).stderr.match(/^\S+:\d+(?=: )/gm).join(" "), "0.md:3 1.md:3 2.md:3 3.md:3 4.html:2 braces.md:22");
+});
+
+test("figures warns about a repeated stop, and prints the steps between stops", () => {
+  const script = 'protocol raft\nformat 2\nnodes 3\nsay "Start."\nsay "Again."\nfire election timer of n1\nwhen n1 leads: say "Elected."\n';
+  const { stdout, stderr } = lamplight(project({ "a.md": fence("", script) }), [...FIGURES, "--steps"]);
+  assert.deepEqual(stderr.match(/a\.md:\d+(?=: This stop has the same picture)/g), ["a.md:7"]);
+  assert.match(stdout, /a\.md:7: Again\.\n[^]*\d+ {2}.*vote[^]*a\.md:9: Elected\./);
+});
+
+test("a reader can pause a poster that loops", async (t) => {
+  const folder = project({ "index.html": `${HEAD}<lamplight-cluster src="a.lamp"></lamplight-cluster>`, "a.lamp": STORY });
+  lamplight(folder, FIGURES);
+  await visit(await host(t, folder), async (page) => {
+    const figure = page.locator("lamplight-cluster");
+    await expectPoster(figure);
+    await figure.getByRole("button", { name: "Pause" }).press("Enter");
+    await expect(figure.getByRole("button", { name: "Play" })).toBeFocused();
+    await page.goto(await figure.locator("img").evaluate((image) => image.src));
+    await expect(page.locator("text:visible", { hasText: "Another node takes over." })).toHaveCount(1);
+    assert.equal(await page.evaluate(() => document.getAnimations().length), 0);
+  });
+});
+
 test("figures copies only what is used, and leaves other files alone", () => {
   const folder = project({ "a.md": fence("", "protocol raft\n"), "out/mine.txt": "mine" });
   const large = () => filesIn(join(folder, "out")).filter((name) => /wasm|mine|editor|\.map/.test(name));

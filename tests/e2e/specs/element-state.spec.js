@@ -31,7 +31,7 @@ const CASES = {
   },
   "plain scripts": {
     htmlLink: OPENS_LINK,
-    everyAttributeHasAProperty: { missing: [], count: 26 },
+    everyAttributeHasAProperty: { missing: [], count: 27 },
     lastWriteWins: [{ scenario: "paxos/calm" }, FROM_LINK, FROM_FILE, { scenario: "raft/duel" }],
     equalValue: { moved: 0 },
     loadBesideScenario: [FROM_FILE, { ...FROM_FILE, nodes: 4 }],
