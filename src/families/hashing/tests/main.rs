@@ -23,6 +23,7 @@ mod hashing_properties;
 mod hashing_store;
 mod headlines;
 mod picture;
+mod released;
 mod ring;
 mod scenarios;
 mod step_rules;
