@@ -1,6 +1,7 @@
 // The hash ring in Watch and in a figure: its key box, its buttons, its slider and its list.
 
 import { dragSlider } from "../support/figure.js";
+import { openInFirefox } from "../support/firefox.js";
 import { LOADER, openMarkup, placeOf } from "../support/host-pages.js";
 import { addressWritten, expect, expectNoAxeViolations, openPage, settled, test } from "../support/lamplight.js";
 
@@ -124,4 +125,20 @@ test("a figure has the same controls, and Undo takes a new run back", async ({ p
   await expect(picture).toContainText("1.86×");
   await button(page, "Add n5").click();
   await expect(picture).toContainText("n5 joins, so 315 of 1000 keys move.");
+});
+
+test("the key box, a server's button and the slider work in Firefox", async ({ firefox, site }) => {
+  const problems = [];
+  const page = await openInFirefox(firefox, new URL("?tour=consistent-hashing&stop=14", site.url).href, problems, { width: 1366, height: 650 });
+  const text = () => page.evaluate(() => document.querySelector(".headline")?.textContent ?? "");
+  await expect.poll(text).toContain("1.86 times the mean");
+  await page.focus('input[aria-label="Virtual nodes per server"]');
+  await page.keyboard.press("End");
+  await expect.poll(text).toMatch(/1\.0\d times the mean/);
+  await page.click('button[aria-label^="Remove n"]');
+  await expect.poll(text).toMatch(/leaves|moved/);
+  await page.click('input[aria-label^="A key"]');
+  await page.keyboard.type("user:42");
+  await expect.poll(text).toContain("“user:42” belongs to");
+  expect(problems).toEqual([]);
 });
