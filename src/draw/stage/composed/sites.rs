@@ -210,7 +210,7 @@ fn header(sheet: &mut Sheet<'_>, site: &Site, rect: Rect, background: Paint) {
     let (state, ink) = match (site.is_down, button) {
         (true, Some(_)) => (word!(lang, "down · restart", "宕机 · 重启"), Paint::Bad),
         (true, None) => (word!(lang, "down", "宕机"), Paint::Bad),
-        (false, Some(_)) => (word!(lang, "take down", "停机"), Paint::Muted),
+        (false, Some(_)) => (word!(lang, "take down", "使其宕机"), Paint::Muted),
         (false, None) => ("", Paint::Muted),
     };
     let font = if site.is_down { BOLD } else { TEXT };
