@@ -5,7 +5,7 @@ export function scriptProtocol(text: string): string | undefined {
   // NFKC turns full-width punctuation into ASCII.
   const lines = text.normalize("NFKC").split(/[\r\n]/).map((line) => line.trim());
   const first = lines.find((line) => line && !/^([#`]|\/\/|format\b)/i.test(line));
-  return /^(?:protocol|scenario)[\s:="]+([^\s:="/]+)[^\s:=]*(?:\s+(?:#|\/\/)|$)/i.exec(first?.slice(0, 200) ?? "")?.[1];
+  return /^(?:protocol|scenario)[\s:="]+([^\s:="/]+)[^\s:=]*(?:\s+#|$)/i.exec(first?.slice(0, 200) ?? "")?.[1];
 }
 
 /** The captions of a script's `say` lines, for use before the engine has loaded. */

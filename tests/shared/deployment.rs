@@ -136,6 +136,7 @@ fn a_mistake_has_its_cause() {
         ("---\ntitle: A\n---\nprotocol raft", "no title or front matter"),
         ("protocol raft\nsay 'A'", "double quotes instead of '"),
         ("protocol raft\nsay 「A」", "double quotes instead of 「"),
+        ("protocol raft\ncrash n1 // now", "start a comment with `#`"),
         ("protocol raft\ncrash n1;", "Remove the `;`"),
         ("protocol raft\nset options.voters = n1 n2", r#"such as ["n1", "n2"]"#),
         ("protocol raft\ngroup \"a\" n1\ngroup \"b\" n1", "in no group yet"),
@@ -146,7 +147,14 @@ fn a_mistake_has_its_cause() {
         let error = run(script).error.unwrap_or_else(|| panic!("{script}"));
         assert!(error.text.contains(cause), "{}", error.text);
     }
-    passing("// A comment\nprotocol raft // another\ncrash n1 // and a third");
+    passing("// A comment\nprotocol raft\n// Another\ncrash n1");
+}
+
+#[test]
+fn the_new_words_remain_valid_names_and_keys() {
+    for name in ["group", "rtt", "zone", "word", "replicas", "hide"] {
+        passing(&format!("protocol raft\nname c1 \"{name}\"\n{name} put // x\nexpect c1 was answered"));
+    }
 }
 
 #[test]

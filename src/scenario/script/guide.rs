@@ -388,6 +388,14 @@ pub(super) fn addressed_names(lines: &[Words<'_>]) -> Naming {
     naming
 }
 
+/// Whether one of these `name` lines gives this name.
+pub(super) fn is_given(lines: &[Words<'_>], word: &str) -> bool {
+    lines.iter().copied().any(|mut words| {
+        words.take();
+        full_and_short(&mut words).is_ok_and(|(name, _)| same_name(&name, word))
+    })
+}
+
 /// Takes `"NAME"` or `"NAME" "SHORT"`.
 fn full_and_short(words: &mut Words<'_>) -> Parsed<(String, Option<String>)> {
     let mut second = *words;

@@ -1,6 +1,6 @@
 //! The header of a script: protocol or scenario, seed and settings.
 
-use super::guide::{addressed_names, is_figure_line};
+use super::guide::{addressed_names, is_figure_line, is_given};
 use super::report::Parsed;
 use super::words::{Line, Words, echo, raw_lines};
 use super::{BYTES_MAX, FORMAT, deployment};
@@ -120,6 +120,9 @@ impl<'t, M> Header<'t, M> {
         for line in lines {
             let mut words = line.words(lang);
             let start = words;
+            if deployment::is_line(words) && is_given(&header.names, words.peek()) {
+                break;
+            }
             if is_figure_line(words) {
                 // A `figure` line has attributes for the element, which reads them itself.
                 if deployment::is_line(words) {

@@ -38,6 +38,10 @@ pub(super) fn explained(error: Box<ScriptError>, script: &str, lang: Lang) -> Bo
         (_, Some(mark)) if END_MARKS.contains(&mark) => {
             say!(lang, "Remove the `{mark}` at the end of the line.", "请删除行尾的 `{mark}`。")
         }
+        // There, it could be a user's key or value.
+        _ if text.contains(" // ") => {
+            say!(lang, "After a statement, start a comment with `#`.", "语句之后的注释请以 `#` 开头。")
+        }
         _ => return error,
     };
     ScriptError::new(error.line, error.column, error.message, remedy, lang)

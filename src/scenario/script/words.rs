@@ -69,10 +69,6 @@ impl<'t> Line<'t> {
             match fold(letter) {
                 _ if quotes.cover(letter) => text.push(letter),
                 '#' if text.ends_with(' ') => break,
-                ' ' if text.ends_with(" //") => {
-                    text.truncate(text.len() - "//".len());
-                    break;
-                }
                 folded => text.push(folded),
             }
         }
