@@ -297,3 +297,10 @@ fn a_log_message_can_have_another_encoding() {
         assert_eq!(with(b"\xb3\xac\xca\xb1"), with(b"timeout"));
     }
 }
+
+#[test]
+fn a_history_with_only_faults_is_no_pass() {
+    let file = "{:process :nemesis, :type :info, :f :start}\n{:process :nemesis, :type :info, :f :stop}";
+    assert!(!is_valid(file, &Options::default()));
+    assert!(report(file).contains("no client operations"));
+}

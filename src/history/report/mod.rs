@@ -98,6 +98,14 @@ struct CitedFault {
 
 /// Checks a history. `budget` is in the unit of [`BUDGET_DEFAULT`](crate::BUDGET_DEFAULT).
 pub fn check(history: &History, budget: u32, lang: Lang) -> Report {
+    if history.operations.is_empty() {
+        let text = say!(
+            lang,
+            "The history has no client operations, so there is nothing to check.",
+            "历史记录中没有客户端操作，因此没有可检查的内容。"
+        );
+        return Report { notes: Vec::new(), ..Report::new(history, Conclusion::Undecided, text, lang) };
+    }
     match &history.workload {
         Workload::Registers => linearizability(history, budget, lang),
         Workload::Transactions { transactions, datatype, models } => {
