@@ -113,6 +113,18 @@ pub trait Checkable: Watched + Commands {
         None
     }
 
+    /// Whether runs of this setup have successive leaders begin competing membership changes.
+    #[doc(hidden)]
+    fn has_competing_changes(_setup: &ClusterSetup<Self>) -> bool {
+        false
+    }
+
+    /// Whether this node has begun a change of voters that is not committed yet.
+    #[doc(hidden)]
+    fn is_changing_voters(&self) -> bool {
+        false
+    }
+
     /// The name under which an operation is counted among the faults.
     fn operation_kind(_operation: &Self::Operation) -> &'static str {
         "operation"
@@ -184,6 +196,16 @@ pub trait Checkable: Watched + Commands {
 
     /// Whether the clients were told what the protocol promises.
     fn judge(setup: &ClusterSetup<Self>, history: &[OperationOf<Self>]) -> Judgement;
+
+    /// [`Checkable::judge`], for a protocol whose operators can change what clients are promised.
+    #[doc(hidden)]
+    fn judge_run(
+        setup: &ClusterSetup<Self>,
+        _judge: &Self::Judge,
+        history: &[OperationOf<Self>],
+    ) -> Judgement {
+        Self::judge(setup, history)
+    }
 
     /// A linearization of the history, and its anomalies. Only readers see this: it decides no check.
     fn annotate(

@@ -75,7 +75,7 @@ impl<P: Checkable> Examiner<P> {
 
     /// The verdict on the history of the first `steps` steps.
     pub fn judge_history(&self, cluster: &Cluster<P>, steps: u32) -> Judgement {
-        P::judge(cluster.setup(), &self.clients.until(steps))
+        P::judge_run(cluster.setup(), self.checkers().judge(), &self.clients.until(steps))
     }
 
     /// Records the protocol's own properties and counters, and each checker that stopped.

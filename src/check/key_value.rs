@@ -9,7 +9,7 @@ use super::Judgement;
 use super::annotations::Annotations;
 use super::history::Operation;
 use super::linearizability::{self, Contradiction, Model, Verdict};
-use crate::protocol::key_value::{Command, Outcome};
+use crate::protocol::key_value::{Command, Outcome, Store};
 use crate::{evidence, evidence_word};
 
 /// The model of [`crate::protocol::key_value`].
@@ -57,9 +57,58 @@ impl Model for KeyValue {
     }
 }
 
+/// [`KeyValue`] with the initial values of a store.
+struct StartingFrom<'a>(&'a Store);
+
+impl Model for StartingFrom<'_> {
+    type Command = Command;
+    type Answer = Outcome;
+    type Part = Arc<str>;
+    type State = Option<Arc<str>>;
+
+    fn part(&self, command: &Command) -> Arc<str> {
+        KeyValue.part(command)
+    }
+
+    fn initial(&self, key: &Arc<str>) -> Option<Arc<str>> {
+        self.0.get(key)
+    }
+
+    fn apply(
+        &self,
+        state: &Option<Arc<str>>,
+        command: &Command,
+        answer: Option<&Outcome>,
+    ) -> impl IntoIterator<Item = Option<Arc<str>>> {
+        KeyValue.apply(state, command, answer)
+    }
+
+    fn is_read(&self, command: &Command) -> bool {
+        KeyValue.is_read(command)
+    }
+
+    fn left_unchanged(&self, command: &Command, answer: &Outcome) -> bool {
+        KeyValue.left_unchanged(command, answer)
+    }
+}
+
 /// Judges a history of the key-value store; `outcome` says what an answer means for the store.
 pub fn judge<A>(history: &[Operation<Command, A>], outcome: impl Fn(&A) -> Option<Outcome>) -> Judgement {
-    match linearizability::check(&KeyValue, &outcomes(history, outcome), linearizability::WORK_MAX) {
+    judge_from(&Store::default(), history, outcome)
+}
+
+/// [`judge`] for a store that already has values when the history begins.
+#[doc(hidden)]
+pub fn judge_from<A>(
+    initial: &Store,
+    history: &[Operation<Command, A>],
+    outcome: impl Fn(&A) -> Option<Outcome>,
+) -> Judgement {
+    match linearizability::check(
+        &StartingFrom(initial),
+        &outcomes(history, outcome),
+        linearizability::WORK_MAX,
+    ) {
         Verdict::Linearizable => Judgement::Kept,
         Verdict::Undecided { part } => Judgement::Undecided(evidence!("key {}", "键 {}", quoted(&part))),
         Verdict::Contradiction(contradiction) => Judgement::Broken(tell(&contradiction)),
@@ -97,7 +146,7 @@ fn quoted(text: &str) -> String {
 }
 
 /// A contradiction as a few lines that name each operation with its steps.
-fn tell(contradiction: &Contradiction<KeyValue>) -> String {
+fn tell(contradiction: &Contradiction<StartingFrom<'_>>) -> String {
     let value =
         |value: &Option<Arc<str>>| value.as_deref().map_or_else(|| evidence!("nothing", "（无）"), quoted);
     let before: Vec<String> = contradiction.before.iter().map(value).collect();

@@ -9,6 +9,7 @@
 
 mod aimed;
 mod commands;
+mod competing;
 mod draw;
 mod late;
 mod non_blocking;
@@ -26,6 +27,7 @@ use std::sync::Arc;
 
 use self::aimed::Outbox;
 use self::commands::WideCommands;
+use self::competing::Competition;
 use self::late::{Occasion, Post};
 #[doc(hidden)]
 pub use self::prologue::Prologue;
@@ -269,6 +271,7 @@ fn run_after<P: Checkable>(
     let log =
         Log { adversary, ..Log::of(&cluster, scope.rules, !swarm.tactics.is_empty() || swarm.has_filters) };
     let (post, scratch) = (Post::default(), Scratch::default());
+    let competition = P::has_competing_changes(cluster.setup()).then(|| Competition::new(seed));
     let mut bench = Bench {
         cluster,
         stream,
@@ -277,6 +280,7 @@ fn run_after<P: Checkable>(
         aimed_ppm,
         post,
         straggler: None,
+        competition,
         swarm,
         scratch,
         log,
@@ -432,6 +436,7 @@ struct Bench<P: Checkable> {
     aimed_ppm: u32,
     post: Post,
     straggler: Option<Straggler>,
+    competition: Option<Competition>,
     swarm: Swarm,
     scratch: Scratch<P>,
     log: Log<P>,
@@ -527,6 +532,7 @@ impl<P: Checkable> Bench<P> {
             self.late_messages()?;
             self.operators_at_work()?;
             self.straggle()?;
+            self.compete()?;
             self.readmit_soon()?;
             self.aim()?;
             self.follow_plan(self.cluster.steps())?;

@@ -237,17 +237,36 @@ impl<P: Participant> Effects<P> {
         result
     }
 
-    /// Both types of effect have one layout, so the list keeps its allocation.
+    /// Like [`Effects::lend`], for a participant that has only some of these reasons. It sees none of the earlier effects.
+    #[doc(hidden)]
+    #[inline]
+    pub fn lend_narrower<Q, T>(&mut self, borrower: impl FnOnce(&mut Effects<Q>) -> T) -> T
+    where
+        Q: Participant<Message = P::Message, Timer = P::Timer, Record = P::Record, Answer = P::Answer>,
+        P::Reason: From<Q::Reason>,
+    {
+        let is_first = self.list.is_empty();
+        let room = if is_first { std::mem::take(&mut self.list) } else { Vec::new() };
+        // Collecting nothing from an empty list hands its allocation on.
+        let mut lent =
+            Effects { list: room.into_iter().filter_map(|_| None).collect(), reached: self.reached };
+        let result = borrower(&mut lent);
+        let Effects { list, reached } = lent.retyped::<P>();
+        self.reached = reached;
+        if is_first {
+            self.list = list;
+        } else {
+            self.list.extend(list);
+        }
+        result
+    }
+
+    /// If both types of effect have one layout, the list keeps its allocation.
     #[inline]
     fn retyped<Q>(self) -> Effects<Q>
     where
-        Q: Participant<
-                Message = P::Message,
-                Timer = P::Timer,
-                Record = P::Record,
-                Answer = P::Answer,
-                Reason = P::Reason,
-            >,
+        Q: Participant<Message = P::Message, Timer = P::Timer, Record = P::Record, Answer = P::Answer>,
+        Q::Reason: From<P::Reason>,
     {
         let retyped = |Effect { body, why, at }: Effect<P>| {
             let body = match body {
@@ -262,7 +281,7 @@ impl<P: Participant> Effects<P> {
                 }
                 EffectBody::Note => EffectBody::Note,
             };
-            Effect { body, why, at }
+            Effect { body, why: why.into(), at }
         };
         Effects { list: self.list.into_iter().map(retyped).collect(), reached: self.reached }
     }

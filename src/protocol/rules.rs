@@ -186,11 +186,104 @@ macro_rules! rules {
     };
 }
 
+/// Declares more rules for a protocol whose `Rule` and `BreakRules` are released, and so cannot grow.
+///
+/// `AddedRule` names their guards, and its places follow those of `Rule`. `AllRules` is the `break_rules` of a file.
+#[doc(hidden)]
+#[macro_export]
+macro_rules! added_rules {
+    ($( $(#[doc = $meaning:literal])+ $field:ident => $rule:ident, )+) => {
+        #[derive(Clone, Copy, PartialEq, Eq, Debug)]
+        pub(crate) enum AddedRule {
+            $( $(#[doc = $meaning])+ $rule, )+
+        }
+
+        impl AddedRule {
+            const NAMES: &'static [$crate::rules::RuleName] = &[
+                $( $crate::rules::RuleName {
+                    index: AddedRule::$rule.index(),
+                    name: stringify!($field),
+                    meaning: concat!($($meaning),+),
+                }, )+
+            ];
+
+            pub(crate) const fn index(self) -> u8 {
+                Rule::NAMES.len() as u8 + self as u8
+            }
+
+            pub(crate) fn is_in(self, rules: $crate::RuleSet) -> bool {
+                rules.0 >> self.index() & 1 == 1
+            }
+        }
+
+        /// The broken rules of both kinds.
+        #[derive(Clone, Copy, PartialEq, Eq, Debug, Default)]
+        pub(crate) struct AllRules(pub(crate) $crate::RuleSet);
+
+        const _: () = assert!(AllRules::COUNT <= u64::BITS as usize, "a protocol has at most 64 rules");
+
+        impl AllRules {
+            const COUNT: usize = Rule::NAMES.len() + AddedRule::NAMES.len();
+            pub(crate) const NAMES: &'static [$crate::rules::RuleName] =
+                &$crate::rules::joined::<{ AllRules::COUNT }>(Rule::NAMES, AddedRule::NAMES);
+            const FIELDS: &'static [&'static str] = &$crate::rules::fields::<{ AllRules::COUNT }>(AllRules::NAMES);
+
+            /// The released switches, and the added rules that are broken.
+            pub(crate) fn split(self) -> (BreakRules, $crate::RuleSet) {
+                let mut released = BreakRules::default();
+                self.0.iter().for_each(|index| released.break_rule(index));
+                let added = (1_u64 << AddedRule::NAMES.len()) - 1;
+                (released, $crate::RuleSet(self.0.0 & added << Rule::NAMES.len()))
+            }
+        }
+
+        $crate::rules_schema!(AllRules, AllRules::NAMES);
+
+        impl ::serde::Serialize for AllRules {
+            fn serialize<S: ::serde::Serializer>(&self, serializer: S) -> Result<S::Ok, S::Error> {
+                $crate::rules::write(AllRules::FIELDS, self.0, serializer)
+            }
+        }
+
+        impl<'de> ::serde::Deserialize<'de> for AllRules {
+            fn deserialize<D: ::serde::Deserializer<'de>>(deserializer: D) -> Result<Self, D::Error> {
+                $crate::rules::read(AllRules::FIELDS, deserializer).map(AllRules)
+            }
+        }
+    };
+}
+
+/// Two lists of rules as one. Only [`added_rules!`] calls it, at compile time.
+#[doc(hidden)]
+#[allow(clippy::indexing_slicing, reason = "a wrong index fails the build")]
+pub const fn joined<const N: usize>(first: &[RuleName], second: &[RuleName]) -> [RuleName; N] {
+    let mut all = [RuleName { index: 0, name: "", meaning: "" }; N];
+    let mut at = 0;
+    while at < N {
+        all[at] = if at < first.len() { first[at] } else { second[at - first.len()] };
+        at += 1;
+    }
+    all
+}
+
+/// The names of the rules. Only [`added_rules!`] calls it, at compile time.
+#[doc(hidden)]
+#[allow(clippy::indexing_slicing, reason = "a wrong index fails the build")]
+pub const fn fields<const N: usize>(rules: &[RuleName]) -> [&'static str; N] {
+    let mut all = [""; N];
+    let mut at = 0;
+    while at < N {
+        all[at] = rules[at].name;
+        at += 1;
+    }
+    all
+}
+
 #[cfg(not(feature = "schema"))]
 #[doc(hidden)]
 #[macro_export]
 macro_rules! rules_schema {
-    () => {};
+    ($($anything:tt)*) => {};
 }
 
 pub use crate::rules;

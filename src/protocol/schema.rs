@@ -36,9 +36,12 @@ pub fn of_rules(rules: &[RuleName]) -> Schema {
 #[macro_export]
 macro_rules! rules_schema {
     () => {
-        impl $crate::schema::JsonSchema for BreakRules {
+        $crate::rules_schema!(BreakRules, Rule::NAMES);
+    };
+    ($switches:ident, $rules:expr) => {
+        impl $crate::schema::JsonSchema for $switches {
             fn schema_name() -> ::std::borrow::Cow<'static, str> {
-                concat!(module_path!(), "::BreakRules").into()
+                concat!(module_path!(), "::", stringify!($switches)).into()
             }
 
             fn inline_schema() -> bool {
@@ -46,7 +49,7 @@ macro_rules! rules_schema {
             }
 
             fn json_schema(_: &mut $crate::schema::SchemaGenerator) -> $crate::schema::Schema {
-                $crate::schema::of_rules(Rule::NAMES)
+                $crate::schema::of_rules($rules)
             }
         }
     };

@@ -69,9 +69,10 @@ pub(crate) fn marks<P: Portray>(
             text: format!("{} {}", names.of(*node), narration::operation::<P>(operation, names)),
             is_command: true,
         },
-        _ if act.event().is_some() => {
-            ForkMark { text: telling::event_act::<P>(act, None, names), is_command: false }
-        }
+        _ if act.event().is_some() => ForkMark {
+            text: telling::event_act::<P>(act, &telling::Pending::Unknown, names),
+            is_command: false,
+        },
         _ => ForkMark { text: telling::named_act::<P>(act, names), is_command: false },
     };
     let mut marks: Vec<ForkMark> = interventions.rev().take(MARKS_MAX).map(mark).collect();

@@ -11,6 +11,7 @@ use super::portray::{Portray, ViolationOf};
 use crate::lang::{plural, time};
 use crate::narration;
 use crate::protocol::{Effect, EffectBody, Input, NodeId};
+use crate::sim::step::Event;
 use crate::sim::{
     Address, Doer, Happening, InputKind, Intervention, InterventionOf, Jitter, LinkOptions, Problem, Unsynced,
 };
@@ -412,20 +413,46 @@ fn plain_act<P: Portray>(act: &InterventionOf<P>, names: &dyn Names) -> String {
     }
 }
 
-/// An intervention on a pending event. `message` has its name, sender and receiver, if it is a message.
+/// The event that an intervention acts on.
+pub(crate) enum Pending<'a, P: Portray> {
+    Message { name: &'a str, from: Address, to: Address },
+    Timer { node: NodeId, timer: P::Timer },
+    Sync { node: NodeId },
+    Unknown,
+}
+
+impl<P: Portray> Pending<'_, P> {
+    /// A timer or a sync. A message has a name only among the other messages of its run.
+    pub(crate) fn local(event: Option<&Event<P>>) -> Self {
+        match event {
+            Some(&Event::Timer { node, timer }) => Pending::Timer { node, timer },
+            Some(&Event::Sync { node, .. }) => Pending::Sync { node },
+            _ => Pending::Unknown,
+        }
+    }
+}
+
+/// An intervention on a pending event.
 pub(crate) fn event_act<P: Portray>(
     act: &InterventionOf<P>,
-    message: Option<(&str, Address, Address)>,
+    event: &Pending<'_, P>,
     names: &dyn Names,
 ) -> String {
     names::sentence(names, &|names| {
         let lang = names.lang();
-        let what = match message {
-            Some((name, from, to)) => {
+        let what = match *event {
+            Pending::Message { name, from, to } => {
                 let (from, to) = (names.party(from), names.party(to));
                 say!(lang, "The {name} from {from} to {to}", "{from} 发往 {to} 的 {name} ")
             }
-            None => word!(lang, "A pending event", "一个待处理的事件").to_owned(),
+            Pending::Timer { node, timer } => {
+                let (node, timer) = (names.party(Address::Node(node)), P::timer_name(timer, lang));
+                say!(lang, "The {timer} timer of {node}", "{node} 的{timer}定时器")
+            }
+            Pending::Sync { node } => {
+                say!(lang, "An fsync of {}", "{} 的一次 fsync ", names.party(Address::Node(node)))
+            }
+            Pending::Unknown => word!(lang, "A pending event", "一个待处理的事件").to_owned(),
         };
         match act {
             Intervention::Drop { .. } => say!(lang, "{what} is dropped.", "{what}被丢弃。"),

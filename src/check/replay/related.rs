@@ -30,7 +30,7 @@ pub(super) fn steps<P: Checkable>(
             let Some(answered) = history.get_mut(at).and_then(|operation| operation.answered.take()) else {
                 continue;
             };
-            if !matches!(P::judge(setup, &history), Judgement::Broken(why) if why == evidence)
+            if !matches!(P::judge_run(setup, judge, &history), Judgement::Broken(why) if why == evidence)
                 && let Some(operation) = history.get_mut(at)
             {
                 operation.answered = Some(answered);

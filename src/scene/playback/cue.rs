@@ -50,6 +50,7 @@ impl Cue {
 pub struct Parties {
     text: String,
     is_one: bool,
+    first: Option<Address>,
     names: Option<RunNames>,
 }
 
@@ -69,7 +70,8 @@ impl Parties {
             (_, Some(Form::Member { many })) => as_name(&format!("{count} {many}")),
             _ => as_name(&say!(lang, "{count} nodes", "{count} 个节点")),
         };
-        Parties { text, is_one: count == 1 && form != Some(Form::Plural), names: names.of_run().cloned() }
+        let is_one = count == 1 && form != Some(Form::Plural);
+        Parties { text, is_one, first: all.first().copied(), names: names.of_run().cloned() }
     }
 
     /// The senders and the receivers of some messages. Two lists that overlap would not say who sends to whom.
@@ -93,6 +95,12 @@ impl Parties {
     pub fn other(&self, machine: impl Into<Address>) -> String {
         let address = machine.into();
         self.names.as_ref().map_or_else(|| address.to_string(), |names| delimited(address, names))
+    }
+
+    /// The one with the lowest address.
+    #[doc(hidden)]
+    pub fn first(&self) -> Option<Address> {
+        self.first
     }
 
     /// The names of their run.

@@ -257,12 +257,14 @@ fn event_intervention<P: Portray>(
 ) -> Option<String> {
     let Some(event) = act.event() else { return group_intervention(recording, step, names) };
     let before = recording.at(step);
-    let message = before.queue().get(event).and_then(|entry| match &entry.event {
-        Event::Message(envelope) => Some((still::label(envelope, None, before.setup(), names), envelope)),
-        _ => None,
-    });
-    let message = message.as_ref().map(|(label, it)| (label.name.as_str(), it.from, it.to));
-    Some(telling::event_act::<P>(act, message, &WithArticles(names)))
+    let tell = |event: telling::Pending<'_, P>| telling::event_act::<P>(act, &event, &WithArticles(names));
+    Some(match before.queue().get(event).map(|entry| &entry.event) {
+        Some(Event::Message(envelope)) => {
+            let name = &still::label(envelope, None, before.setup(), names).name;
+            tell(telling::Pending::Message { name, from: envelope.from, to: envelope.to })
+        }
+        other => tell(telling::Pending::local(other)),
+    })
 }
 
 /// `None` unless this step and those just before it crash, or restart, each of a group's nodes.

@@ -143,7 +143,17 @@ impl<P: Portray> Narrator<'_, P> {
         let Some(event) = act.event() else { return telling::named_act::<P>(act, &self.names) };
         let lost = self.log.losses.iter().map(|(loss, _)| loss).find(|loss| loss.event == event);
         let message = self.message(event).or_else(|| lost.map(|it| self.bare(it.from, it.to, it.kind)));
-        let message = message.as_ref().map(|StoryMessage { name, from, to, .. }| (name.as_str(), *from, *to));
-        telling::event_act::<P>(act, message, &self.names)
+        let pending = match &message {
+            Some(StoryMessage { name, from, to, .. }) => {
+                telling::Pending::Message { name, from: *from, to: *to }
+            }
+            None => {
+                let found =
+                    self.recording.interventions().iter().find(|(_, other)| other.event() == Some(event));
+                let before = found.map(|(step, _)| self.recording.at(*step));
+                telling::Pending::local(before.as_ref().and_then(|it| Some(&it.queue().get(event)?.event)))
+            }
+        };
+        telling::event_act::<P>(act, &pending, &self.names)
     }
 }
