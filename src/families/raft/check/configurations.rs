@@ -5,12 +5,11 @@ use lamplight_check::evidence;
 use lamplight_protocol::NodeId;
 use lamplight_protocol::key_value::Store;
 
+use super::committed::Committed;
 use crate::group::observed::{Observed, StepEffects};
-use crate::group::{
-    BaseReason, ChangeStep, Configuration, Group, Index, LogPayload, MessageOf, PayloadRef, Reason,
-};
+use crate::group::{BaseReason, ChangeStep, Configuration, Group, LogPayload, MessageOf, PayloadRef, Reason};
 
-const CASES: [&str; 10] = [
+const CASES: [&str; 14] = [
     "joint configurations committed",
     "leaders elected during joint consensus",
     "leaders removed",
@@ -21,6 +20,10 @@ const CASES: [&str; 10] = [
     "membership changes canceled",
     "membership changes abandoned",
     "transfers during a membership change",
+    "single-server changes committed",
+    "changes that waited for a new leader's first commit",
+    "forced recoveries",
+    "messages from another cluster ignored",
 ];
 
 /// Whether the node's configuration is joint, or not yet committed.
@@ -31,8 +34,6 @@ pub(super) fn is_changing<P: LogPayload<Store>>(node: &Group<Store, P>) -> bool 
 /// The configurations of a run, as read from the logs.
 #[derive(Clone, PartialEq, Debug)]
 pub(super) struct Configurations {
-    /// The committed configurations in log order, starting with the initial one.
-    committed: Vec<(Index, Configuration)>,
     /// What each node's log prescribed after its last step.
     prescribed: Vec<Configuration>,
     cases: [u64; CASES.len()],
@@ -40,11 +41,7 @@ pub(super) struct Configurations {
 
 impl Configurations {
     pub(super) fn new(initial: Configuration, nodes: u16) -> Self {
-        Configurations {
-            committed: vec![(0, initial)],
-            prescribed: vec![initial; nodes.into()],
-            cases: [0; CASES.len()],
-        }
+        Configurations { prescribed: vec![initial; nodes.into()], cases: [0; CASES.len()] }
     }
 
     /// The configuration under which a node began its current step.
@@ -52,23 +49,11 @@ impl Configurations {
         self.prescribed.get(node.index()).copied().unwrap_or_default()
     }
 
-    /// Whether the quorums of `next` intersect those of the last committed configuration. Majorities do if their voters
-    /// differ by at most one server.
-    pub(super) fn may_follow(&self, next: &Configuration) -> bool {
-        let groups =
-            |of: &Configuration| [of.voters, of.old_voters].into_iter().filter(|voters| !voters.is_empty());
-        let mut last = self.committed.last().into_iter().flat_map(|(_, last)| groups(last));
-        last.any(|old| groups(next).any(|new| old.without(new).len() + new.without(old).len() <= 1))
-    }
-
-    pub(super) fn commit(&mut self, index: Index, configuration: Configuration) {
-        self.committed.push((index, configuration));
-    }
-
-    /// Looks at a node after a step, and after the entries that it applied were passed to [`Self::commit`].
+    /// Looks at a node after a step, and after the entries that it applied were passed to `committed`.
     pub(super) fn look<'a, P: LogPayload<Store>>(
         &mut self,
         node: &Group<Store, P>,
+        committed: &Committed,
         effects: impl StepEffects<'a, P>,
     ) -> Option<String> {
         let mut may_differ = self.of(node.id()) != *node.configuration();
@@ -88,8 +73,7 @@ impl Configurations {
             PayloadRef::Configuration(configuration) => Some(*configuration),
             _ => None,
         });
-        let (_, committed) = self.committed.iter().rfind(|(index, _)| *index <= applied)?;
-        let prescribed = in_log.last().unwrap_or(*committed);
+        let prescribed = in_log.last().or_else(|| committed.configuration(applied))?;
         *self.prescribed.get_mut(id.index())? = prescribed;
         (prescribed != *node.configuration()).then(|| {
             evidence!(
@@ -133,6 +117,10 @@ impl Configurations {
             (R::ChangeCanceled, _) => 7,
             (R::ChangeAbandoned, _) => 8,
             (R::Base(BaseReason::TellsToTimeOutNow { .. }), _) if is_changing(node) => 9,
+            (R::ConfigurationCommitted { step: ChangeStep::Single, .. }, _) => 10,
+            (R::ChangeAwaitsOwnCommit { .. }, _) => 11,
+            (R::ForcedNewCluster { .. }, Observed::Note) => 12,
+            (R::OtherCluster { .. }, _) => 13,
             _ => return,
         };
         if let Some(count) = self.cases.get_mut(case) {

@@ -3,7 +3,7 @@
 //! The monitor of the protocol believes a node about its disk. This judge reads the disk: each record is handed to it
 //! once it is durable, and every step is compared with that.
 
-use std::collections::{BTreeMap, VecDeque};
+use std::collections::BTreeMap;
 use std::marker::PhantomData;
 
 use lamplight_check::rule::{CheckedRule, RuleKind, RuleViolation};
@@ -12,24 +12,23 @@ use lamplight_protocol::key_value::Store;
 use lamplight_protocol::{Input, NodeId, NodeSet};
 use lamplight_sim::{Cluster, ClusterSetup, Happening, Step};
 
+use super::committed::{Committed, Machine};
 use super::configurations::Configurations;
+use super::served::Served;
 use crate::check::rule_names as rule;
 use crate::group::log::{Index, Term};
 use crate::group::message::AppendResult;
 use crate::group::observed::{Observed, StepEffects, observed};
+use crate::group::server::Answer;
 use crate::group::{
-    BaseReason, Configuration, Group, LogPayload, MachineOf, Membership, MessageOf, Options, Payload,
-    PayloadRef, Reason, Record, RecordOf, Server, StateMachine,
+    BaseReason, ClusterId, Configuration, Group, LogPayload, Membership, MessageOf, Options, Payload,
+    PayloadRef, Reason, Record, RecordOf, Server,
 };
-
-type Machine = MachineOf<Store>;
-
-/// How many snapshots are remembered, to compare later ones of the same index with.
-const SNAPSHOTS_MAX: usize = 64;
 
 /// What the durable part of one disk holds.
 #[derive(Clone, PartialEq, Debug, Default)]
 struct Disk {
+    cluster: ClusterId,
     term: Term,
     voted_for: Option<NodeId>,
     base_index: Index,
@@ -76,10 +75,11 @@ pub struct JudgeOf<P> {
     disks: Vec<Disk>,
     /// Who has the durable votes of each node, by term.
     votes: Vec<BTreeMap<Term, NodeId>>,
-    /// What the committed log makes of the state machine, up to an index.
-    reference: Machine,
-    reference_index: Index,
-    snapshots: VecDeque<(Index, Machine)>,
+    /// The original cluster's committed log, and then that of each cluster that a forced recovery created.
+    clusters: Vec<Committed>,
+    /// The cluster of each node after its last step.
+    member_of: Vec<ClusterId>,
+    pub(super) served: Served,
     leads_in: Vec<Option<Term>>,
     committed: Vec<Index>,
     applied: Vec<Index>,
@@ -113,12 +113,21 @@ impl Judge<Server> for JudgeOf<Payload<Store>> {
             Happening::Input { input: Some(Input::Message { from, message }), .. } => Some((*from, message)),
             _ => None,
         };
-        self.check_step(
-            step.party.and_then(|party| party.node()),
-            cluster.nodes(),
-            received,
-            observed(step.effects),
-        )
+        let at = step.party.and_then(|party| party.node());
+        if let Some(node) = at.and_then(|id| cluster.node(id)) {
+            if let Happening::Input { input: Some(Input::Request { client, request, .. }), .. } =
+                step.happening
+                && node.role() == crate::group::Role::Leader
+            {
+                self.served.received(node.cluster(), (*client, *request));
+            }
+            for (effect, _) in observed(step.effects) {
+                if let Observed::Reply { client, request, answer: Answer::Done(outcome) } = effect {
+                    self.served.replied(node.cluster(), step.index, (client, request), outcome);
+                }
+            }
+        }
+        self.check_step(at, cluster.nodes(), received, observed(step.effects))
     }
 }
 
@@ -131,9 +140,9 @@ impl<P: LogPayload<Store>> JudgeOf<P> {
             payload: PhantomData,
             disks: vec![Disk::default(); count],
             votes: vec![BTreeMap::new(); count],
-            reference: Machine::default(),
-            reference_index: 0,
-            snapshots: VecDeque::new(),
+            clusters: vec![Committed::new(initial)],
+            member_of: vec![ClusterId::ORIGINAL; count],
+            served: Served::default(),
             leads_in: vec![None; count],
             committed: vec![0; count],
             applied: vec![0; count],
@@ -164,7 +173,9 @@ impl<P: LogPayload<Store>> JudgeOf<P> {
     ) -> Option<RuleViolation> {
         if let Some(at) = at {
             self.look(at, nodes, effects.clone());
-            if let (Some(Some(process)), Some((from, message))) = (nodes.get(at.index()), received) {
+            if let (Some(Some(process)), Some((from, message))) = (nodes.get(at.index()), received)
+                && let Some(message) = message.within(process.cluster())
+            {
                 self.look_at_message(process, from, message, effects.clone());
                 if let Some(disruption) = self.configurations.look_at_message(process, from, message, effects)
                 {
@@ -191,6 +202,7 @@ impl<P: LogPayload<Store>> JudgeOf<P> {
         let Some(disk) = self.disks.get_mut(node.index()) else { return };
         match record {
             RecordOf::Formatted { .. } | RecordOf::Configuration { .. } => {}
+            RecordOf::Cluster(cluster) => disk.cluster = *cluster,
             RecordOf::KeptOut => {
                 (disk.is_lost, disk.was_lost) = (true, true);
                 self.forget_votes_of(node);
@@ -231,7 +243,8 @@ impl<P: LogPayload<Store>> JudgeOf<P> {
             }
             RecordOf::Snapshot(snapshot) => {
                 disk.snapshot_index = snapshot.last_included_index;
-                self.compare_snapshot(node, snapshot.last_included_index, &snapshot.machine);
+                let cluster = disk.cluster;
+                self.compare_snapshot(node, cluster, snapshot.last_included_index, &snapshot.machine);
             }
             RecordOf::LogStart { index, .. } => {
                 disk.base_index = *index;
@@ -256,6 +269,7 @@ impl<P: LogPayload<Store>> JudgeOf<P> {
             }
             return;
         };
+        self.look_at_cluster(node);
         self.look_at_loss(node);
         if !node.is_out() {
             self.look_at_term(node);
@@ -265,9 +279,23 @@ impl<P: LogPayload<Store>> JudgeOf<P> {
             }
             self.look_at_leader(node);
             self.look_at_machine(node, nodes);
-            if let Some(wrong) = self.configurations.look(node, effects) {
+            let committed = self.clusters.iter().find(|known| known.cluster == node.cluster());
+            if let Some(wrong) =
+                committed.and_then(|committed| self.configurations.look(node, committed, effects))
+            {
                 self.complain(rule::MEMBERSHIP, wrong);
             }
+        }
+    }
+
+    /// A node in a cluster that nobody was in before has been forced to form it.
+    fn look_at_cluster(&mut self, node: &Group<Store, P>) {
+        let Some(place) = self.member_of.get_mut(node.id().index()) else { return };
+        let old = std::mem::replace(place, node.cluster());
+        let find = |cluster| self.clusters.iter().find(|known| known.cluster == cluster);
+        if let (None, Some(old)) = (find(node.cluster()), find(old)) {
+            self.served.recovered_by(node);
+            self.clusters.push(old.recovered_by(node));
         }
     }
 
@@ -411,7 +439,7 @@ impl<P: LogPayload<Store>> JudgeOf<P> {
             // It is safe to send a durable vote after the node has moved to a later term.
             let vote = self.votes.get(id.index()).and_then(|votes| votes.get(&term));
             let vote_rule = |to| if vote == Some(&to) { rule::STORAGE } else { rule::DURABLE_VOTE };
-            match &**message {
+            match message.content() {
                 MessageOf::RequestVoteResponse { vote_granted: true, .. }
                     if (disk.term, disk.voted_for) != (term, Some(*to)) =>
                 {
@@ -470,7 +498,7 @@ impl<P: LogPayload<Store>> JudgeOf<P> {
             && node.snapshot().last_included_index == *last_included_index
         {
             let machine = node.snapshot().machine.clone();
-            self.compare_snapshot(id, *last_included_index, &machine);
+            self.compare_snapshot(id, node.cluster(), *last_included_index, &machine);
         }
         if let Some(complaint) = complaint {
             self.complain(complaint.rule, complaint.evidence);
@@ -517,8 +545,10 @@ impl<P: LogPayload<Store>> JudgeOf<P> {
                     "{id}, the leader in term {term}, committed an entry from term {entry_term} by counting replicas", "任期 {term} 的领导者 {id} 通过统计副本数提交了任期 {entry_term} 的条目"
                 ));
             }
+            // A node that was wiped to join another cluster is never readmitted to this one.
+            let is_lost = |disk: &Disk| disk.is_lost || (disk.was_lost && disk.cluster != node.cluster());
             let holders =
-                (0..).zip(&self.disks).filter(|(_, disk)| disk.is_lost || disk.holds(index, entry_term));
+                (0..).zip(&self.disks).filter(|(_, disk)| is_lost(disk) || disk.holds(index, entry_term));
             if let Some((holders, needed)) =
                 shortfall(configuration, holders.map(|(holder, _)| NodeId(holder)).collect())
             {
@@ -546,39 +576,29 @@ impl<P: LogPayload<Store>> JudgeOf<P> {
                 ),
             );
         }
-        while self.reference_index < applied {
-            let index = self.reference_index + 1;
-            match node.log().get(index) {
-                Some(entry) => {
-                    match entry.payload.view() {
-                        PayloadRef::NoOp => {}
-                        PayloadRef::Command(origin, command) => {
-                            StateMachine::apply(&mut self.reference.store, index, origin, command);
-                        }
-                        PayloadRef::Readmit(node, incarnation) => {
-                            std::sync::Arc::make_mut(&mut self.reference.readmitted)
-                                .insert(node, incarnation);
-                        }
-                        PayloadRef::Configuration(configuration) => {
-                            if !self.configurations.may_follow(configuration) {
-                                self.complain(rule::MEMBERSHIP, evidence!("{id} changed several voters in entry {index} without joint consensus", "{id} 未经联合共识，就在条目 {index} 中变更了多个投票成员"));
-                            }
-                            self.configurations.commit(index, *configuration)
-                        }
-                    }
-                }
-                None => {
-                    // Nobody whom this judge has seen applied it, and it is compacted: there is nothing to compare with.
-                    self.reference = node.machine().clone();
-                    self.reference_index = applied;
-                    let (index, configuration) = node.committed_configuration();
-                    self.configurations.commit(index, *configuration);
-                    return;
-                }
+        let Some(committed) = self.clusters.iter_mut().find(|known| known.cluster == node.cluster()) else {
+            return;
+        };
+        let mut unsafe_change = None;
+        while committed.index < applied {
+            let Some(entry) = node.log().get(committed.index + 1) else { return committed.skip_to(node) };
+            let payload = entry.payload.view();
+            if matches!(payload, PayloadRef::Configuration(next) if !committed.may_follow(next)) {
+                unsafe_change.get_or_insert(committed.index + 1);
             }
-            self.reference_index = index;
+            committed.apply(&payload);
         }
-        if applied == self.reference_index && *node.machine() != self.reference {
+        let differs = applied == committed.index && *node.machine() != committed.machine;
+        if let Some(index) = unsafe_change {
+            self.complain(
+                rule::MEMBERSHIP,
+                evidence!(
+                    "{id} changed several voters in entry {index} without joint consensus",
+                    "{id} 未经联合共识，就在条目 {index} 中变更了多个投票成员"
+                ),
+            );
+        }
+        if differs {
             self.complain(
                 rule::STATE_MACHINE,
                 evidence!(
@@ -589,7 +609,9 @@ impl<P: LogPayload<Store>> JudgeOf<P> {
             return;
         }
         for other in nodes.iter().flatten().filter(|other| other.id() != id && !other.is_out()) {
-            if other.applied_index() == applied && other.machine() != node.machine() {
+            if (other.cluster(), other.applied_index()) == (node.cluster(), applied)
+                && other.machine() != node.machine()
+            {
                 self.complain(
                     rule::STATE_MACHINE,
                     evidence!(
@@ -603,26 +625,16 @@ impl<P: LogPayload<Store>> JudgeOf<P> {
         }
     }
 
-    fn compare_snapshot(&mut self, node: NodeId, index: Index, machine: &Machine) {
-        let known = self.snapshots.iter().find(|(known, _)| *known == index).map(|(_, machine)| machine);
-        let expected = known.or_else(|| (index == self.reference_index).then_some(&self.reference));
-        match expected {
-            Some(expected) if expected != machine => {
-                self.complain(
-                    rule::STATE_MACHINE,
-                    evidence!(
-                        "{node}'s snapshot does not match the state at index {index}",
-                        "{node} 的快照与索引 {index} 处的状态不符"
-                    ),
-                );
-            }
-            _ if known.is_none() => {
-                if self.snapshots.len() >= SNAPSHOTS_MAX {
-                    self.snapshots.pop_front();
-                }
-                self.snapshots.push_back((index, machine.clone()));
-            }
-            _ => {}
+    fn compare_snapshot(&mut self, node: NodeId, cluster: ClusterId, index: Index, machine: &Machine) {
+        let committed = self.clusters.iter_mut().find(|known| known.cluster == cluster);
+        if committed.is_some_and(|committed| !committed.accepts_snapshot(index, machine)) {
+            self.complain(
+                rule::STATE_MACHINE,
+                evidence!(
+                    "{node}'s snapshot does not match the state at index {index}",
+                    "{node} 的快照与索引 {index} 处的状态不符"
+                ),
+            );
         }
     }
 }

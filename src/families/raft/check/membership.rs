@@ -9,6 +9,9 @@ use crate::group::{Configuration, Operation, ReadPolicy, Server};
 
 type Setup = ClusterSetup<Server>;
 
+/// The number of voters from which leaders begin competing single-server changes.
+pub(super) const COMPETING_VOTERS: u16 = 4;
+
 /// The fewest voters that a drawn change leaves. Large clusters keep enough to survive a failure; small ones shrink to one.
 fn drawn_voters_min(nodes: u16) -> u16 {
     if nodes >= 5 { 3 } else { 1 }
@@ -28,6 +31,11 @@ pub(super) fn minority(setup: &Setup) -> u16 {
         None => setup.nodes,
     };
     fewest.saturating_sub(1) / 2
+}
+
+pub(super) fn forces_recovery(setup: &Setup) -> bool {
+    let mut acts = setup.script.iter().map(|scripted| &scripted.act);
+    acts.any(|act| matches!(act, Intervention::Operation { operation: Operation::ForceNewCluster, .. }))
 }
 
 /// Fits the faults to the options.
@@ -72,6 +80,17 @@ pub(crate) fn draw_node(nodes: u16, stream: &mut Stream) -> NodeId {
     NodeId(stream.between(0, u64::from(nodes).saturating_sub(1)) as u16)
 }
 
+/// A change of one voter other than the leader, which keeps the cluster at [`COMPETING_VOTERS`] or next to that.
+pub(super) fn draw_single_change(leader: &Server, nodes: u16, stream: &mut Stream) -> Option<Operation> {
+    let voters = leader.configuration().voters;
+    let grows = voters.len() < COMPETING_VOTERS;
+    let choices = if grows { NodeSet::all(nodes).without(voters) } else { voters };
+    let choices = choices.without(NodeSet::of(leader.id()));
+    let node = choices.iter().nth(draw_node(choices.len(), stream).index())?;
+    // A demoted voter stays up to date, so it can be promoted again at once.
+    Some(if grows { Operation::AddVoter { node } } else { Operation::AddLearner { node } })
+}
+
 /// Any change that leaves enough voters, including some that the leader refuses.
 pub(super) fn draw_change(current: &Configuration, nodes: u16, stream: &mut Stream) -> Operation {
     let node = draw_node(nodes, stream);
@@ -83,4 +102,21 @@ pub(super) fn draw_change(current: &Configuration, nodes: u16, stream: &mut Stre
         4 if may_lose_vote => Operation::RemoveServer { node },
         _ => Operation::ChangeVoters { voters: draw_voters(nodes, stream).iter().collect() },
     }
+}
+
+/// Raft's own limit: a lost voter leaves a candidate needing the vote of a server whose promotion never committed. That server
+/// refuses if its log is newer, and as a learner it starts no election. Only a forced recovery helps.
+pub(super) fn waits_for_learner(nodes: &[Option<Server>]) -> bool {
+    let members = || nodes.iter().flatten().filter(|node| !node.is_out());
+    let end = |node: &Server| (node.log().last_term(), node.log().last_index());
+    let wins = |candidate: &Server, with_learners: bool| {
+        let grants =
+            |voter: &&Server| end(voter) <= end(candidate) || (with_learners && !voter.may_campaign());
+        candidate.configuration().is_quorum(members().filter(grants).map(Server::id).collect())
+    };
+    let candidates = || members().filter(|node| node.may_campaign());
+    nodes.iter().all(Option::is_some)
+        && members().count() < nodes.len()
+        && !candidates().any(|candidate| wins(candidate, false))
+        && candidates().any(|candidate| wins(candidate, true))
 }

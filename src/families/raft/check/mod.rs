@@ -1,10 +1,12 @@
 //! How Raft is checked.
 
+mod committed;
 mod configurations;
 mod judge;
 pub(crate) mod membership;
 mod rare_setups;
 mod rule_names;
+mod served;
 mod steps;
 
 use lamplight_check::annotations::Annotations;
@@ -122,6 +124,10 @@ impl Checkable for Server {
     fn promises_progress(setup: &ClusterSetup<Self>) -> bool {
         let Options { election_timeout_us_min, election_timeout_us_max, .. } = setup.options;
         let spread_us = election_timeout_us_max.saturating_sub(election_timeout_us_min);
+        // The old cluster's leader can be left without a majority for good. Only CheckQuorum makes it send clients on.
+        if !setup.options.check_quorum && membership::forces_recovery(setup) {
+            return false;
+        }
         let is_quick = setup.options.can_elect(setup.nodes, round_trip_us(setup));
         setup.nodes == 1
             || is_quick
@@ -135,6 +141,9 @@ impl Checkable for Server {
     }
 
     fn draw_operation(&self, setup: &ClusterSetup<Self>, stream: &mut Stream) -> Option<Operation> {
+        if Self::has_competing_changes(setup) {
+            return membership::draw_single_change(self, setup.nodes, stream);
+        }
         if let Some(pending) = self.requested_configuration().filter(|_| stream.chance(300_000)) {
             return Some(Operation::ChangeVoters { voters: pending.voters.iter().collect() });
         }
@@ -151,6 +160,16 @@ impl Checkable for Server {
         self.is_leader().then_some(Operation::TransferLeadership { to })
     }
 
+    /// Two single-server changes have disjoint majorities only if they start from an even number of voters.
+    fn has_competing_changes(setup: &ClusterSetup<Self>) -> bool {
+        let voters = setup.options.voters.map(|voters| voters.len());
+        setup.options.single_server_changes && voters == Some(membership::COMPETING_VOTERS)
+    }
+
+    fn is_changing_voters(&self) -> bool {
+        self.configuration().voters != self.committed_configuration().1.voters
+    }
+
     fn draw_command(
         _: &Cluster<Self>,
         client: ClientId,
@@ -161,13 +180,18 @@ impl Checkable for Server {
     }
 
     fn audit(
-        _: &Cluster<Self>,
+        cluster: &Cluster<Self>,
         judge: &JudgeOf<Payload<Store>>,
         history: &[OperationOf<Self>],
         audit: &mut Audit,
     ) {
         key_value::count_shapes(history, outcome, audit);
         judge.configurations.audit(audit);
+        let monitor = cluster.monitor();
+        let lossy = monitor.recoveries().filter(|recovery| recovery.lost_write.is_some());
+        audit.hazard("forced recoveries that lost committed writes", lossy.count() as u64);
+        let split = monitor.recoveries().filter(|recovery| monitor.old_cluster_continues(recovery));
+        audit.hazard("forced recoveries after which the old cluster continued", split.count() as u64);
     }
 
     fn remedy(&self) -> Option<Operation> {
@@ -178,7 +202,19 @@ impl Checkable for Server {
         key_value::judge(history, outcome)
     }
 
-    fn annotate(_: &ClusterSetup<Self>, _: &Self::Judge, history: &[OperationOf<Self>]) -> Annotations {
+    fn is_crippled(cluster: &Cluster<Self>) -> bool {
+        membership::waits_for_learner(cluster.nodes())
+    }
+
+    fn judge_run(_: &ClusterSetup<Self>, judge: &Self::Judge, history: &[OperationOf<Self>]) -> Judgement {
+        judge.served.judge(history)
+    }
+
+    fn annotate(_: &ClusterSetup<Self>, judge: &Self::Judge, history: &[OperationOf<Self>]) -> Annotations {
+        // Two clusters have no common order.
+        if judge.served.has_recoveries() {
+            return Annotations::default();
+        }
         key_value::annotate(history, outcome)
     }
 
@@ -203,7 +239,7 @@ pub(crate) fn harden_with(
     }
 }
 
-/// Why the cluster has not come to rest, if it has not.
+/// Why the cluster has not come to rest, if it has not. After a forced recovery, only the newest cluster has to.
 pub(crate) fn unsettled<P: LogPayload<Store>>(
     cluster: &Cluster<Group<Store, P>>,
     snapshot_every_entries: u32,
@@ -211,7 +247,10 @@ pub(crate) fn unsettled<P: LogPayload<Store>>(
 where
     Group<Store, P>: Watched + Commands,
 {
-    let Some((leader, known)) = cluster.leader().and_then(|id| Some((id, cluster.node(id)?))) else {
+    let newest = cluster.nodes().iter().flatten().filter(|node| !node.is_out()).map(Group::cluster).max();
+    let is_foreign = |id| cluster.node(id).is_some_and(|node| Some(node.cluster()) != newest);
+    let leader = cluster.leader_among(&|id| !is_foreign(id));
+    let Some((leader, known)) = leader.and_then(|id| Some((id, cluster.node(id)?))) else {
         return Some(evidence!("there is no leader", "没有领导者"));
     };
     let last = known.log().last_index();
@@ -221,13 +260,15 @@ where
             "领导者 {leader} 还有未提交的条目"
         ));
     }
-    if known.configuration().is_joint() || known.requested_configuration().is_some() {
+    let can_finish =
+        known.requested_configuration().is_some_and(|target| !target.voters.iter().any(is_foreign));
+    if known.configuration().is_joint() || can_finish {
         return Some(evidence!(
             "leader {leader} has not finished a membership change",
             "领导者 {leader} 尚未完成成员变更"
         ));
     }
-    for id in known.configuration().members().iter() {
+    for id in known.configuration().members().iter().filter(|id| !is_foreign(*id)) {
         let Some(node) = cluster.node(id) else { return Some(evidence!("{id} is down", "{id} 已宕机")) };
         if node.is_out() {
             return Some(evidence!("{id} is quarantined", "{id} 已被隔离停用"));

@@ -7,7 +7,7 @@ use lamplight_sim::host::DRIFT_PPM_MAX;
 use lamplight_sim::random::Stream;
 use lamplight_sim::{Chaos, ClusterSetup, DiskOptions, Intervention, InterventionOf, Scripted};
 
-use super::membership::{adapt_faults, draw_node};
+use super::membership::{COMPETING_VOTERS, adapt_faults, draw_node};
 use crate::group::{Operation, ReadPolicy, Server};
 
 type Setup = ClusterSetup<Server>;
@@ -33,9 +33,19 @@ pub(super) fn draw(setup: &mut Setup, faults: &mut FaultModel, stream: &mut Stre
     if has_slow_newcomer {
         draw_slow_newcomer(setup, stream);
     }
+    setup.options.single_server_changes = setup.options.voters.is_some() && stream.chance(400_000);
+    let has_competition = !has_slow_newcomer && setup.nodes >= COMPETING_VOTERS && stream.chance(80_000);
+    if has_competition {
+        setup.options.single_server_changes = true;
+        setup.options.voters = Some(NodeSet::all(COMPETING_VOTERS));
+        faults.chaos.heal = 0;
+        faults.aimed_ppm = 0;
+    } else if !has_slow_newcomer && stream.chance(80_000) {
+        draw_forced_recovery(setup, stream);
+    }
     adapt_faults(setup, faults);
-    if has_slow_newcomer {
-        // Another command or another leader would end the change long before its last round.
+    if has_slow_newcomer || has_competition {
+        // Another command or another leader would end these changes long before they become interesting.
         faults.operators_ppm = 0;
         faults.chaos = Chaos { crash: 0, pause: 0, partition: 0, cut: 0, slow_disk: 0, ..faults.chaos };
     }
@@ -107,5 +117,35 @@ fn draw_slow_newcomer(setup: &mut Setup, stream: &mut Stream) {
         let operation = Operation::ChangeVoters { voters: all.iter().collect() };
         let act = Intervention::Operation { node: NodeId(0), operation };
         setup.script.push(Scripted { at_us: timeouts * timeout_us, from_leader: true, act });
+    }
+}
+
+/// An operator mistakes a partition for the loss of the other nodes, and recovers from the one that is cut off. Sometimes a
+/// second operator does the same elsewhere, or an old member is wiped and added to the new cluster.
+fn draw_forced_recovery(setup: &mut Setup, stream: &mut Stream) {
+    let timeout_us = setup.options.election_timeout_us_max;
+    setup.options.check_quorum = true;
+    if let Some(workload) = &mut setup.workload {
+        workload.think_us_mean = timeout_us / 8;
+    }
+    let survivor = draw_node(setup.nodes, stream);
+    let other = draw_node(setup.nodes, stream);
+    let force = |node| Intervention::Operation { node, operation: Operation::ForceNewCluster };
+    let mut acts =
+        vec![Intervention::Partition { groups: vec![vec![survivor]] }, force(survivor), Intervention::Heal];
+    match stream.between(0, 3) {
+        0 => acts.push(force(other)),
+        1 if other != survivor => acts.extend([
+            Intervention::LoseDisk { node: other },
+            Intervention::Operation { node: survivor, operation: Operation::AddVoter { node: other } },
+            Intervention::Restart { node: other },
+            Intervention::Operation { node: other, operation: Operation::Readmit },
+        ]),
+        _ => {}
+    }
+    let mut at_us = timeout_us;
+    for act in acts {
+        at_us += stream.between(0, 2 * timeout_us);
+        setup.script.push(Scripted { at_us, from_leader: false, act });
     }
 }

@@ -145,11 +145,11 @@ impl Message {
         convert!(self, Message => MessageOf,)
     }
 
-    /// Returns `None` for the messages of follower reads.
+    /// Returns `None` for the messages of follower reads and of a recovered cluster.
     #[inline]
     pub(super) fn narrow(message: MessageOf<Payload>) -> Option<Message> {
         Some(convert!(message, MessageOf => Message,
-            MessageOf::ReadIndex { .. } | MessageOf::ReadIndexResponse { .. } => return None,
+            MessageOf::ReadIndex { .. } | MessageOf::ReadIndexResponse { .. } | MessageOf::InCluster { .. } => return None,
         ))
     }
 }

@@ -52,7 +52,7 @@ impl From<Record> for RecordOf<Store, Payload> {
 }
 
 impl Record {
-    /// Returns `None` for a configuration.
+    /// Returns `None` for a configuration or a cluster.
     pub(super) fn narrow(record: RecordOf<Store, Payload>) -> Option<Record> {
         Some(match record {
             RecordOf::Formatted { node } => Record::Formatted { node },
@@ -61,7 +61,7 @@ impl Record {
             RecordOf::Snapshot(snapshot) => Record::Snapshot(snapshot),
             RecordOf::LogStart { index, term } => Record::LogStart { index, term },
             RecordOf::Entry { index, entry } => Record::Entry { index, entry },
-            RecordOf::Configuration { .. } => return None,
+            RecordOf::Configuration { .. } | RecordOf::Cluster(_) => return None,
         })
     }
 }

@@ -26,6 +26,7 @@ impl<M: StateMachine, P: LogPayload<M>> Group<M, P> {
                 BaseReason::RefusedOldLeader { leader: from, term, own_term: self.term },
                 cx,
             );
+            self.keep_election_timer(from, cx);
             return;
         }
         if !self.agrees_at(previous_log_index, previous_log_term)

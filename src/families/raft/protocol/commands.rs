@@ -17,7 +17,7 @@ impl Commands for Server {
             | O::AddLearner { node }
             | O::AddVoter { node }
             | O::RemoveServer { node } => Some(node),
-            O::Readmit | O::ChangeVoters { .. } => None,
+            O::Readmit | O::ChangeVoters { .. } | O::ForceNewCluster => None,
         }
     }
 }

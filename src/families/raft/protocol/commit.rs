@@ -80,7 +80,7 @@ impl<M: StateMachine, P: LogPayload<M>> Group<M, P> {
                         }
                         _ => store.apply(index, origin, command),
                     };
-                    cx.effects.0.applied(index, origin, command, &output);
+                    cx.effects.host.applied(index, origin, command, &output);
                     if let (RoleState::Leader(leadership), Some((client, request))) = (&mut self.role, origin)
                         && leadership.proposals.applied(client, request, index)
                     {

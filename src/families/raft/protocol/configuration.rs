@@ -55,6 +55,11 @@ impl Configuration {
         !self.old_voters.is_empty()
     }
 
+    /// Whether the two differ by exactly one voter, so that any two of their majorities overlap (thesis §4.1).
+    pub(super) fn is_next_to(&self, other: &Configuration) -> bool {
+        self.voters.without(other.voters).len() + other.voters.without(self.voters).len() == 1
+    }
+
     /// The voters of C_old and C_new together.
     pub fn all_voters(&self) -> NodeSet {
         self.voters.union(self.old_voters)

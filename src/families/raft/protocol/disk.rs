@@ -13,7 +13,7 @@ use lamplight_protocol::{AfterSync, NodeId, SyncId};
 use super::log::{EntryOf, Index, Term};
 use super::message::{AppendResult, Response};
 use super::state::RoleState;
-use super::{BaseReason, Context, Group, LogPayload, Reason, RecordOf, Rule, StateMachine};
+use super::{BaseReason, ClusterId, Context, Group, LogPayload, Reason, RecordOf, Rule, StateMachine};
 use crate::compat::HeldResponse;
 
 /// The most answers that are held back. A disk that hangs must not fill the memory; an answer that is given up is as
@@ -205,8 +205,11 @@ impl<M: StateMachine, P: LogPayload<M>> Group<M, P> {
         if self.persists() {
             let sync = self.disk.wait_for_new_file();
             self.return_with(sync);
-            cx.effects
-                .rewrite(self.persistent().group_records(self.id, self.configurations.to_persist()), why);
+            let mut records = self.persistent().group_records(self.id, self.configurations.to_persist());
+            if self.cluster != ClusterId::ORIGINAL {
+                records.insert(1, RecordOf::Cluster(self.cluster));
+            }
+            cx.effects.rewrite(records, why);
         }
     }
 

@@ -7,7 +7,8 @@ use super::message::{Response, Timer};
 use super::progress::Leadership;
 use super::state::{RoleState, Votes};
 use super::{
-    BaseReason, Context, Group, LogPayload, MessageOf, Payload, Reason, Rule, StateMachine, VoteFlaw,
+    AddedRule, BaseReason, Context, Group, LogPayload, MessageOf, Payload, Reason, Rule, StateMachine,
+    VoteFlaw,
 };
 
 /// How many elections a node stands for one after the other before it waits longer for votes.
@@ -29,7 +30,18 @@ impl<M: StateMachine, P: LogPayload<M>> Group<M, P> {
         self.wait_for_election(0, why, cx);
     }
 
-    /// The same, and for so much longer.
+    /// A request that is neither a current leader's nor granted a vote leaves the timer running (Raft Figure 2). Otherwise a
+    /// node that cannot win could keep every other from starting an election.
+    pub(super) fn keep_election_timer(&mut self, from: NodeId, cx: &mut Context<M, P>) {
+        let has_timer = !self.is_leader() && !self.is_out() && self.may_campaign();
+        if has_timer && cx.breaks_added(AddedRule::ResetTimerOnEveryRequest) {
+            let why = Reason::TimerResetAgainstRule { from };
+            cx.effects.note(why);
+            self.reset_election_timer(why, cx);
+        }
+    }
+
+    /// Like [`Self::reset_election_timer`], and for so much longer.
     #[track_caller]
     fn wait_for_election(&mut self, longer_us: u64, why: impl Into<Reason> + Copy, cx: &mut Context<M, P>) {
         if self.is_out() || !self.may_campaign() {
@@ -106,6 +118,7 @@ impl<M: StateMachine, P: LogPayload<M>> Group<M, P> {
         };
         // Nothing is promised, so nothing is written.
         self.respond(from, Response::PreVote { term, vote_granted }, why, cx);
+        self.keep_election_timer(from, cx);
     }
 
     pub(super) fn on_pre_vote_response(
@@ -223,6 +236,7 @@ impl<M: StateMachine, P: LogPayload<M>> Group<M, P> {
         }
         if let Some(why) = self.refusal(from, term, last_log_index, last_log_term, cx) {
             self.respond(from, Response::RequestVote { term: self.term, vote_granted: false }, why, cx);
+            self.keep_election_timer(from, cx);
             return;
         }
         let why = self.grant_reason(from, term, (last_log_index, last_log_term), false);

@@ -4,7 +4,9 @@ use lamplight_protocol::{ClientId, Effects, NodeId, Participant, RequestId, Sync
 use serde::{Deserialize, Serialize};
 
 use super::log::Index;
-use super::{Message, MessageOf, Payload, Reason, Record, RecordOf, Rule, StateMachine, Timer, Unavailable};
+use super::{
+    ClusterId, Message, MessageOf, Payload, Reason, Record, RecordOf, Rule, StateMachine, Timer, Unavailable,
+};
 
 /// One thing that happens to a member.
 #[derive(Clone, PartialEq, Debug)]
@@ -79,6 +81,10 @@ pub enum Operation {
         /// The new voters. Those that are not voters yet catch up as learners first.
         voters: Vec<NodeId>,
     },
+    /// Makes this node the only voter of a new cluster, with the log that it has, like etcd's `--force-new-cluster`. It is
+    /// for a cluster whose majority is gone for good: committed writes that this node lacks are lost, and old members that
+    /// return form a separate cluster.
+    ForceNewCluster,
 }
 
 /// The reply to [`Input::Propose`] or [`Input::Read`].
@@ -140,6 +146,9 @@ pub trait Host<M: StateMachine, P = Payload<M>> {
     fn restored(&mut self, _index: Index) {}
     /// Reports that a breakable rule decided something.
     fn reached(&mut self, _rule: Rule) {}
+    /// The same for a rule that [`Rule`] does not list, by its place among the rules of [`Server`](crate::Server).
+    #[doc(hidden)]
+    fn reached_added(&mut self, _index: u8) {}
 }
 
 /// What an [`Embedded`] host leaves to its owner.
@@ -246,22 +255,34 @@ where
     }
 }
 
-/// A host as the rules call it: it wraps a reason in [`Reason::Base`] where that is needed.
-pub(crate) struct Emitter<'a, M: StateMachine, P>(pub(crate) &'a mut dyn Host<M, P>);
+/// A host as the rules call it: it wraps a reason in [`Reason::Base`] and a message in [`MessageOf::InCluster`] where that
+/// is needed.
+pub(crate) struct Emitter<'a, M: StateMachine, P> {
+    pub(crate) host: &'a mut dyn Host<M, P>,
+    pub(crate) cluster: ClusterId,
+}
 
 macro_rules! forward {
     ($($method:ident($($argument:ident: $type:ty),*);)*) => {$(
         #[inline]
         #[track_caller]
         pub(crate) fn $method(&mut self, $($argument: $type,)* why: impl Into<Reason>) {
-            self.0.$method($($argument,)* why.into());
+            self.host.$method($($argument,)* why.into());
         }
     )*};
 }
 
 impl<M: StateMachine, P> Emitter<'_, M, P> {
+    #[inline]
+    #[track_caller]
+    pub(crate) fn send(&mut self, to: NodeId, message: MessageOf<P>, why: impl Into<Reason>) {
+        match self.cluster {
+            ClusterId::ORIGINAL => self.host.send(to, message, why.into()),
+            cluster => self.host.send(to, message.in_cluster(cluster), why.into()),
+        }
+    }
+
     forward! {
-        send(to: NodeId, message: MessageOf<P>);
         set_timer(timer: Timer, after_us: u64);
         cancel_timer(timer: Timer);
         append(record: RecordOf<M, P>);

@@ -5,8 +5,8 @@ use std::sync::Arc;
 
 use serde::{Deserialize, Serialize, Serializer};
 
-use super::Payload;
 use super::log::{EntryOf, Index, Term};
+use super::{ClusterId, Payload};
 
 /// A message of a group that replicates `M`.
 pub type Message<M> = MessageOf<Payload<M>>;
@@ -112,6 +112,13 @@ pub enum MessageOf<P> {
         read: u64,
         /// The index that the follower must apply before it serves the read; `None` if the sender refuses.
         read_index: Option<Index>,
+    },
+    /// Any other message, from a cluster that a forced recovery created. The original cluster sends its messages as they are.
+    InCluster {
+        /// The sender's cluster.
+        cluster: ClusterId,
+        /// The message.
+        message: Box<MessageOf<P>>,
     },
 }
 
@@ -285,6 +292,7 @@ impl<P> MessageOf<P> {
             Self::Readmit { .. } => 10,
             Self::ReadIndex { .. } => 11,
             Self::ReadIndexResponse { .. } => 12,
+            Self::InCluster { message, .. } => message.kind(),
         }
     }
 
@@ -303,6 +311,7 @@ impl<P> MessageOf<P> {
             | Self::ReadIndexResponse { term, .. } => *term,
             Self::AppendEntries(append) => append.term,
             Self::InstallSnapshot(install) => install.term,
+            Self::InCluster { message, .. } => message.term(),
         }
     }
 }

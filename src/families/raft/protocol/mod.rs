@@ -16,7 +16,8 @@
 //!   each follower in [`progress`]; the rule that commits in `commit`.
 //! * `disk`: what must not be said before the disk has finished.
 //! * `client`, `read_index`, `lease`, `follower_read`: commands and linearizable reads.
-//! * `reconfiguration`: learners and joint consensus.
+//! * `reconfiguration`: learners, joint consensus and single-server changes.
+//! * `forced_recovery`: a new cluster from one survivor, after the majority is gone.
 //! * `snapshot`: compaction, and snapshots for followers that are too far behind.
 //! * `transfer`: handing leadership over. [`readmission`]: coming back after a lost disk.
 //! * `monitor`: the properties that the paper proves, checked while it runs.
@@ -30,6 +31,7 @@ mod configuration;
 mod disk;
 mod election;
 mod follower_read;
+mod forced_recovery;
 mod host;
 mod lease;
 pub(crate) mod log;
@@ -54,6 +56,7 @@ mod transfer;
 mod watched;
 
 pub use configuration::{Configuration, Tally};
+pub use forced_recovery::ClusterId;
 pub use host::{Answer, Embedded, Event, Host, Input, Operation};
 pub use machine::{MachineOf, SnapshotOf, StateMachine};
 pub use message::{MESSAGE_KINDS, Message, MessageOf, Timer, Unavailable};
@@ -65,6 +68,7 @@ pub use storage::{Record, RecordOf};
 
 pub(crate) use base_reason::{DiskLoss, Reason as BaseReason};
 pub(crate) use log::{Index, Term};
+pub(crate) use options::AddedRule;
 pub(crate) use readmission::Membership;
 pub(crate) use server::Server;
 
@@ -90,6 +94,7 @@ pub struct Group<M: StateMachine, P = Payload<M>> {
     id: NodeId,
 
     // Durable, or on the way to the disk (Raft Figure 2, "Persistent state on all servers").
+    cluster: ClusterId,
     term: Term,
     voted_for: Option<NodeId>,
     log: LogOf<P>,
@@ -120,11 +125,30 @@ struct Context<'a, 's, 'r, M: StateMachine, P> {
     effects: Emitter<'s, M, P>,
 }
 
-impl<M: StateMachine, P> Context<'_, '_, '_, M, P> {
+impl<'a, 's, 'r, M: StateMachine, P> Context<'a, 's, 'r, M, P> {
+    fn new(
+        setup: &Setup<'a, Options>,
+        cluster: ClusterId,
+        surroundings: &'s mut Surroundings<'r>,
+        host: &'s mut dyn Host<M, P>,
+    ) -> Self {
+        Context {
+            nodes: setup.nodes,
+            options: setup.options,
+            surroundings,
+            effects: Emitter { host, cluster },
+        }
+    }
+
     /// Whether this rule is broken. Asked last, where keeping it makes a difference.
     fn breaks(&mut self, rule: Rule) -> bool {
-        self.effects.0.reached(rule);
+        self.effects.host.reached(rule);
         self.options.break_rules.breaks(rule)
+    }
+
+    fn breaks_added(&mut self, rule: AddedRule) -> bool {
+        self.effects.host.reached_added(rule.index());
+        rule.is_in(self.options.added_rules)
     }
 }
 
@@ -143,13 +167,14 @@ impl<M: StateMachine, P: LogPayload<M>> Group<M, P> {
         surroundings: &mut Surroundings<'_>,
         host: &mut dyn Host<M, P>,
     ) -> Self {
-        let mut cx =
-            Context { nodes: setup.nodes, options: setup.options, surroundings, effects: Emitter(host) };
+        let mut cx = Context::new(&setup, ClusterId::ORIGINAL, surroundings, host);
+        let cluster = disk.records.iter().rev().find_map(RecordOf::cluster).unwrap_or_default();
         let tail = disk.tail;
         let has_fixed_voters =
             setup.options.voters.is_none() && !disk.records.iter().any(RecordOf::is_configuration);
         match storage::recover_group(setup.id, disk) {
             Ok((found, configuration)) => {
+                cx.effects.cluster = cluster;
                 let mut raft = Self::with(setup.id, found, configuration, Membership::Member, &cx);
                 cx.effects.note(BaseReason::Started { term: raft.term, last_index: raft.log.last_index() });
                 if cx.breaks(Rule::TrustPageCache) {
@@ -179,8 +204,7 @@ impl<M: StateMachine, P: LogPayload<M>> Group<M, P> {
         surroundings: &mut Surroundings<'_>,
         host: &mut dyn Host<M, P>,
     ) {
-        let cx =
-            &mut Context { nodes: setup.nodes, options: setup.options, surroundings, effects: Emitter(host) };
+        let cx = &mut Context::new(&setup, self.cluster, surroundings, host);
         self.disk.look_at_the_clock(matches!(input, Input::Synced(_)), cx.surroundings.now_us);
         let could_campaign = self.may_campaign();
         match input {
@@ -196,6 +220,7 @@ impl<M: StateMachine, P: LogPayload<M>> Group<M, P> {
             Input::Synced(sync) => self.on_synced(sync, cx),
             Input::Operation(Operation::TransferLeadership { to }) => self.on_transfer_asked(to, cx),
             Input::Operation(Operation::Readmit) => self.on_readmission_allowed(cx),
+            Input::Operation(Operation::ForceNewCluster) => self.force_new_cluster(cx),
             Input::Operation(change) => self.on_change_asked(&change, cx),
         }
         self.end_step(could_campaign, cx);
@@ -210,8 +235,7 @@ impl<M: StateMachine, P: LogPayload<M>> Group<M, P> {
         surroundings: &mut Surroundings<'_>,
         host: &mut dyn Host<M, P>,
     ) {
-        let cx =
-            &mut Context { nodes: setup.nodes, options: setup.options, surroundings, effects: Emitter(host) };
+        let cx = &mut Context::new(&setup, self.cluster, surroundings, host);
         self.disk.look_at_the_clock(false, cx.surroundings.now_us);
         let could_campaign = self.may_campaign();
         let writes = proposals
@@ -240,6 +264,7 @@ impl<M: StateMachine, P: LogPayload<M>> Group<M, P> {
         let covered = found.snapshot.last_included_index;
         Group {
             id,
+            cluster: cx.effects.cluster,
             configurations: Configurations::read(id, configuration, &found.log, covered),
             term: found.term,
             voted_for: found.voted_for,
@@ -267,8 +292,15 @@ impl<M: StateMachine, P: LogPayload<M>> Group<M, P> {
         if from == self.id || from.0 >= cx.nodes {
             return;
         }
+        let (cluster, message) = match message {
+            MessageOf::InCluster { cluster, message } => (cluster, *message),
+            message => (ClusterId::ORIGINAL, message),
+        };
         if message.is_impossible() {
             cx.effects.note(BaseReason::ImpossibleMessage { from, term: message.term() });
+            return;
+        }
+        if cluster != self.cluster && !self.admits_other_cluster(from, cluster, &message, cx) {
             return;
         }
         if self.is_out() && !message.is_for_a_node_that_is_out() && !cx.breaks(Rule::VoteWhileOut) {
@@ -322,6 +354,8 @@ impl<M: StateMachine, P: LogPayload<M>> Group<M, P> {
             MessageOf::ReadIndexResponse { term, read, read_index } => {
                 self.on_read_index_response((from, term), read, read_index, cx);
             }
+            // `is_impossible` has refused a second envelope.
+            MessageOf::InCluster { .. } => {}
         }
     }
 
@@ -342,14 +376,14 @@ impl<P> MessageOf<P> {
         matches!(self, MessageOf::AppendEntries(_) | MessageOf::InstallSnapshot(_))
     }
 
-    /// Whether it speaks of an index that no log can reach. No node sends such a message, and from there one could
-    /// not count on.
+    /// Whether it names an index that no log can reach, or a second cluster. No node sends such a message.
     fn is_impossible(&self) -> bool {
         match self {
             MessageOf::AppendEntries(append) => {
                 append.previous_log_index > INDEX_MAX || append.entries.len() > INDEX_MAX
             }
             MessageOf::InstallSnapshot(install) => install.last_included_index > INDEX_MAX,
+            MessageOf::InCluster { .. } => true,
             _ => false,
         }
     }

@@ -4,6 +4,8 @@
 //! commits, the answer that it gives. Whole logs are looked at when a process starts or its disk is rewritten.
 //! Nodes that are kept out are not members, so nothing is asked of them.
 
+mod forks;
+
 use std::sync::Arc;
 
 use lamplight_protocol::chunked::Chunked;
@@ -12,10 +14,11 @@ use lamplight_protocol::sorted::SortedMap;
 use lamplight_protocol::{ClientId, Monitor, NodeId, NodeSet, Observation, RequestId};
 use serde::Serialize;
 
+use self::forks::Forks;
 use super::log::{EntryOf, Index, Term};
 use super::observed::{Observed, StepEffects, observed};
 use super::server::Answer;
-use super::{BaseReason, Configuration, Group, LogPayload, Options, Payload, Reason, Server};
+use super::{BaseReason, ClusterId, Configuration, Group, LogPayload, Options, Payload, Reason, Server};
 
 /// A property that does not hold, and the facts that contradict each other.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize)]
@@ -193,6 +196,9 @@ pub struct MonitorOf<P> {
     has_reported_durability: bool,
     /// The reads that wait at a node, each with the last index that a client had been told of when it arrived.
     reads: Arc<SortedMap<(NodeId, ClientId, RequestId), Index>>,
+    has_single_server_changes: bool,
+    /// The clusters that forced recoveries created. Only the original cluster's monitor has any.
+    forks: Option<Arc<Forks<P>>>,
 }
 
 impl Monitor<Server> for MonitorOf<Payload<Store>> {
@@ -209,6 +215,18 @@ impl Monitor<Server> for MonitorOf<Payload<Store>> {
 
 impl<P: LogPayload<Store>> MonitorOf<P> {
     pub(crate) fn for_cluster(nodes: u16, options: &Options) -> Self {
+        Self::starting_with(
+            (0, options.initial_configuration(nodes)),
+            nodes.into(),
+            options.single_server_changes,
+        )
+    }
+
+    fn starting_with(
+        configuration: (Index, Configuration),
+        nodes: usize,
+        has_single_server_changes: bool,
+    ) -> Self {
         let seen = Seen {
             status: Status::Down,
             leads_in: None,
@@ -219,8 +237,8 @@ impl<P: LogPayload<Store>> MonitorOf<P> {
             durable: End::default(),
         };
         MonitorOf {
-            configuration: (0, options.initial_configuration(nodes)),
-            seen: vec![seen; usize::from(nodes)],
+            configuration,
+            seen: vec![seen; nodes],
             leaders: Arc::default(),
             known: Chunked::starting_at(1),
             variants: Arc::default(),
@@ -228,11 +246,12 @@ impl<P: LogPayload<Store>> MonitorOf<P> {
             acknowledged: 0,
             has_reported_durability: false,
             reads: Arc::default(),
+            has_single_server_changes,
+            forks: None,
         }
     }
 
     /// The highest index that any node has committed.
-    #[cfg(feature = "scene")]
     pub(crate) fn committed_index(&self) -> Index {
         self.committed.end().saturating_sub(1)
     }
@@ -245,6 +264,19 @@ impl<P: LogPayload<Store>> MonitorOf<P> {
 
     /// Looks at a step of the node `id`, which is `None` if it is down afterwards.
     pub(crate) fn check_step<'a>(
+        &mut self,
+        id: NodeId,
+        node: Option<&Group<Store, P>>,
+        effects: impl StepEffects<'a, P>,
+    ) -> Option<Violation> {
+        if self.forks.is_some() || node.is_some_and(|node| node.cluster() != ClusterId::ORIGINAL) {
+            return self.check_among_clusters(id, node, effects);
+        }
+        self.check_member(id, node, effects)
+    }
+
+    /// The same for a node of this monitor's own cluster.
+    fn check_member<'a>(
         &mut self,
         id: NodeId,
         node: Option<&Group<Store, P>>,
@@ -557,11 +589,14 @@ impl<P: LogPayload<Store>> MonitorOf<P> {
         let holders: NodeSet =
             (0..).zip(&self.seen).filter(|(_, seen)| holds(seen)).map(|(node, _)| NodeId(node)).collect();
         let tally = self.configuration.1.tally(holders);
-        if tally.is_majority() || self.has_reported_durability {
+        // A leader that has appended a single-server change counts the next configuration. Its majority can be only half of
+        // this one, which still overlaps every majority (thesis §4.1).
+        let needed = if self.has_single_server_changes { tally.voters.div_ceil(2) } else { tally.needed() };
+        if tally.count >= needed || self.has_reported_durability {
             return None;
         }
         self.has_reported_durability = true;
-        Some(Violation::Durability { index, term, holders: tally.count, needed: tally.needed() })
+        Some(Violation::Durability { index, term, holders: tally.count, needed })
     }
 
     /// Whether a log with this end holds an entry: each entry is known with the term before it.

@@ -1,7 +1,9 @@
 //! What an operator configures.
 
+mod saved;
+
 use lamplight_protocol::sorted::SortedMap;
-use lamplight_protocol::{Invalid, NODES_MAX, NodeSet, Problem, RuleSet, rules};
+use lamplight_protocol::{Invalid, NODES_MAX, NodeSet, Problem, RuleSet, added_rules, rules};
 use serde::{Deserialize, Serialize};
 
 use super::Configuration;
@@ -16,9 +18,9 @@ const DEFAULT_DRIFT_PPM: u32 = 50_000;
 const DRIFT_PPM_MAX: u32 = 900_000;
 
 /// Options for a Raft cluster. All nodes use the same values.
-#[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
-#[cfg_attr(feature = "schema", derive(schemars::JsonSchema), schemars(rename = "RaftOptions"))]
-#[serde(default, deny_unknown_fields)]
+#[derive(Clone, PartialEq, Eq, Debug)]
+#[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
+#[cfg_attr(feature = "schema", schemars(rename = "RaftOptions", default, deny_unknown_fields))]
 #[non_exhaustive]
 pub struct Options {
     /// Minimum election timeout, in µs (Raft §5.2 suggests 150 ms). With `check_quorum`, a follower also
@@ -69,20 +71,28 @@ pub struct Options {
     #[cfg_attr(feature = "schema", schemars(inner(length(max = INITIAL_ENTRIES_MAX))))]
     pub initial_logs: Vec<Vec<Term>>,
     /// Rules to break on purpose, to show why each is needed.
+    #[cfg_attr(feature = "schema", schemars(with = "AllRules"))]
     pub break_rules: BreakRules,
+    /// The broken rules that `BreakRules` has no field for. `Participant::break_rule` sets them.
+    #[cfg_attr(feature = "schema", schemars(skip))]
+    pub(crate) added_rules: RuleSet,
     // The fields below are written only when they are set, so that files and links without them keep their checksums.
     /// The voters of the initial configuration; all nodes if absent. Other nodes wait until a leader adds them. It must
     /// stay the same for the life of the cluster.
-    #[serde(skip_serializing_if = "Option::is_none")]
+    #[cfg_attr(feature = "schema", schemars(skip_serializing_if = "Option::is_none"))]
     pub voters: Option<NodeSet>,
     /// Lets followers and learners serve reads after they get a read index from the leader (thesis §6.4).
-    #[serde(skip_serializing_if = "std::ops::Not::not")]
+    #[cfg_attr(feature = "schema", schemars(skip_serializing_if = "std::ops::Not::not"))]
     pub follower_reads: bool,
     /// For lease reads: the most that any clock runs fast or slow, in parts per million. The lease is shortened to allow
     /// for it. A clock that drifts further can cause a stale read (thesis §6.4.1).
-    #[serde(skip_serializing_if = "is_default_drift")]
+    #[cfg_attr(feature = "schema", schemars(skip_serializing_if = "is_default_drift"))]
     #[cfg_attr(feature = "schema", schemars(range(max = DRIFT_PPM_MAX), extend("default" = DEFAULT_DRIFT_PPM)))]
     pub clock_drift_ppm_max: u32,
+    /// Adds or removes one voter with a single configuration entry (dissertation §4.1). A change of several voters still uses
+    /// joint consensus.
+    #[cfg_attr(feature = "schema", schemars(skip_serializing_if = "std::ops::Not::not"))]
+    pub single_server_changes: bool,
 }
 
 fn is_default_drift(ppm: &u32) -> bool {
@@ -219,6 +229,16 @@ rules! {
     read_before_read_index => ReadBeforeReadIndex,
 }
 
+added_rules! {
+    /// With single-server changes, a new leader begins a change before it has committed an entry of its own term (the bug
+    /// in thesis §4.1 that Ongaro reported on raft-dev in 2015).
+    change_before_own_commit => ChangeBeforeOwnCommit,
+    /// A node resets its election timer on every request, including those that it rejects (violates Raft Figure 2).
+    reset_timer_on_every_request => ResetTimerOnEveryRequest,
+    /// After a forced recovery, a node accepts messages from another cluster (violates etcd's check of the cluster ID).
+    ignore_cluster_id => IgnoreClusterId,
+}
+
 impl Default for Options {
     fn default() -> Self {
         Options {
@@ -237,16 +257,29 @@ impl Default for Options {
             snapshot_chunk_bytes_max: 4_096,
             initial_logs: Vec::new(),
             break_rules: BreakRules::default(),
+            added_rules: RuleSet::default(),
             voters: None,
             follower_reads: false,
             clock_drift_ppm_max: DEFAULT_DRIFT_PPM,
+            single_server_changes: false,
         }
     }
 }
 
 impl Options {
     pub(crate) fn broken_rules(&self) -> RuleSet {
-        self.break_rules.broken()
+        RuleSet(self.break_rules.broken().0 | self.added_rules.0)
+    }
+
+    pub(crate) fn break_rule(&mut self, index: u8) {
+        let mut broken = self.broken_rules();
+        broken.insert(index);
+        (self.break_rules, self.added_rules) = AllRules(broken).split();
+    }
+
+    #[cfg(feature = "scene")]
+    pub(crate) fn breaks_any(&self) -> bool {
+        self.broken_rules() != RuleSet::default()
     }
 
     /// Whether a cluster of `nodes` can be run with these options.
@@ -368,6 +401,17 @@ mod tests {
         }
         assert_eq!(fields(&Options::default(), 0), ["nodes"]);
         assert_eq!(fields(&Options::default(), NODES_MAX + 1), ["nodes"]);
+    }
+
+    #[test]
+    fn released_and_added_rules_share_one_list_in_a_file() {
+        let mut options = Options::default();
+        options.break_rule(Rule::VoteTwice.into());
+        options.break_rule(AddedRule::IgnoreClusterId.index());
+        assert!(options.break_rules.vote_twice && AddedRule::IgnoreClusterId.is_in(options.added_rules));
+        let saved = serde_json::to_string(&options).unwrap();
+        assert!(saved.ends_with(r#""break_rules":{"vote_twice":true,"ignore_cluster_id":true}}"#), "{saved}");
+        assert_eq!(serde_json::from_str::<Options>(&saved).unwrap(), options);
     }
 
     #[test]

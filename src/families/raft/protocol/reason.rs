@@ -19,6 +19,8 @@ pub enum ChangeStep {
     Final,
     /// C_new directly after C_old. Only with the `skip_joint_consensus` rule.
     Direct,
+    /// C_new directly after a C_old that differs from it by one voter (thesis §4.1).
+    Single,
 }
 
 /// Why a membership change is refused.
@@ -117,6 +119,20 @@ pub enum Reason {
     DamagedFileHidesVoters { at: u64 },
     /// A leader refuses an entry that the log's [`LogPayload`](super::LogPayload) type cannot represent.
     UnsupportedEntry,
+    /// A leader holds a single-server change back until it has committed an entry of its own term.
+    ChangeAwaitsOwnCommit { term: Term },
+    /// A leader appends a configuration before it has committed an entry of its own term, because a rule is broken.
+    ChangedBeforeOwnCommit { index: Index, term: Term },
+    /// A node resets its election timer on a request that does not call for it, because a rule is broken.
+    TimerResetAgainstRule { from: NodeId },
+    /// A node becomes the only voter of a new cluster, with the configuration entry at `index`.
+    ForcedNewCluster { index: Index },
+    /// A quarantined node refuses a forced recovery.
+    NothingToRecover,
+    /// A node without any state joins the cluster of the leader that replicates to it.
+    JoinedCluster { leader: NodeId },
+    /// A node receives a message from another cluster. It accepts that only if a rule is broken.
+    OtherCluster { from: NodeId, is_accepted: bool },
     /// A reason that does not involve membership changes, leases or follower reads.
     // Released code matches on this variant and exhaustively on its contents, so the two levels cannot be merged. New
     // reasons go above.
@@ -137,6 +153,16 @@ impl Reason {
             Reason::Base(reason) => reason.section(),
             Reason::GrantedAgainstRule { .. } => "Raft §5.2, §5.4.1",
             Reason::CommittedWithoutMajority { .. } => "Raft §5.3, §5.4.2",
+            Reason::ConfigurationAppended { step: ChangeStep::Single, .. }
+            | Reason::ConfigurationCommitted { step: ChangeStep::Single, .. } => "thesis §4.1",
+            Reason::ChangeAwaitsOwnCommit { .. } | Reason::ChangedBeforeOwnCommit { .. } => {
+                "Ongaro, raft-dev 2015"
+            }
+            Reason::TimerResetAgainstRule { .. } => "Raft Figure 2",
+            Reason::ForcedNewCluster { .. }
+            | Reason::NothingToRecover
+            | Reason::JoinedCluster { .. }
+            | Reason::OtherCluster { .. } => "etcd, “Disaster recovery”",
             Reason::JointVoteReceived { .. }
             | Reason::JointElected { .. }
             | Reason::JointCommitted { .. }
@@ -175,6 +201,10 @@ impl Reason {
                     | Reason::ConfigurationAppended { .. }
                     | Reason::ConfigurationCommitted { .. }
                     | Reason::RemovedLeaderStepsDown { .. }
+                    | Reason::ChangeAwaitsOwnCommit { .. }
+                    | Reason::TimerResetAgainstRule { .. }
+                    | Reason::ForcedNewCluster { .. }
+                    | Reason::JoinedCluster { .. }
             ),
         }
     }

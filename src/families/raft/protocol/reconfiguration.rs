@@ -9,14 +9,16 @@
 //!
 //! Any leader that finds C_old,new committed performs step 3. Until step 2, the request exists only in the leader's memory:
 //! if that leader fails, the new servers remain learners and the operator repeats the request.
+//!
+//! With `single_server_changes`, C_new takes the place of step 2 if it differs from C_old by one voter (thesis §4.1).
 
 use lamplight_protocol::{NodeId, NodeSet};
 
 use super::log::{Index, LogOf};
 use super::state::RoleState;
 use super::{
-    BaseReason, ChangeStep, Configuration, Context, Group, LogPayload, MessageOf, Operation, Payload,
-    PayloadRef, Reason, Refusal, Rule, StateMachine, Timer,
+    AddedRule, BaseReason, ChangeStep, Configuration, Context, Group, LogPayload, MessageOf, Operation,
+    Payload, PayloadRef, Reason, Refusal, Rule, StateMachine, Timer,
 };
 
 /// How many rounds of replication new servers get to catch up (thesis §4.2.1).
@@ -68,6 +70,11 @@ impl Configurations {
         change(self);
         let mut latest_two = std::iter::once(&self.committed).chain(&self.pending).rev().take(2);
         self.is_recent_voter = latest_two.any(|(_, configuration)| configuration.is_voter(self.id));
+    }
+
+    /// The log has a new last configuration entry.
+    pub(super) fn append(&mut self, entry: Indexed) {
+        self.update(|known| known.pending.push(entry));
     }
 
     pub(super) fn committed(&self) -> &Indexed {
@@ -138,7 +145,7 @@ impl<M: StateMachine, P: LogPayload<M>> Group<M, P> {
     /// A follower has appended a configuration entry.
     pub(super) fn adopt_configuration(&mut self, (index, configuration): Indexed, cx: &mut Context<M, P>) {
         cx.effects.note(Reason::ConfigurationAdopted { index, joint: configuration.is_joint() });
-        self.configurations.update(|known| known.pending.push((index, configuration)));
+        self.configurations.append((index, configuration));
     }
 
     /// The entries from `index` on were deleted.
@@ -162,6 +169,9 @@ impl<M: StateMachine, P: LogPayload<M>> Group<M, P> {
                 (_, true) => ChangeStep::Joint,
                 (true, false) => ChangeStep::Final,
                 _ if before.voters == configuration.voters => ChangeStep::Learners,
+                _ if cx.options.single_server_changes && before.is_next_to(&configuration) => {
+                    ChangeStep::Single
+                }
                 _ => ChangeStep::Direct,
             };
             cx.effects.note(Reason::ConfigurationCommitted { index, step });
@@ -222,6 +232,13 @@ impl<M: StateMachine, P: LogPayload<M>> Group<M, P> {
             (Ok(_), _) => Reason::ChangeRefused { refusal: Refusal::NotLeader },
         };
         cx.effects.note(why);
+        if matches!(why, Reason::ChangeAccepted { .. })
+            && cx.options.single_server_changes
+            && !self.is_ready()
+            && !cx.breaks_added(AddedRule::ChangeBeforeOwnCommit)
+        {
+            cx.effects.note(Reason::ChangeAwaitsOwnCommit { term: self.term });
+        }
     }
 
     /// Whether the log's payload type can represent this configuration.
@@ -255,7 +272,9 @@ impl<M: StateMachine, P: LogPayload<M>> Group<M, P> {
                 Configuration::new(voters.without(node), learners.without(node))
             }
             Operation::ChangeVoters { voters } => Configuration::new(set_of(voters)?, learners),
-            Operation::TransferLeadership { .. } | Operation::Readmit => *current,
+            Operation::TransferLeadership { .. } | Operation::Readmit | Operation::ForceNewCluster => {
+                *current
+            }
         };
         if target.voters.is_empty() { Err(Refusal::NoVoters) } else { Ok(target) }
     }
@@ -284,9 +303,15 @@ impl<M: StateMachine, P: LogPayload<M>> Group<M, P> {
     fn continue_change(&mut self, cx: &mut Context<M, P>) {
         let RoleState::Leader(leadership) = &self.role else { return };
         let current = *self.configuration();
+        if !self.configurations.pending.is_empty() {
+            return;
+        }
         // A leader changes nothing before it has committed an entry of its own term. Until then, an uncommitted
-        // configuration of an earlier leader, which it may never have seen, could still win an election.
-        if !self.configurations.pending.is_empty() || !self.is_ready() {
+        // configuration of an earlier leader, which it may never have seen, could still win an election. Two single-server
+        // changes of the same configuration can have disjoint majorities (Ongaro, raft-dev, 2015).
+        let wants_single_change =
+            cx.options.single_server_changes && leadership.change.is_some() && current.is_voter(self.id);
+        if !(self.is_ready() || wants_single_change && cx.breaks_added(AddedRule::ChangeBeforeOwnCommit)) {
             return;
         }
         // A change waits for a transfer. Another entry would leave the target's log too short to win (thesis §3.10), and a
@@ -324,6 +349,8 @@ impl<M: StateMachine, P: LogPayload<M>> Group<M, P> {
         }
         if target.voters == current.voters {
             self.append_configuration(target, ChangeStep::Learners, cx);
+        } else if cx.options.single_server_changes && target.is_next_to(&current) {
+            self.append_configuration(target, ChangeStep::Single, cx);
         } else if cx.breaks(Rule::SkipJointConsensus) {
             self.append_configuration(target, ChangeStep::Direct, cx);
         } else {
@@ -379,9 +406,12 @@ impl<M: StateMachine, P: LogPayload<M>> Group<M, P> {
         if let RoleState::Leader(leadership) = &mut self.role {
             leadership.reset_progress(added, index);
         }
+        if !self.is_ready() {
+            cx.effects.note(Reason::ChangedBeforeOwnCommit { index, term: self.term });
+        }
         let why = Reason::ConfigurationAppended { index, step };
         if self.append_as_leader(Payload::Configuration(Box::new(configuration)), why, cx) {
-            self.configurations.update(|known| known.pending.push((index, configuration)));
+            self.configurations.append((index, configuration));
             self.replicate_to_all(cx);
             // A round of heartbeats may already have a quorum of the new configuration.
             self.confirm_reads(cx);

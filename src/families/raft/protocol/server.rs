@@ -9,6 +9,7 @@ use lamplight_protocol::{
 use serde::Serialize;
 
 use super::monitor::MonitorOf;
+use super::options::AllRules;
 use super::{
     Group, Host, MESSAGE_KINDS, Message, Operation, Options, Payload, Reason, Record, Rule, Timer,
     Unavailable,
@@ -75,14 +76,14 @@ impl Participant for Server {
     const NAME: &'static str = "raft";
     const MESSAGE_KINDS: &'static [&'static str] = MESSAGE_KINDS;
     const TIMERS: &'static [&'static str] = Timer::NAMES;
-    const RULES: &'static [RuleName] = Rule::NAMES;
+    const RULES: &'static [RuleName] = AllRules::NAMES;
 
     fn validate(options: &Options, nodes: u16) -> Result<(), Vec<Invalid>> {
         options.validate(nodes)
     }
 
     fn break_rule(options: &mut Options, index: u8) {
-        options.break_rules.break_rule(index);
+        options.break_rule(index);
     }
 
     fn format(setup: Setup<'_, Options>) -> Vec<Record<Store>> {
@@ -174,5 +175,9 @@ impl Host<Store> for Direct<'_> {
 
     fn reached(&mut self, rule: Rule) {
         self.0.reached(rule);
+    }
+
+    fn reached_added(&mut self, index: u8) {
+        self.0.reached(index);
     }
 }

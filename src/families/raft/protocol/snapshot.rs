@@ -254,6 +254,7 @@ impl<M: StateMachine, P: LogPayload<M>> Group<M, P> {
             let (result, counts) = (AppendResult::OldTerm, !self.is_out());
             let message = Response::AppendEntries { term: self.term, round: 0, result, counts };
             self.respond(from, message, why, cx);
+            self.keep_election_timer(from, cx);
             return;
         }
         let is_old = last_included_index < self.commit;
@@ -352,7 +353,7 @@ impl<M: StateMachine, P: LogPayload<M>> Group<M, P> {
         self.commit = index;
         self.applied = index;
         self.configurations = Configurations::read(self.id, configuration, &self.log, index);
-        cx.effects.0.restored(index);
+        cx.effects.host.restored(index);
         let why = BaseReason::InstalledSnapshot {
             leader: from,
             last_included_index: index,

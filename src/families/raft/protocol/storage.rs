@@ -13,7 +13,7 @@ use serde::{Deserialize, Serialize};
 use super::base_reason::DiskLoss;
 use super::log::{EntryOf, INDEX_MAX, Index, LogOf, Term};
 use super::reconfiguration::Indexed;
-use super::{Configuration, LogPayload, Payload, PayloadRef, SnapshotOf, StateMachine};
+use super::{ClusterId, Configuration, LogPayload, Payload, PayloadRef, SnapshotOf, StateMachine};
 
 /// A record of a group that replicates `M`.
 pub type Record<M> = RecordOf<M, Payload<M>>;
@@ -61,6 +61,8 @@ pub enum RecordOf<M, P> {
         /// The configuration.
         configuration: Box<Configuration>,
     },
+    /// The cluster that the node belongs to. It is omitted while that is the original one.
+    Cluster(ClusterId),
 }
 
 impl<M: StateMachine, P: LogPayload<M>> RecordOf<M, P> {
@@ -161,6 +163,7 @@ pub(crate) fn recover_group<M: StateMachine, P>(
             RecordOf::Snapshot(snapshot) if snapshot.last_included_index > INDEX_MAX => {
                 return Err(DiskLoss::Damaged);
             }
+            RecordOf::Cluster(_) => {}
             RecordOf::Snapshot(snapshot) => found.snapshot = snapshot,
             RecordOf::LogStart { index, term } => found.log = LogOf::starting_after(index, term),
             RecordOf::Configuration { index, configuration } => in_snapshot = Some((index, *configuration)),

@@ -3,6 +3,7 @@
 mod failover_time;
 mod introductory;
 mod membership;
+mod operations;
 mod reads;
 
 use lamplight_protocol::key_value::Command;
@@ -62,12 +63,19 @@ impl Presets for Server {
         ("raft/lease-drift", "c2.answered >= 2"),
         ("raft/lease-drift-broken", "violated and c2.answered >= 2"),
         ("raft/figure-16", "any node is down and any node leads and any node.term >= 2"),
+        ("raft/single-server-change", "n1.voters has n4"),
+        ("raft/competing-changes", "time > 460ms and n2 leads"),
+        ("raft/competing-changes-broken", "violated"),
+        ("raft/election-timer", "n2 leads"),
+        ("raft/election-timer-broken", "violated"),
+        ("raft/forced-recovery", "c3 was answered"),
+        ("raft/two-clusters", "2 nodes lead and c1.answered >= 3"),
     ];
 
     fn presets() -> Vec<Preset<Server>> {
         let more =
             membership::presets().into_iter().chain(reads::presets()).chain([failover_time::figure_16()]);
-        with_fixed_voters().into_iter().chain(more).collect()
+        with_fixed_voters().into_iter().chain(more).chain(operations::presets()).collect()
     }
 }
 

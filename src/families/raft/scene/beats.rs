@@ -10,6 +10,7 @@ use crate::group::message::AppendResult::{Matched, OldTerm, Rejected};
 use crate::group::{BaseReason, ChangeStep, LogPayload, Message, MessageOf, PayloadRef, Reason};
 
 pub(super) fn cue(message: &Message<Store>, from: &Parties, to: &Parties, lang: Lang) -> Option<Cue> {
+    let message = message.content();
     let request = match message {
         MessageOf::PreVoteResponse { .. } => "PreVote",
         MessageOf::RequestVoteResponse { .. } => "RequestVote",
@@ -149,7 +150,28 @@ pub(super) fn outcome(why: &Reason, who: &Parties, lang: Lang) -> Option<String>
             ChangeStep::Direct => {
                 say!(lang, "{who} change{s} all voters at once.", "{who} 一次性更换投票成员。")
             }
+            ChangeStep::Single => {
+                say!(lang, "{who} append{s} a change of one voter.", "{who} 追加单个成员的变更。")
+            }
         },
+        Reason::ChangeAwaitsOwnCommit { .. } => {
+            say!(lang, "{who} hold{s} the change back.", "{who} 暂缓变更。")
+        }
+        Reason::ChangedBeforeOwnCommit { .. } => {
+            say!(lang, "{who} append{s} the new configuration.", "{who} 追加新配置。")
+        }
+        Reason::TimerResetAgainstRule { .. } => {
+            say!(lang, "{who} reset{s} the election timer.", "{who} 重置选举定时器。")
+        }
+        Reason::ForcedNewCluster { .. } => {
+            say!(lang, "{who} form{s} a cluster of one.", "{who} 独自组成新集群。")
+        }
+        Reason::JoinedCluster { leader } => {
+            say!(lang, "{who} join{s} the cluster of {}.", "{who} 加入 {} 的集群。", who.other(*leader))
+        }
+        Reason::OtherCluster { from, is_accepted: false } => {
+            say!(lang, "{who} ignore{s} {}.", "{who} 不理会 {}。", who.other(*from))
+        }
         Reason::ConfigurationCommitted { .. } => {
             say!(lang, "{who} commit{s} the configuration.", "{who} 提交该配置。")
         }

@@ -45,6 +45,21 @@ pub(super) fn of(decision: &Decision<'_, Server>) -> Option<Because> {
         Reason::ConfigurationAppended { step: ChangeStep::Final, .. } => {
             Fact(say!(lang, "The joint configuration is committed", "联合配置已提交"))
         }
+        Reason::ConfigurationAppended { step: ChangeStep::Single, .. } => {
+            Fact(say!(lang, "Old and new majorities always overlap", "新旧多数派总有交集"))
+        }
+        Reason::ChangeAwaitsOwnCommit { term } => Own(say!(
+            lang,
+            "{who} {has} committed nothing in term {term}",
+            "{who} 在任期 {term} 还没有提交过条目"
+        )),
+        Reason::ForcedNewCluster { .. } => {
+            Fact(say!(lang, "An operator overrides the majority rule", "运维人员绕过了多数派规则"))
+        }
+        Reason::JoinedCluster { .. } => Own(say!(lang, "{who} {has} no state yet", "{who} 还没有任何状态")),
+        Reason::OtherCluster { is_accepted: false, .. } => {
+            Own(say!(lang, "{who} {is} in another cluster", "{who} 属于另一个集群"))
+        }
         Reason::ConfigurationCommitted { .. } => {
             let is_commit = |why: &&Reason| matches!(why, Reason::Base(BaseReason::Committed { .. }));
             decision.reasons.iter().find(is_commit)?;
@@ -79,6 +94,16 @@ fn bug(decision: &Decision<'_, Server>) -> Option<Because> {
         Reason::ConfigurationAppended { step: ChangeStep::Direct, .. } => {
             Own(say!(lang, "{who} wrongly skip{s} joint consensus", "{who} 错误地跳过了联合共识"))
         }
+        Reason::ChangedBeforeOwnCommit { term, .. } => Own(say!(
+            lang,
+            "{who} wrongly skip{s} the wait for a commit in term {term}",
+            "{who} 误以为不必先提交任期 {term} 的条目"
+        )),
+        Reason::TimerResetAgainstRule { .. } => Own(say!(
+            lang,
+            "{who} wrongly take{s} any request for a heartbeat",
+            "{who} 误把任何请求都当作心跳"
+        )),
         Reason::FollowerRead { read_index, applied } if applied < read_index => Narration,
         _ => return None,
     })

@@ -208,6 +208,18 @@ where
             },
             |node, _| FactValue::number(node.configuration_index()),
         ),
+        FactOf::new(
+            "recoveries",
+            FactKind::Number,
+            |lang| {
+                word!(
+                    lang,
+                    "how many forced recoveries have led to its cluster; 0 in the original one",
+                    "它所属的集群经过了几次强制恢复，原集群为 0"
+                )
+            },
+            |node, _| FactValue::number(u64::from(node.cluster().generation())),
+        ),
         // The leader has these two, so `FACTS_IN_CLUSTER` reads them.
         FactOf::new(
             "next_index",

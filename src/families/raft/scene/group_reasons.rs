@@ -1,4 +1,4 @@
-//! The sentences for membership changes, leases, follower reads and broken rules.
+//! The sentences for membership changes, forced recovery, leases, follower reads and broken rules.
 
 use lamplight_protocol::NodeId;
 use lamplight_scene::lang::{plural, time};
@@ -14,6 +14,11 @@ pub(super) fn weight(why: &Reason) -> u8 {
         R::Base(why) => reasons::weight(why),
         // These follow from a commit in the same step, and say more than it does.
         R::RemovedLeaderStepsDown { .. } => 12,
+        R::ForcedNewCluster { .. }
+        | R::ChangedBeforeOwnCommit { .. }
+        | R::OtherCluster { is_accepted: true, .. } => 12,
+        R::ChangeAwaitsOwnCommit { .. } | R::TimerResetAgainstRule { .. } | R::JoinedCluster { .. } => 10,
+        R::NothingToRecover | R::OtherCluster { .. } => 8,
         R::ConfigurationCommitted { .. } => 10,
         R::ConfigurationAppended { .. } => 11,
         R::CommittedWithoutMajority { .. } | R::JointElected { .. } | R::JointCommitted { .. } => 9,
@@ -190,6 +195,51 @@ pub(super) fn text(why: &Reason, node: NodeId, lang: Lang) -> String {
             lang,
             "{node} switches directly to the new voters at index {index}: joint consensus is disabled.",
             "{node} 在索引 {index} 直接切换到新的投票成员：联合共识已关闭。"
+        ),
+        R::ConfigurationAppended { index, step: ChangeStep::Single } => say!(
+            lang,
+            "{node} appends a configuration at index {index} that differs by one voter. Every old majority overlaps every new one, so it needs no joint configuration.",
+            "{node} 在索引 {index} 追加只相差一个投票成员的配置。新旧配置的任意两个多数派都有交集，因此不需要联合配置。"
+        ),
+        R::ChangeAwaitsOwnCommit { term } => say!(
+            lang,
+            "{node} holds the membership change back until it commits an entry of term {term}. Until then, an earlier leader's uncommitted change could still win.",
+            "{node} 暂缓成员变更，直到提交一个任期 {term} 的条目。在此之前，先前领导者未提交的变更仍可能胜出。"
+        ),
+        R::ChangedBeforeOwnCommit { index, term } => say!(
+            lang,
+            "{node} appends a configuration at index {index} although it has committed nothing in term {term}: that check is disabled.",
+            "{node} 在任期 {term} 还没有提交任何条目，却在索引 {index} 追加配置：该项检查已关闭。"
+        ),
+        R::TimerResetAgainstRule { from } => say!(
+            lang,
+            "{node} resets its election timer on {from}'s request, although it neither follows {from} nor votes for it: that rule is disabled.",
+            "{node} 既不跟随 {from}，也没有投票给它，却因它的请求重置了选举定时器：该规则已关闭。"
+        ),
+        R::ForcedNewCluster { index } => say!(
+            lang,
+            "{node} forms a new cluster from its own log, and makes itself the only voter at index {index}. Any committed entry that it lacks is lost to that cluster.",
+            "{node} 用自己的日志组建新集群，并在索引 {index} 把自己设为唯一的投票成员。它缺少的已提交条目都不会出现在新集群中。"
+        ),
+        R::NothingToRecover => say!(
+            lang,
+            "{node} refuses the forced recovery: it is quarantined, so it has no log that it can trust.",
+            "{node} 拒绝强制恢复：它已被隔离停用，没有可信的日志。"
+        ),
+        R::JoinedCluster { leader } => say!(
+            lang,
+            "{node} has no state of its own, so it joins the cluster that {leader} leads.",
+            "{node} 没有任何状态，因此加入 {leader} 领导的集群。"
+        ),
+        R::OtherCluster { from, is_accepted: false } => say!(
+            lang,
+            "{node} ignores {from}'s message, because the two belong to different clusters since a forced recovery.",
+            "{node} 忽略 {from} 的消息：强制恢复之后，两者属于不同的集群。"
+        ),
+        R::OtherCluster { from, is_accepted: true } => say!(
+            lang,
+            "{node} handles {from}'s message although it comes from another cluster: that check is disabled.",
+            "{from} 的消息来自另一个集群，{node} 却照常处理：该项检查已关闭。"
         ),
         R::ConfigurationAdopted { index, joint } => {
             let kind = if joint {

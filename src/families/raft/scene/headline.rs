@@ -80,6 +80,13 @@ pub enum ServerHeadline {
         /// The candidate or pre-candidate.
         candidate: NodeId,
     },
+    /// After a forced recovery, two clusters each have a leader.
+    TwoClusters {
+        /// The leader of the older one.
+        old: NodeId,
+        /// The leader of the newer one.
+        new: NodeId,
+    },
 }
 
 impl From<Headline> for ServerHeadline {
@@ -90,6 +97,13 @@ impl From<Headline> for ServerHeadline {
 
 /// How things stand in this cluster.
 pub(super) fn of(cluster: &Cluster<Server>) -> ServerHeadline {
+    let leaders = || cluster.nodes().iter().flatten().filter(|node| node.is_leader());
+    let rank = |node: &&Server| (node.cluster(), node.term());
+    if let Some(new) = leaders().max_by_key(rank)
+        && let Some(old) = leaders().filter(|node| node.cluster() != new.cluster()).max_by_key(rank)
+    {
+        return ServerHeadline::TwoClusters { old: old.id(), new: new.id() };
+    }
     let headline = simple(cluster, &cluster.setup().options);
     during_change(cluster, &headline).unwrap_or(ServerHeadline::Simple(headline))
 }
@@ -184,6 +198,11 @@ pub(super) fn text(headline: &ServerHeadline, lang: Lang) -> String {
                 "联合共识：{leader} 需要 {old}以及 {new}。"
             )
         }
+        ServerHeadline::TwoClusters { old, new } => say!(
+            lang,
+            "{old} leads the old cluster, and {new} leads the recovered one.",
+            "{old} 领导旧集群，{new} 领导恢复出的新集群。"
+        ),
         ServerHeadline::StandsAsNonVoter { candidate } => say!(
             lang,
             "No leader. {candidate} is seeking election, but its own vote does not count.",

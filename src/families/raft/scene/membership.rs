@@ -7,7 +7,8 @@ use lamplight_scene::names::Names;
 use lamplight_scene::{Lang, say, word};
 use lamplight_sim::Address;
 
-use crate::group::{Configuration, Group, LogPayload, Operation, Tally};
+use super::recovery;
+use crate::group::{Configuration, Group, LogPayload, Operation, Server, Tally};
 
 const OLD: Tone = Tone::Contender;
 const NEW: Tone = Tone::Good;
@@ -135,6 +136,7 @@ pub(super) fn operation_text(operation: &Operation) -> String {
     match operation {
         Operation::TransferLeadership { to } => format!("transfer {to}"),
         Operation::Readmit => "readmit".to_owned(),
+        Operation::ForceNewCluster => "force-new-cluster".to_owned(),
         Operation::AddLearner { node } => format!("learner {node}"),
         Operation::AddVoter { node } => format!("add {node}"),
         Operation::RemoveServer { node } => format!("remove {node}"),
@@ -152,6 +154,7 @@ pub(crate) fn parse_operation(text: &str) -> Option<Operation> {
     let nodes: Vec<NodeId> = words.map(node).collect::<Option<_>>()?;
     Some(match (verb, nodes.as_slice()) {
         ("readmit", []) => Operation::Readmit,
+        ("force-new-cluster", []) => Operation::ForceNewCluster,
         ("transfer", &[to]) => Operation::TransferLeadership { to },
         ("learner", &[node]) => Operation::AddLearner { node },
         ("add" | "promote", &[node]) => Operation::AddVoter { node },
@@ -161,12 +164,8 @@ pub(crate) fn parse_operation(text: &str) -> Option<Operation> {
     })
 }
 
-/// What the leader of the highest term can do with a node, or the node's own readmission.
-pub(super) fn operations_on<P: LogPayload<Store>>(
-    nodes: &[Option<Group<Store, P>>],
-    node: NodeId,
-    lang: Lang,
-) -> Vec<(NodeId, Prompt)> {
+/// What the latest leader can do with a node, or the node's own readmission or forced recovery.
+pub(super) fn operations_on(nodes: &[Option<Server>], node: NodeId, lang: Lang) -> Vec<(NodeId, Prompt)> {
     let mut offers = Vec::new();
     let mut offer = |receiver: NodeId, label: &str, operation: Operation| {
         offers.push((receiver, Prompt { label: label.to_owned(), example: operation_text(&operation) }));
@@ -175,7 +174,11 @@ pub(super) fn operations_on<P: LogPayload<Store>>(
     if up().any(|server| server.id() == node && server.is_out()) {
         offer(node, word!(lang, "Allow readmission", "允许重新接纳"), Operation::Readmit);
     }
-    if let Some(leader) = up().filter(|server| server.is_leader()).max_by_key(|server| server.term()) {
+    if recovery::has_lost_quorum(nodes, node) {
+        offer(node, word!(lang, "Force a new cluster", "强制组建新集群"), Operation::ForceNewCluster);
+    }
+    let leaders = up().filter(|server| server.is_leader());
+    if let Some(leader) = leaders.max_by_key(|server| (server.cluster(), server.term())) {
         let Configuration { voters, learners, .. } = *leader.configuration();
         let mut offer = |label, operation| offer(leader.id(), label, operation);
         if learners.contains(node) {
@@ -233,6 +236,9 @@ pub(crate) fn prompts<P: LogPayload<Store>>(node: &Group<Store, P>, nodes: u16, 
         for node in removable.union(configuration.learners).iter() {
             offer(say!(lang, "remove {node}", "移除 {node}"), Operation::RemoveServer { node });
         }
+    }
+    if !node.is_out() && !node.is_blank() {
+        offer(say!(lang, "force a new cluster", "强制组建新集群"), Operation::ForceNewCluster);
     }
     prompts
 }

@@ -6,6 +6,7 @@ use lamplight_scene::model::Field;
 use lamplight_scene::{say, word};
 
 use super::payload_text;
+use super::recovery::cluster_text;
 use crate::group::message::AppendResult;
 use crate::group::{LogPayload, MESSAGE_KINDS, MessageOf};
 
@@ -19,7 +20,7 @@ pub(crate) fn text<P: LogPayload<Store>>(message: &MessageOf<P>, lang: Lang) -> 
         true => word!(lang, "yes", "同意"),
         false => word!(lang, "no", "拒绝"),
     };
-    match message {
+    match message.content() {
         MessageOf::PreVoteResponse { vote_granted, .. }
         | MessageOf::RequestVoteResponse { vote_granted, .. } => {
             let answer = granted(*vote_granted);
@@ -145,6 +146,10 @@ pub(crate) fn fields<P: LogPayload<Store>>(message: &MessageOf<P>, lang: Lang) -
             put(word!(lang, "counts in quorum", "计入法定人数"), yes_no(*counts));
         }
         MessageOf::TimeoutNow { .. } => {}
+        MessageOf::InCluster { cluster, message } => {
+            put(word!(lang, "cluster", "集群"), cluster_text(*cluster, &lang));
+            fields.extend(self::fields(message, lang).into_iter().skip(1));
+        }
         MessageOf::ReadIndex { read, .. } => put(word!(lang, "read ID", "读请求编号"), read.to_string()),
         MessageOf::ReadIndexResponse { read, read_index, .. } => {
             put(word!(lang, "read ID", "读请求编号"), read.to_string());

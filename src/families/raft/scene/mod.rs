@@ -13,6 +13,7 @@ mod option_labels;
 mod picture;
 mod properties;
 mod reasons;
+mod recovery;
 mod rule_groups;
 mod story;
 mod tables;
@@ -108,6 +109,7 @@ impl Portray for Server {
     const FACTS: &'static [FactOf<Self>] = Self::NODE_FACTS;
     const FACTS_IN_CLUSTER: &'static [FactInCluster<Self>] =
         &[facts::LIVE_LEADER, Self::NEXT_INDEX, Self::MATCH_INDEX];
+    const CLUSTER_FACTS: &'static [lamplight_scene::facts::ClusterFactOf<Self>] = recovery::CLUSTER_FACTS;
     const VERBS: &'static [Verb] = facts::VERBS;
     const CHECKER: Option<RunChecker<Self>> = Some(findings);
     const STORY: Hints<Self> = Hints { topics: story::topics, harm: story::harm };
@@ -143,6 +145,7 @@ impl Portray for Server {
     fn setup_form(lang: Lang) -> SetupForm {
         let omitted = vec![
             ("follower_reads", SettingValue::Switch(false)),
+            ("single_server_changes", SettingValue::Switch(false)),
             (
                 "clock_drift_ppm_max",
                 SettingValue::Figure(crate::group::Options::default().clock_drift_ppm_max.into()),
@@ -239,6 +242,10 @@ impl Portray for Server {
 
     fn headline_text(headline: &ServerHeadline, lang: Lang) -> String {
         headline::text(headline, lang)
+    }
+
+    fn hazard(cluster: &Cluster<Self>, lang: Lang) -> Option<String> {
+        recovery::hazard(cluster.monitor(), lang)
     }
 
     fn timer_rank(timer: Timer) -> Option<u8> {
@@ -381,6 +388,7 @@ impl Portray for Server {
             why,
             Reason::ChangeRefused { .. }
                 | Reason::UnsupportedEntry
+                | Reason::NothingToRecover
                 | Reason::Base(
                     BaseReason::TransferNeedsLeader { .. }
                         | BaseReason::TransferImpossible { .. }
@@ -393,8 +401,8 @@ impl Portray for Server {
     fn parse_operation(text: &str, lang: Lang) -> Result<Operation, String> {
         let help = word!(
             lang,
-            "Enter “transfer n2”, “readmit”, “add n4”, “learner n4”, “remove n3” or “voters n1 n4 n5”.",
-            "请输入“transfer n2”“readmit”“add n4”“learner n4”“remove n3”或“voters n1 n4 n5”。"
+            "Enter “transfer n2”, “readmit”, “add n4”, “learner n4”, “remove n3”, “voters n1 n4 n5” or “force-new-cluster”.",
+            "请输入“transfer n2”“readmit”“add n4”“learner n4”“remove n3”“voters n1 n4 n5”或“force-new-cluster”。"
         );
         membership::parse_operation(text).ok_or_else(|| help.to_owned())
     }
@@ -507,6 +515,14 @@ pub(crate) fn fields<P: LogPayload<Store>>(
             )),
     ];
     fields.extend(membership::fields(node, options.voters.is_some(), names));
+    if node.cluster().survivor().is_some() {
+        let cluster = recovery::cluster_text(node.cluster(), names);
+        fields.push(Field::new("recoveries", word!(lang, "cluster", "集群"), cluster).hint(word!(
+            lang,
+            "it ignores messages from every other cluster",
+            "它忽略来自其他集群的所有消息"
+        )));
+    }
     if let Membership::Out(out) = node.membership() {
         fields.push(Field::new("kept_out", word!(lang, "quarantined", "已停用"), loss_text(out.loss, lang)));
     }
@@ -555,6 +571,9 @@ pub(crate) fn record_text<P: LogPayload<Store>>(record: &RecordOf<Store, P>, lan
     match record {
         RecordOf::Configuration { configuration, .. } => membership::configuration_text(configuration, &lang),
         RecordOf::Formatted { node } => say!(lang, "{node}'s disk", "{node} 的磁盘"),
+        RecordOf::Cluster(cluster) => {
+            say!(lang, "cluster: {}", "集群：{}", recovery::cluster_text(*cluster, &lang))
+        }
         RecordOf::KeptOut => word!(lang, "quarantined", "已停用").to_owned(),
         RecordOf::HardState { term, voted_for } => match voted_for {
             Some(node) => say!(lang, "term {term}, vote {node}", "任期 {term}，票 {node}"),

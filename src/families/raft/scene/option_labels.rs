@@ -11,6 +11,7 @@ pub(super) fn label(field: &str, lang: Lang) -> Option<&'static str> {
         "check_quorum" => word!(lang, "CheckQuorum (leader steps down)", "CheckQuorum（失联的领导者退位）"),
         "reads" => word!(lang, "Read policy", "读取策略"),
         "follower_reads" => word!(lang, "Followers serve reads", "跟随者响应读请求"),
+        "single_server_changes" => word!(lang, "Single-server membership changes", "单节点成员变更"),
         "clock_drift_ppm_max" => word!(lang, "Max clock drift for leases, ppm", "租约容许的时钟漂移（ppm）"),
         "entries_per_message_max" => word!(lang, "Max entries per message", "每条消息的条目上限"),
         "messages_in_flight_max" => {

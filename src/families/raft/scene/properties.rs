@@ -72,8 +72,8 @@ pub(super) fn list(options: &Options, lang: Lang) -> Vec<Property> {
             word!(lang, "Linearizability", "线性一致性"),
             word!(
                 lang,
-                "Every operation appears to take effect at one moment between its request and its response.",
-                "每个操作都像是在其请求与响应之间的某一时刻生效。"
+                "Every operation appears to take effect at one moment between its request and its response. After a forced recovery, this holds only within each cluster.",
+                "每个操作都像是在其请求与响应之间的某一时刻生效。强制恢复之后，这只在各个集群内部成立。"
             ),
         )
         .unless(uses_leases, drift),
@@ -212,6 +212,15 @@ pub(super) fn rule_text(name: &str, lang: Lang) -> Option<&'static str> {
         }
         "read_after_lease_expiry" => chinese("租约到期后，领导者仍在本地响应读请求（违反博士论文 §6.4.1）。"),
         "read_before_read_index" => chinese("跟随者尚未应用到读索引就响应读请求（违反博士论文 §6.4）。"),
+        "change_before_own_commit" => chinese(
+            "使用单节点变更时，新领导者还没有提交本任期的条目就开始变更（Ongaro 于 2015 年在 raft-dev 上报告的博士论文 §4.1 的缺陷）。",
+        ),
+        "reset_timer_on_every_request" => {
+            chinese("节点收到任何请求都重置选举定时器，包括它拒绝的请求（违反 Raft 图 2）。")
+        }
+        "ignore_cluster_id" => {
+            chinese("强制恢复之后，节点仍接受另一个集群的消息（违反 etcd 的集群 ID 检查）。")
+        }
         _ => None,
     }
 }

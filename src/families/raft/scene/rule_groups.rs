@@ -8,7 +8,7 @@ pub(super) fn all(lang: Lang) -> Vec<OptionGroup> {
         OptionGroup::new(
             word!(lang, "Leader election", "领导者选举"),
             "vote_twice skip_log_check_on_vote win_without_majority vote_in_old_term loser_forgets_vote \
-             ignore_higher_term lead_without_quorum transfer_without_election",
+             ignore_higher_term lead_without_quorum transfer_without_election reset_timer_on_every_request",
         ),
         OptionGroup::new(
             word!(lang, "Log replication", "日志复制"),
@@ -36,12 +36,13 @@ pub(super) fn all(lang: Lang) -> Vec<OptionGroup> {
         ),
         OptionGroup::new(
             word!(lang, "Membership changes", "成员变更"),
-            "skip_joint_consensus ignore_old_majority count_learners keep_deleted_configuration heed_removed_server",
+            "skip_joint_consensus ignore_old_majority count_learners keep_deleted_configuration \
+             heed_removed_server change_before_own_commit",
         ),
         OptionGroup::new(
             word!(lang, "Lost disks", "磁盘丢失"),
             "trust_lost_disk vote_while_out count_kept_out return_without_entry ignore_incarnation \
-             return_before_sync return_without_vote",
+             return_before_sync return_without_vote ignore_cluster_id",
         ),
     ]
 }

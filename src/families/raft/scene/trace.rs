@@ -65,5 +65,8 @@ pub(crate) fn state<P: LogPayload<Store>>(node: &Group<Store, P>, before: Option
         state.insert("configuration".to_owned(), json!(node.configuration()));
         state.insert("configuration_index".to_owned(), json!(node.configuration_index()));
     }
+    if let Some(state) = state.as_object_mut().filter(|_| node.cluster().survivor().is_some()) {
+        state.insert("cluster".to_owned(), json!(node.cluster()));
+    }
     state
 }

@@ -65,6 +65,11 @@ impl Reading<Server> for RaftHeard {
         let leaders = || running(cluster).filter(|(_, node)| leads(node) && !node.is_out());
         let headline = match headline {
             ServerHeadline::Simple(headline) => headline,
+            ServerHeadline::TwoClusters { old, new } => {
+                let (old, new) = (cluster.node(*old)?, cluster.node(*new)?);
+                return unless(leads(old) && leads(new), "one of them does not lead")
+                    .or(unless(old.cluster() < new.cluster(), "the second cluster is not the later one"));
+            }
             _ if !has_quorum => return Some("a majority is missing"),
             ServerHeadline::LeadsJoint { leader, old, new } => {
                 let known = cluster.node(*leader)?.configuration();

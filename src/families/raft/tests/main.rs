@@ -16,6 +16,7 @@ mod group;
 mod guarantees;
 mod headlines;
 mod membership;
+mod operations;
 mod picture;
 mod raft_oracle;
 mod raft_random;

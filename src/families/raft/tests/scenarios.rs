@@ -32,7 +32,8 @@ fn every_preset_is_valid_and_ends_with_a_leader_and_without_a_violation() {
     for preset in Server::presets().iter().filter(|preset| !preset.name.ends_with("-broken")) {
         let recording = run(preset.name, None, 4_000_000);
         let leaders = recording.head().nodes().iter().flatten().filter(|node| node.role() == Role::Leader);
-        assert_eq!((leaders.count(), recording.violations().count()), (1, 0), "{}", preset.name);
+        let clusters = if preset.name == "two-clusters" { 2 } else { 1 };
+        assert_eq!((leaders.count(), recording.violations().count()), (clusters, 0), "{}", preset.name);
     }
 }
 

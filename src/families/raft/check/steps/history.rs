@@ -39,6 +39,25 @@ impl History {
         }
     }
 
+    /// The history of the cluster that a member of this one has just been forced to form.
+    pub(super) fn recovered_by(&self, survivor: &Server) -> History {
+        let (last_index, store) = (survivor.commit_index(), survivor.store());
+        let sessions =
+            store.sessions().map(|(client, session)| (client, (session.request, session.outcome.clone())));
+        History {
+            last_index,
+            terms: self.terms.iter().filter(|(index, _)| *index <= last_index).copied().collect(),
+            configurations: self
+                .configurations
+                .iter()
+                .filter(|(index, _)| *index <= last_index)
+                .copied()
+                .collect(),
+            values: store.entries().map(|(key, value)| (key.clone(), value.clone())).collect(),
+            sessions: sessions.collect(),
+        }
+    }
+
     pub(super) fn term(&self, index: Index) -> Term {
         as_of(&self.terms, index).1
     }

@@ -32,10 +32,12 @@ impl StepChecker<Server> for LeaseExclusion {
             self.has_drift |= *drift_ppm != 0;
             self.has_excessive_drift |= drift_ppm.unsigned_abs() > options.clock_drift_ppm_max;
         }
-        if !self.uses_leases || self.has_excessive_drift || !cluster.node(step.party?.node()?)?.is_leader() {
+        let subject = cluster.node(step.party?.node()?)?;
+        if !self.uses_leases || self.has_excessive_drift || !subject.is_leader() {
             return None;
         }
-        let leaders = || cluster.nodes().iter().flatten().filter(|node| node.is_leader());
+        let members = || cluster.nodes().iter().flatten().filter(|node| node.cluster() == subject.cluster());
+        let leaders = || members().filter(|node| node.is_leader());
         let newest = leaders().max_by_key(|node| node.term())?;
         leaders().filter(|node| node.term() < newest.term() && node.is_ready()).find_map(|holder| {
             let now_us = cluster.host(holder.id())?.process_us(step.time_us);

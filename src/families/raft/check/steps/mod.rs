@@ -5,10 +5,13 @@
 //! [`Turn`] per step, which is why they are one [`NodeModel`].
 
 mod compaction;
+mod election_timer;
 mod elections;
 mod follower;
 mod follower_reads;
+mod forced_recovery;
 mod history;
+mod isolation;
 mod leader;
 mod lease_exclusion;
 mod log_copy;
@@ -22,6 +25,8 @@ mod storage;
 mod syncs;
 mod timers;
 mod turn;
+
+use std::collections::BTreeMap;
 
 use lamplight_check::evidence::Describe;
 use lamplight_check::node_step::{NodeModel, NodeStep, PerNode, Stop, Under};
@@ -44,18 +49,21 @@ use self::storage::Image;
 use self::syncs::Syncs;
 use self::turn::{State, Turn};
 use crate::check::rule_names as rule;
-use crate::group::{Record, RecordOf, Role, Server, Term};
+use crate::group::{ClusterId, Operation, Record, RecordOf, Role, Server, Term};
 
 /// A sentence that describes a broken rule, or nothing.
 type Verdict = Result<(), String>;
 
 pub(super) fn checkers(setup: &ClusterSetup<Server>) -> Vec<Box<dyn StepChecker<Server>>> {
+    let history = History::new(setup.options.initial_configuration(setup.nodes));
     let shared = Shared {
-        history: History::new(setup.options.initial_configuration(setup.nodes)),
+        histories: BTreeMap::from([(ClusterId::ORIGINAL, history)]),
         nodes: (0..setup.nodes).map(|_| Node::default()).collect(),
     };
     vec![
         PerNode::<Server, Process>::sharing(setup, shared),
+        Box::<election_timer::ElectionTimer>::default(),
+        Box::<isolation::Isolation>::default(),
         Box::<lease_exclusion::LeaseExclusion>::default(),
         Box::<read_quorum::ReadQuorum>::default(),
         Box::<stability::Stability>::default(),
@@ -63,7 +71,7 @@ pub(super) fn checkers(setup: &ClusterSetup<Server>) -> Vec<Box<dyn StepChecker<
 }
 
 struct Shared {
-    history: History,
+    histories: BTreeMap<ClusterId, History>,
     nodes: Vec<Node>,
 }
 
@@ -120,7 +128,8 @@ impl NodeModel<Server> for Process {
         }
         let mut log = LogCopy::default();
         let pending = log.pending_configurations(node, 0);
-        let state = State::of(node, &pending, &shared.history);
+        let state =
+            State::of(node, &pending, shared.histories.get(&node.cluster()).ok_or_else(unknown_cluster)?);
         log.follow(node.log(), 0, pending);
         Ok(Some(Process {
             state,
@@ -138,7 +147,13 @@ impl NodeModel<Server> for Process {
     fn step(&mut self, step: &mut NodeStep<'_, Server>, shared: &mut Shared) -> Result<(), Stop> {
         let Some(known) = shared.nodes.get_mut(step.id.index()) else { return Ok(()) };
         let (node, now_us) = (step.node, step.clock_us());
-        let applied = shared.history.extend(node, &self.log);
+        let is_forced =
+            step.input == Some(&Input::Operation(Operation::ForceNewCluster)) && !self.state.is_out;
+        if let Some(old) = shared.histories.get(&self.state.cluster).filter(|_| is_forced) {
+            shared.histories.insert(node.cluster(), old.recovered_by(node));
+        }
+        let history = shared.histories.get_mut(&node.cluster()).ok_or_else(unknown_cluster)?;
+        let applied = history.extend(node, &self.log);
         let kept = self.log.common_prefix(node.log());
         let pending = self.log.pending_configurations(node, kept);
         self.syncs.receive(step.input, now_us);
@@ -148,12 +163,30 @@ impl NodeModel<Server> for Process {
             is_stalled: self.syncs.is_stalled(now_us, step.options),
             is_rewriting: self.syncs.is_rewriting(),
             before: self.state,
-            after: State::of(node, &pending, &shared.history),
+            after: State::of(node, &pending, history),
             old_log: &self.log,
-            history: &shared.history,
+            history,
         };
         let synced = self.syncs.check(&turn);
         let mut replies = Replies::of(&turn);
+        if is_forced {
+            let verdicts = [
+                forced_recovery::check(&turn).under(rule::OPERATOR_COMMANDS),
+                self.written.check(&turn).and(synced).under(rule::STORAGE),
+                replies.check_none_left(&turn).under(rule::CLIENTS),
+                timers::check(&turn).under(rule::ELECTIONS),
+            ];
+            // Everything volatile starts anew, as after a restart.
+            known.follower_reads.restart();
+            self.state = turn.after;
+            self.elections = Elections::default();
+            self.follower = Follower::default();
+            self.responses = Responses::default();
+            self.leader = None;
+            self.log.follow(node.log(), kept, pending);
+            step.report(verdicts.into_iter().collect::<Result<(), Stop>>());
+            return Ok(());
+        }
         if turn.is_elected() {
             self.leader = Some(Leader::elected(&turn));
         }
@@ -191,6 +224,10 @@ impl NodeModel<Server> for Process {
         }
         Ok(())
     }
+}
+
+fn unknown_cluster() -> Stop {
+    Stop::Undecided("a node is in a cluster whose forced recovery was not seen")
 }
 
 /// Whether the input reports a finished sync.

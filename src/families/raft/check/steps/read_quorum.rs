@@ -17,7 +17,7 @@ use super::quorum::reached;
 use super::turn::Message;
 use crate::check::rule_names as rule;
 use crate::group::server::Answer;
-use crate::group::{Configuration, MessageOf, ReadPolicy, RecordOf, Server};
+use crate::group::{ClusterId, Configuration, MessageOf, ReadPolicy, RecordOf, Server};
 
 #[derive(Default)]
 pub(super) struct ReadQuorum {
@@ -31,14 +31,14 @@ pub(super) struct ReadQuorum {
     followed_us: BTreeMap<NodeId, u64>,
     /// Each leader's configuration before the step, which may replace it.
     leaders: BTreeMap<NodeId, Configuration>,
-    /// The latest time at which a leader can know that it had no successor.
-    confirmed_us: u64,
+    /// By cluster, the latest time at which a leader can know that it had no successor.
+    confirmed_us: BTreeMap<ClusterId, u64>,
     has_excessive_drift: bool,
 }
 
 fn is_acknowledgment(message: &Message) -> bool {
     matches!(
-        message,
+        message.content(),
         MessageOf::AppendEntriesResponse { counts: true, .. }
             | MessageOf::InstallSnapshotResponse { counts: true, .. }
     )
@@ -53,10 +53,12 @@ impl ReadQuorum {
             {
                 self.arrivals.insert(*client, (*request, now_us));
             }
-            Some(Input::Message { from, message }) if message.term() == step.node.term() => {
+            Some(Input::Message { from, message })
+                if (message.cluster(), message.term()) == (step.node.cluster(), step.node.term()) =>
+            {
                 if is_acknowledgment(message) {
                     self.received_us.extend(self.sent_us.get_key_value(&(*from, id)));
-                } else if matches!(message, MessageOf::AppendEntries(_)) {
+                } else if matches!(message.content(), MessageOf::AppendEntries(_)) {
                     self.followed_us.insert(id, now_us);
                 }
             }
@@ -69,7 +71,8 @@ impl ReadQuorum {
         let heard_us = |peer| self.received_us.get(&(peer, id)).copied().unwrap_or(0);
         for configuration in before.iter().chain(&after) {
             let quorum_us = reached(configuration, |peer| if peer == id { now_us } else { heard_us(peer) });
-            self.confirmed_us = self.confirmed_us.max(quorum_us);
+            let confirmed_us = self.confirmed_us.entry(step.node.cluster()).or_default();
+            *confirmed_us = quorum_us.max(*confirmed_us);
         }
     }
 }
@@ -100,10 +103,12 @@ impl StepChecker<Server> for ReadQuorum {
         let step = NodeStep::of(cluster, step)?;
         self.follow(&step, now_us);
         let id = step.id;
-        step.effects.iter().find_map(|effect| match (&effect.body, step.message()) {
+        let confirmed_us = self.confirmed_us.get(&step.node.cluster()).copied().unwrap_or(0);
+        let message = step.message().map(|(from, message)| (from, message.content()));
+        step.effects.iter().find_map(|effect| match (&effect.body, message) {
             (EffectBody::Reply { client, request, answer: Answer::Done(Outcome::Value(_)) }, _) => {
                 let (_, arrived_us) = self.arrivals.get(client).filter(|(latest, _)| latest == request)?;
-                (arrived_us.saturating_sub(self.confirmed_us) > lease_us + ROUNDING_US).then(|| {
+                (arrived_us.saturating_sub(confirmed_us) > lease_us + ROUNDING_US).then(|| {
                     rule::CONFIRMED_READS.violated(evidence!(
                         "{id} served {client} a read that neither a quorum nor a lease had confirmed",
                         "{id} 响应了 {client} 的读请求，但它既未经法定人数确认，也不在租约期内"

@@ -3,7 +3,7 @@
 use lamplight_check::evidence::{Describe, Evidence, in_order};
 use lamplight_check::{evidence, require};
 use lamplight_protocol::key_value::Outcome;
-use lamplight_protocol::{ClientId, EffectBody, NodeId, RequestId};
+use lamplight_protocol::{ClientId, NodeId, RequestId};
 
 use super::Verdict;
 use super::turn::Turn;
@@ -42,19 +42,14 @@ fn take<K: PartialEq + Copy, V>(replies: &mut Vec<(K, V)>, key: K) -> Option<V> 
 
 impl<'a> Replies<'a> {
     pub(super) fn of(turn: &Turn<'a>) -> Replies<'a> {
-        let mut replies = Replies { to_clients: Vec::new(), to_followers: Vec::new() };
-        for effect in turn.effects {
-            match &effect.body {
-                EffectBody::Reply { client, request, answer } => {
-                    replies.to_clients.push((Call { client: *client, request: *request }, answer));
-                }
-                EffectBody::Send { to, message: MessageOf::ReadIndexResponse { read, read_index, .. } } => {
-                    replies.to_followers.push((Query { follower: *to, number: *read }, *read_index));
-                }
-                _ => {}
+        let to_clients = turn.replies().map(|(client, request, answer)| (Call { client, request }, answer));
+        let to_followers = turn.sends().filter_map(|(follower, message)| match *message {
+            MessageOf::ReadIndexResponse { read, read_index, .. } => {
+                Some((Query { follower, number: read }, read_index))
             }
-        }
-        replies
+            _ => None,
+        });
+        Replies { to_clients: to_clients.collect(), to_followers: to_followers.collect() }
     }
 
     pub(super) fn is_empty(&self) -> bool {

@@ -36,7 +36,7 @@ fn is_timely(setup: &ClusterSetup<Server>) -> bool {
 fn is_established(cluster: &Cluster<Server>, leader: &Server) -> bool {
     let configuration = leader.configuration();
     let follows = |node: &Server| {
-        (node.term(), node.leader()) == (leader.term(), Some(leader.id()))
+        (node.cluster(), node.term(), node.leader()) == (leader.cluster(), leader.term(), Some(leader.id()))
             && !node.is_out()
             && node.hard_state_is_durable()
             && members(configuration).contains(node.id())

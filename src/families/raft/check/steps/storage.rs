@@ -7,11 +7,12 @@ use lamplight_protocol::{EffectBody, NodeId};
 
 use super::Verdict;
 use super::turn::{LogEnd, State, Turn};
-use crate::group::{Configuration, Index, MessageOf, Record, RecordOf, Role, Server, Term};
+use crate::group::{ClusterId, Configuration, Index, MessageOf, Record, RecordOf, Role, Server, Term};
 
 /// What a node's records say, whether or not they are durable yet.
 #[derive(Default)]
 pub(super) struct Image {
+    cluster: ClusterId,
     term: Term,
     vote: Option<NodeId>,
     snapshot: LogEnd,
@@ -25,6 +26,7 @@ impl Image {
     fn add(&mut self, record: &Record<Store>) {
         match record {
             RecordOf::Formatted { .. } | RecordOf::KeptOut => {}
+            RecordOf::Cluster(cluster) => self.cluster = *cluster,
             RecordOf::HardState { term, voted_for } => (self.term, self.vote) = (*term, *voted_for),
             RecordOf::Snapshot(snapshot) => {
                 self.snapshot =
@@ -125,6 +127,11 @@ impl Image {
             "{id}'s term and vote in term {} differ from the ones in its records",
             "{id} 在任期 {} 持有的任期和选票与它写入的记录不同",
             state.term
+        );
+        require!(
+            self.cluster == state.cluster,
+            "{id} belongs to another cluster than its records say",
+            "{id} 所属的集群与它写入的记录不同"
         );
         require!(
             self.end == state.end && !self.has_gap,

@@ -12,7 +12,9 @@ use super::Verdict;
 use super::history::History;
 use super::log_copy::LogCopy;
 use super::quorum::{members, voters};
-use crate::group::{Configuration, Index, Membership, MessageOf, Operation, ReadPolicy, Role, Server, Term};
+use crate::group::{
+    ClusterId, Configuration, Index, Membership, MessageOf, Operation, ReadPolicy, Role, Server, Term,
+};
 
 pub(super) type Message = crate::group::Message<Store>;
 
@@ -25,6 +27,7 @@ pub(super) struct LogEnd {
 
 #[derive(Clone, Copy)]
 pub(super) struct State {
+    pub(super) cluster: ClusterId,
     pub(super) term: Term,
     pub(super) vote: Option<NodeId>,
     pub(super) role: Role,
@@ -51,6 +54,7 @@ impl State {
         let (configuration_index, configuration) = newest_first.next().unwrap_or(committed);
         let (_, previous) = newest_first.next().unwrap_or(committed);
         State {
+            cluster: node.cluster(),
             term: node.term(),
             vote: node.voted_for(),
             role: node.role(),
@@ -109,8 +113,14 @@ impl<'a> Turn<'a> {
     /// The message that it must handle. A quarantined node handles only what a leader replicates.
     pub(super) fn message(&self) -> Option<(NodeId, &'a Message)> {
         let Input::Message { from, message } = self.input? else { return None };
+        let message = message.within(self.after.cluster)?;
         let replicates = matches!(message, MessageOf::AppendEntries(_) | MessageOf::InstallSnapshot(_));
         (replicates || !self.before.is_out).then_some((*from, message))
+    }
+
+    /// The messages that it sends, without the name of its cluster.
+    pub(super) fn sends(&self) -> impl Iterator<Item = (NodeId, &'a Message)> + use<'a> {
+        self.step.sends().map(|(to, message)| (to, message.content()))
     }
 
     pub(super) fn operation(&self) -> Option<&'a Operation> {

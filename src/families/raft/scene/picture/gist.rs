@@ -7,7 +7,7 @@ use crate::group::message::AppendResult;
 use crate::group::{Message, MessageOf};
 
 pub(crate) fn gist(message: &Message<Store>, lang: Lang) -> String {
-    match message {
+    match message.content() {
         MessageOf::PreVote { term, last_log_index, .. }
         | MessageOf::RequestVote { term, last_log_index, .. }
             if *last_log_index > 0 =>

@@ -93,7 +93,7 @@ pub(super) fn host(now: &Situation<'_>, id: NodeId) -> Host {
             tile.text = if shows_no_ops { tile.text.or_else("") } else { Label::default() };
         }
         // A card shows whether the entry is committed, and not whether this node has learned that.
-        let committed_term = moment.cluster.monitor().commitment(index).map(|(term, _)| term);
+        let committed_term = now.commitment(node, index).map(|(term, _)| term);
         if committed_term.is_some() && committed_term == node.log().term(index) {
             tile.fill = Fill::Filled;
         }
@@ -171,11 +171,14 @@ fn summary(now: &Situation<'_>, others: &[NodeId]) -> Lane {
 
 fn lines(now: &Situation<'_>, window: &Window) -> Vec<Pointer> {
     let lang = now.lang;
-    let Some(subject) = now.subject.filter(|_| now.moment.shows("lines")) else { return Vec::new() };
+    // A line crosses every log, so it would make a claim about another cluster's too.
+    let has_lines = now.moment.shows("lines") && now.newest_of_several_clusters().is_none();
+    let Some(subject) = now.subject.filter(|_| has_lines) else { return Vec::new() };
     let id = subject.id();
     let log = subject.log();
     // Not the leader's commitIndex: a new leader may know of fewer commits, and the line would retreat.
-    let commit = now.moment.cluster.monitor().committed_index();
+    let monitor = now.moment.cluster.monitor().of_cluster(subject.cluster());
+    let commit = monitor.map_or(0, |monitor| monitor.committed_index());
     let mut lines = Vec::new();
     let mut draw = |index: Index, tone: Tone, label: Label| {
         if window.shows(index) || (index == 0 && window.shows(1)) {
@@ -202,8 +205,8 @@ fn lines(now: &Situation<'_>, window: &Window) -> Vec<Pointer> {
 }
 
 /// Whether a follower's entry is one that the leader's log cannot have at this index.
-fn conflicts(now: &Situation<'_>, index: Index, term: Term) -> bool {
-    now.leader().is_some_and(|leader| {
+fn conflicts(now: &Situation<'_>, node: &Server, index: Index, term: Term) -> bool {
+    now.leader().filter(|leader| leader.cluster() == node.cluster()).is_some_and(|leader| {
         term < leader.term() && index >= leader.log().base_index() && leader.log().term(index) != Some(term)
     })
 }
@@ -241,14 +244,14 @@ fn tile(now: &Situation<'_>, node: &Server, index: Index, is_down: bool, has_dat
     let entry = node.log().get(index)?;
     // A disk has no commitIndex, so a crashed node's entries show what was committed up to its own term.
     let was_committed = || {
-        let commitment = now.moment.cluster.monitor().commitment(index);
+        let commitment = now.commitment(node, index);
         commitment.is_some_and(|(term, in_term)| term == entry.term && in_term <= node.term())
     };
     let is_committed = index <= node.commit_index() || (is_down && was_committed());
     let fill = if is_committed { Fill::Filled } else { Fill::Outlined };
     let term = entry.term.to_string();
     // The mark tells a conflict from a term of a similar color.
-    let is_conflict = conflicts(now, index, entry.term);
+    let is_conflict = conflicts(now, node, index, entry.term);
     let (marked, tone) = if is_conflict {
         (format!("{term}!"), now.outdated_tone())
     } else {

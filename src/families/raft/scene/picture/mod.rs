@@ -4,6 +4,7 @@ pub(super) mod data;
 mod gist;
 mod logs;
 mod peers;
+mod recovery;
 mod situation;
 mod tally;
 mod verdict;

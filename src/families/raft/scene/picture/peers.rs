@@ -65,6 +65,12 @@ fn tag(now: &Situation<'_>, node: &Server) -> Option<(Label, Tone)> {
     if node.is_out() {
         return Some((say!(lang, "lost disk: cannot vote", "磁盘丢失：不能投票").into(), Tone::Bad));
     }
+    if let Some(newest) = now.newest_of_several_clusters().filter(|_| !node.is_blank()) {
+        return Some(match node.cluster() == newest {
+            true => (say!(lang, "new cluster", "新集群").into(), Tone::Leader),
+            false => (say!(lang, "old cluster", "旧集群").into(), Tone::Contender),
+        });
+    }
     if let Some(left_us) = lease_left_us(now, node) {
         let tone = if now.is_deposed(node) { Tone::Bad } else { Tone::Leader };
         return Some(match left_us {

@@ -8,7 +8,7 @@ use lamplight_scene::{Lang, word};
 use lamplight_sim::Address;
 
 use crate::Server;
-use crate::group::{Index, Message, MessageOf, Role, Term};
+use crate::group::{ClusterId, Index, Message, MessageOf, Role, Term};
 
 /// How many of the latest committed entries a leader's log is checked for.
 const COMMITS_CHECKED: u64 = 32;
@@ -16,20 +16,46 @@ const COMMITS_CHECKED: u64 = 32;
 pub(super) struct Situation<'a> {
     pub moment: &'a Moment<'a, Server>,
     pub lang: Lang,
-    /// The leader of the latest term that has one, or else the candidate that is furthest ahead.
+    /// The leader of the latest term that has one, or else the candidate that is furthest ahead. After a forced recovery, it
+    /// is in the newest cluster that has either.
     pub subject: Option<&'a Server>,
-    /// Another leader, or else another candidate.
+    /// Another leader of the subject's cluster, or else another candidate.
     pub rival: Option<&'a Server>,
+    /// The leader of another cluster.
+    pub other_leader: Option<&'a Server>,
 }
 
 impl<'a> Situation<'a> {
     pub(super) fn of(moment: &'a Moment<'a, Server>) -> Situation<'a> {
         let active = || moment.cluster.nodes().iter().flatten().filter(|node| node.role() != Role::Follower);
-        let rank =
-            |node: &&Server| (node.is_leader(), node.term(), node.role(), std::cmp::Reverse(node.id()));
+        let rank = |node: &&Server| {
+            (node.cluster(), node.is_leader(), node.term(), node.role(), std::cmp::Reverse(node.id()))
+        };
         let subject = active().max_by_key(rank);
-        let rival = active().filter(|node| Some(node.id()) != subject.map(Server::id)).max_by_key(rank);
-        Situation { moment, lang: moment.lang, subject, rival }
+        let others = || active().filter(|node| Some(node.id()) != subject.map(Server::id));
+        let is_peer = |node: &Server| Some(node.cluster()) == subject.map(Server::cluster);
+        let rival = others().filter(|node| is_peer(node)).max_by_key(rank);
+        let other_leader = others().filter(|node| !is_peer(node) && node.is_leader()).max_by_key(rank);
+        Situation { moment, lang: moment.lang, subject, rival, other_leader }
+    }
+
+    /// The running nodes of this one's cluster.
+    pub(super) fn peers(&self, of: &Server) -> impl Iterator<Item = &'a Server> + use<'a> {
+        let cluster = of.cluster();
+        self.moment.cluster.nodes().iter().flatten().filter(move |node| node.cluster() == cluster)
+    }
+
+    /// The newest cluster, if a forced recovery has left the nodes in several.
+    pub(super) fn newest_of_several_clusters(&self) -> Option<ClusterId> {
+        self.moment.cluster.monitor().has_forks().then_some(())?;
+        let states = self.moment.node_ids().filter_map(|id| self.moment.state(id));
+        let clusters: Vec<_> = states.filter(|node| !node.is_blank()).map(Server::cluster).collect();
+        clusters.iter().max().copied().filter(|newest| clusters.iter().any(|cluster| cluster != newest))
+    }
+
+    /// The term of the entry that this node's cluster committed at an index, and the term in which it did.
+    pub(super) fn commitment(&self, node: &Server, index: Index) -> Option<(Term, Term)> {
+        self.moment.cluster.monitor().of_cluster(node.cluster())?.commitment(index)
     }
 
     pub(super) fn leader(&self) -> Option<&'a Server> {
@@ -53,12 +79,15 @@ impl<'a> Situation<'a> {
 
     /// Whether this node acts as leader although a later term has one.
     pub(super) fn is_deposed(&self, node: &Server) -> bool {
-        node.is_leader() && self.leader().is_some_and(|leader| leader.term() > node.term())
+        node.is_leader()
+            && self
+                .leader()
+                .is_some_and(|leader| leader.cluster() == node.cluster() && leader.term() > node.term())
     }
 
     /// The color of a replaced leader and its leftover entries. Raft repairs them, so they are red only if a rule is broken.
     pub(super) fn outdated_tone(&self) -> Tone {
-        if self.moment.options().break_rules.any() { Tone::Bad } else { Tone::Contender }
+        if self.moment.options().breaks_any() { Tone::Bad } else { Tone::Contender }
     }
 
     /// Whether messages between the two are lost in either direction.
@@ -77,6 +106,12 @@ impl<'a> Situation<'a> {
             Some(word!(lang, "paused", "已暂停"))
         } else if cluster.node(node).is_some_and(Server::is_out) {
             Some(word!(lang, "lost disk", "磁盘丢失"))
+        } else if cluster
+            .node(asker)
+            .zip(cluster.node(node))
+            .is_some_and(|(asker, node)| is_foreign(asker, node))
+        {
+            Some(word!(lang, "other cluster", "其他集群"))
         } else if self.is_cut(asker, node) {
             Some(word!(lang, "cut off", "不可达"))
         } else {
@@ -86,7 +121,10 @@ impl<'a> Situation<'a> {
 
     /// The senders of the matching messages in flight to this node.
     pub(super) fn senders(&self, receiver: NodeId, matches: impl Fn(&Message<Store>) -> bool) -> NodeSet {
-        let messages = self.moment.in_flight().filter(|(_, to, message)| *to == receiver && matches(message));
+        let cluster = self.moment.state(receiver).map(Server::cluster).unwrap_or_default();
+        let in_flight = self.moment.in_flight();
+        let messages = in_flight
+            .filter(|(_, to, message)| *to == receiver && message.within(cluster).is_some_and(&matches));
         messages.map(|(from, ..)| from).collect()
     }
 
@@ -102,7 +140,8 @@ impl<'a> Situation<'a> {
 
     /// An entry that was committed in an earlier term and is not in the leader's log, against Leader Completeness.
     pub(super) fn lost_entry(&self) -> Option<(Index, Term)> {
-        let (leader, monitor) = (self.leader()?, self.moment.cluster.monitor());
+        let leader = self.leader()?;
+        let monitor = self.moment.cluster.monitor().of_cluster(leader.cluster())?;
         let last = monitor.committed_index();
         let first = last.saturating_sub(COMMITS_CHECKED).max(leader.log().base_index()) + 1;
         (first..=last).find_map(|index| {
@@ -110,6 +149,11 @@ impl<'a> Situation<'a> {
             (in_term < leader.term() && leader.log().term(index) != Some(term)).then_some((index, term))
         })
     }
+}
+
+/// Whether `node` ignores `asker`, because it has the state of another cluster.
+pub(super) fn is_foreign(asker: &Server, node: &Server) -> bool {
+    node.cluster() != asker.cluster() && !node.is_blank()
 }
 
 /// The members that a leader knows to have its log on disk up to this index.

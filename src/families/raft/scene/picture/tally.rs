@@ -56,7 +56,7 @@ fn of_node(now: &Situation<'_>, id: NodeId) -> Vec<Block> {
 
 /// Both majorities of a joint configuration, or else one tally for the subject and one for its rival.
 fn of_contenders(now: &Situation<'_>) -> Block {
-    let mut askers: Vec<&Server> = now.subject.into_iter().chain(now.rival).collect();
+    let mut askers: Vec<&Server> = now.subject.into_iter().chain(now.rival.or(now.other_leader)).collect();
     let joint = askers.iter().copied().find(|node| node.configuration().is_joint());
     // They keep their sides when the rival wins.
     askers.sort_by_key(|node| node.id());
@@ -113,7 +113,7 @@ fn has_just_won_pre_vote(now: &Situation<'_>, node: &Server) -> bool {
         now.moment.node_ids().filter(|other| *other != id).filter_map(|other| now.moment.state(other));
     let is_asking = || {
         now.moment.in_flight().any(|(from, _, it)| {
-            from == id && matches!(it, MessageOf::RequestVote { leadership_transfer: false, .. })
+            from == id && matches!(it.content(), MessageOf::RequestVote { leadership_transfer: false, .. })
         })
     };
     now.moment.options().pre_vote

@@ -8,14 +8,15 @@ use lamplight_scene::{say, word};
 use lamplight_sim::Address;
 use lamplight_sim::step::{Body, Event};
 
+use super::recovery;
 use super::situation::{Situation, holders, needs_snapshot};
 use crate::Server;
 use crate::group::quorum::majority;
 use crate::group::server::Answer;
-use crate::group::{Index, LogPayload, PayloadRef, Role};
+use crate::group::{AddedRule, Index, LogPayload, PayloadRef, Role};
 use crate::scene::membership::listed;
 
-type Verdict = (String, Tone);
+pub(super) type Verdict = (String, Tone);
 
 /// How many of the latest entries are searched for a command.
 const ENTRIES_SEARCHED: u64 = 12;
@@ -35,30 +36,35 @@ fn shorten(text: &str, columns: usize) -> String {
 pub(super) fn of(now: &Situation<'_>) -> (Label, Tone) {
     let labeled = |(text, tone): Verdict| (Label::from(text), tone);
     let Some(leader) = now.leader() else { return labeled(election(now)) };
-    let harm = lost_entry(now, leader).or_else(|| stale_read(now, leader)).or_else(|| no_quorum(now, leader));
+    let harm = lost_entry(now, leader)
+        .or_else(|| stale_read(now, leader))
+        .or_else(|| recovery::split_brain(now, leader))
+        .or_else(|| held_change(now, leader))
+        .or_else(|| no_quorum(now, leader));
     let (label, tone) = harm
         .map(labeled)
         .or_else(|| blocked_change(now, leader))
         .unwrap_or_else(|| labeled(progress(now, leader)));
     // With a rule broken, a healthy moment can follow a violation.
-    (label, if tone == Tone::Good && now.moment.options().break_rules.any() { Tone::Plain } else { tone })
+    (label, if tone == Tone::Good && now.moment.options().breaks_any() { Tone::Plain } else { tone })
 }
 
 fn progress(now: &Situation<'_>, leader: &Server) -> Verdict {
     rival(now, leader)
         .or_else(|| earlier_term(now, leader))
+        .or_else(|| recovery::foreign_learner(now, leader))
         .or_else(|| membership(now, leader))
         .or_else(|| lagging(now, leader))
         .or_else(|| retry(now, leader))
         .or_else(|| own_write(now, leader))
+        .or_else(|| recovery::lost_write(now, leader))
         .unwrap_or_else(|| replication(now, leader))
 }
 
 /// Joint consensus keeps a replaced leader from committing (Raft §6).
 fn blocked_change(now: &Situation<'_>, leader: &Server) -> Option<(Label, Tone)> {
     let old = now.rival.filter(|node| now.is_deposed(node) && node.configuration().is_joint())?;
-    if reaches_quorum(now, old) || leader.configuration().is_joint() || now.moment.options().break_rules.any()
-    {
+    if reaches_quorum(now, old) || leader.configuration().is_joint() || now.moment.options().breaks_any() {
         return None;
     }
     let (lang, joint, reached) = (now.lang, old.configuration(), reachable(now, old));
@@ -84,8 +90,33 @@ fn blocked_change(now: &Situation<'_>, leader: &Server) -> Option<(Label, Tone)>
     Some((Label::or(text, short), Tone::Good))
 }
 
+/// The correction of 2015 to single-server changes.
+fn held_change(now: &Situation<'_>, leader: &Server) -> Option<Verdict> {
+    let options = now.moment.options();
+    let waits = options.single_server_changes && !AddedRule::ChangeBeforeOwnCommit.is_in(options.added_rules);
+    leader.requested_configuration().filter(|_| waits && !leader.is_ready())?;
+    let (id, term) = (now.name(leader.id()), leader.term());
+    let text = say!(
+        now.lang,
+        "{id} must commit an entry of term {term} before it changes the voters.",
+        "{id} 必须先提交一个任期 {term} 的条目，才能变更投票成员。"
+    );
+    Some((text, Tone::Contender))
+}
+
 fn election(now: &Situation<'_>) -> Verdict {
     let lang = now.lang;
+    if let Some(node) = now.subject.filter(|node| !can_win(now, node))
+        && AddedRule::ResetTimerOnEveryRequest.is_in(now.moment.options().added_rules)
+    {
+        let text = say!(
+            lang,
+            "No leader. {} cannot win, but its requests reset the other election timers.",
+            "没有领导者。{} 无法当选，它的请求却会重置其他节点的选举定时器。",
+            now.name(node.id())
+        );
+        return (text, Tone::Bad);
+    }
     if let Some(node) = now.subject.filter(|node| was_removed(now, node)).map(|node| now.name(node.id())) {
         let text = say!(
             lang,
@@ -122,17 +153,28 @@ fn election(now: &Situation<'_>) -> Verdict {
 
 /// Whether the latest committed configuration is not in the node's log, and does not have it as a voter.
 fn was_removed(now: &Situation<'_>, node: &Server) -> bool {
-    let committed = now.moment.cluster.nodes().iter().flatten().map(Server::committed_configuration);
+    let committed = now.peers(node).map(Server::committed_configuration);
     committed.max_by_key(|(index, _)| *index).is_some_and(|(index, configuration)| {
         index > node.configuration_index() && !configuration.is_voter(node.id())
     })
+}
+
+/// Whether a quorum of the running voters has logs that allow them to vote for this candidate.
+fn can_win(now: &Situation<'_>, candidate: &Server) -> bool {
+    let log = candidate.log();
+    let could_grant =
+        now.peers(candidate).filter(|node| node.log().is_not_ahead_of(log.last_index(), log.last_term()));
+    candidate.configuration().is_quorum(could_grant.map(Server::id).collect())
 }
 
 /// The term of a candidate whose log is older than those of so many running voters that it cannot win.
 fn hopeless_term(now: &Situation<'_>, candidate: &Server) -> Option<u64> {
     let (log, cluster) = (candidate.log(), now.moment.cluster);
     let could_grant = now.moment.node_ids().filter(|id| {
-        cluster.node(*id).is_none_or(|node| node.log().is_not_ahead_of(log.last_index(), log.last_term()))
+        cluster.node(*id).is_none_or(|node| {
+            node.cluster() != candidate.cluster()
+                || node.log().is_not_ahead_of(log.last_index(), log.last_term())
+        })
     });
     let cannot_win = !candidate.configuration().is_quorum(could_grant.collect())
         && !now.moment.options().break_rules.skip_log_check_on_vote;
@@ -199,7 +241,7 @@ fn reachable(now: &Situation<'_>, node: &Server) -> NodeSet {
     now.moment.node_ids().filter(|id| *id == node.id() || now.obstacle(node.id(), *id).is_none()).collect()
 }
 
-fn reaches_quorum(now: &Situation<'_>, node: &Server) -> bool {
+pub(super) fn reaches_quorum(now: &Situation<'_>, node: &Server) -> bool {
     node.configuration().is_quorum(reachable(now, node))
 }
 
@@ -315,7 +357,7 @@ fn membership(now: &Situation<'_>, leader: &Server) -> Option<Verdict> {
 }
 
 fn lagging(now: &Situation<'_>, leader: &Server) -> Option<Verdict> {
-    let (lang, mut running) = (now.lang, now.moment.cluster.nodes().iter().flatten());
+    let (lang, mut running) = (now.lang, now.peers(leader));
     let is_far_behind = |node: &Server| {
         node.log().last_index() + FAR_BEHIND_ENTRIES < leader.commit_index()
             && leader.configuration().members().contains(node.id())
@@ -387,8 +429,11 @@ fn own_write(now: &Situation<'_>, leader: &Server) -> Option<Verdict> {
     {
         return None;
     }
-    let has_it =
-        |id: &NodeId| now.moment.state(*id).is_some_and(|node| node.log().term(last) == Some(entry.term));
+    let has_it = |id: &NodeId| {
+        now.moment.state(*id).is_some_and(|node| {
+            node.cluster() == leader.cluster() && node.log().term(last) == Some(entry.term)
+        })
+    };
     let (copies, nodes) = (now.moment.node_ids().filter(has_it).count(), now.moment.node_ids().count());
     let id = now.name(leader.id());
     Some(match leader.commit_index() >= last {

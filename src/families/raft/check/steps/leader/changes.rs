@@ -1,5 +1,5 @@
 //! A leader accepts one membership change at a time, and appends each of its entries exactly when it is due: learners, then
-//! C_old,new once they have caught up, then C_new (Raft §6, thesis §4.2.1).
+//! C_old,new once they have caught up, then C_new (Raft §6, thesis §4.2.1). A single-server change skips C_old,new.
 
 use lamplight_check::evidence::quote;
 use lamplight_check::require;
@@ -47,7 +47,9 @@ fn target_of(turn: &Turn) -> Option<Configuration> {
             (voters.without(named(&[*node])?), learners.without(named(&[*node])?))
         }
         Operation::ChangeVoters { voters } => (named(voters)?, learners),
-        Operation::TransferLeadership { .. } | Operation::Readmit => return None,
+        Operation::TransferLeadership { .. } | Operation::Readmit | Operation::ForceNewCluster => {
+            return None;
+        }
     };
     (!voters.is_empty()).then_some(Configuration {
         voters,
@@ -147,6 +149,10 @@ impl Changes {
             return Ok(None);
         }
         self.request = None;
+        let changed = newcomers.union(current.voters.without(target.voters));
+        if turn.options.single_server_changes && changed.len() == 1 {
+            return Ok(Some(target));
+        }
         Ok(Some(Configuration { old_voters: current.voters, ..target }))
     }
 }

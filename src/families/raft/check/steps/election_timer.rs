@@ -1,0 +1,53 @@
+//! A request that a node rejects does not postpone its election (Raft Figure 2).
+//!
+//! Otherwise a node that cannot win keeps the others from starting an election for as long as it asks. A request that raises
+//! the term is left to the model, because etcd also resets its timer then.
+
+use std::collections::BTreeMap;
+
+use lamplight_check::evidence;
+use lamplight_check::node_step::NodeStep;
+use lamplight_check::rule::CheckedRule;
+use lamplight_check::step_checker::StepChecker;
+use lamplight_protocol::NodeId;
+use lamplight_sim::{Cluster, Step};
+
+use super::turn::Message;
+use crate::check::rule_names as rule;
+use crate::group::message::AppendResult;
+use crate::group::{MessageOf, Server, Term, Timer};
+
+#[derive(Default)]
+pub(super) struct ElectionTimer {
+    terms: BTreeMap<NodeId, Term>,
+}
+
+fn is_rejection(message: &Message) -> bool {
+    matches!(
+        message.content(),
+        MessageOf::PreVoteResponse { vote_granted: false, .. }
+            | MessageOf::RequestVoteResponse { vote_granted: false, .. }
+            | MessageOf::AppendEntriesResponse { result: AppendResult::OldTerm, .. }
+    )
+}
+
+impl StepChecker<Server> for ElectionTimer {
+    fn rule(&self) -> CheckedRule {
+        rule::ELECTION_TIMER
+    }
+
+    fn step(&mut self, cluster: &Cluster<Server>, step: &Step<'_, Server>) -> Option<String> {
+        let step = NodeStep::of(cluster, step)?;
+        let (id, term) = (step.id, step.node.term());
+        let keeps_term = self.terms.insert(id, term) == Some(term);
+        let (from, _) = step.message()?;
+        (keeps_term && step.restarts(Timer::Election) && step.receivers(is_rejection).contains(from)).then(
+            || {
+                evidence!(
+                    "{id} rejected {from}'s request, but reset its election timer",
+                    "{id} 拒绝了 {from} 的请求，却重置了选举定时器"
+                )
+            },
+        )
+    }
+}
