@@ -4,33 +4,35 @@
 //! they are about. That is checked from what clients were told, besides the invariants AC1 to AC5.
 
 mod commands;
+mod heuristics;
 mod locks;
 mod models;
 mod paxos_commit;
 mod records;
 mod rule_names;
 mod rules;
+mod two_phase;
 
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
 use self::commands::{Generator, specified_operations};
+pub use self::heuristics::ServerRecords;
 pub use self::records::Records;
 use crate::describe;
+use crate::protocol::member::Member;
 use crate::protocol::node::Node;
 use crate::protocol::three_phase::ThreePhase;
 use crate::protocol::transaction::VALUE_MAX;
-use crate::protocol::two_phase::TwoPhase;
 use crate::protocol::{
-    AbortCause, Answer, Balance, COORDINATOR, Command, DeadlockHandling, Duty, Key, LockTable, Message,
-    NoVote, Operation, OperatorRequest, Phase, Place, Presumption, Reading, Refusal, ResourceOptions,
-    ThreePhaseCommit, ThreePhaseOptions, TransactionId, TwoPhaseCommit, TwoPhaseOptions, Variant,
+    AbortCause, Answer, Balance, Command, CommitMonitor, DeadlockHandling, Duty, Key, LockTable, Message,
+    NoVote, Operation, OperatorRequest, Phase, Place, Reading, Refusal, ResourceOptions, ThreePhaseCommit,
+    ThreePhaseOptions, TransactionId, Variant,
 };
 use lamplight_check::annotations::Annotations;
 use lamplight_check::audit::Audit;
 use lamplight_check::draw::one_of;
 use lamplight_check::evidence::{Describe, Notation};
-use lamplight_check::expectations::round_trip_us;
 use lamplight_check::faults::{AIMED_PPM, LateMessages};
 use lamplight_check::history::{Operation as Asked, OperationOf};
 use lamplight_check::linearizability::{self, Model, Verdict};
@@ -232,6 +234,10 @@ fn judge(nodes: u16, resources: &ResourceOptions, history: &[Asked<Command, Answ
                     ),
                     None => evidence!("no response", "没有响应"),
                 };
+                let client = match *client {
+                    heuristics::OPERATOR => evidence!("a heuristic decision", "启发式决定"),
+                    client => client.to_string(),
+                };
                 text.push_str(&evidence!(
                     "\n  {client}, step {asked}: {command}: {response}",
                     "\n  {client}，第 {asked} 步：{command}：{response}"
@@ -304,11 +310,11 @@ fn patience_us(resources: &ResourceOptions, protocol_us: u64) -> u64 {
 
 /// AC5: everyone decides once all is repaired. A disk that is lost cannot be repaired, and whoever has to ask the
 /// node that it belongs to may wait for ever.
-fn unsettled<V: Variant>(cluster: &Cluster<Node<V>>) -> Option<String> {
+fn unsettled<P: Member>(cluster: &Cluster<P>) -> Option<String> {
     if let Some(node) = (0..).map(NodeId).zip(cluster.nodes()).find(|(_, node)| node.is_none()) {
         return Some(evidence!("{} is down", "{} 已宕机", node.0));
     }
-    let undecided = cluster.monitor().undecided(cluster.nodes());
+    let undecided = CommitMonitor::undecided_among(cluster.nodes());
     let undecided = undecided.iter().find(|entry| !entry.with_a_disk_lost);
     if let Some(entry) = undecided {
         return Some(evidence!(
@@ -332,7 +338,7 @@ fn leaked_lock(site: NodeId, locks: &LockTable) -> Option<String> {
 
 /// A transaction that an operational node has not decided. A node that has crashed since it voted is not operational for
 /// that transaction: it may have to wait for the others, even in three-phase commit.
-fn unfinished<V: Variant>(cluster: &Cluster<Node<V>>) -> Option<String> {
+fn unfinished<P: Member>(cluster: &Cluster<P>) -> Option<String> {
     cluster.nodes().iter().flatten().find_map(|node| {
         let transaction = match (node.coordinator(), node.site()) {
             (Some(coordinator), _) => {
@@ -345,121 +351,8 @@ fn unfinished<V: Variant>(cluster: &Cluster<Node<V>>) -> Option<String> {
     })
 }
 
-fn is_out<V: Variant>(node: &Node<V>) -> bool {
+fn is_out<P: Member>(node: &P) -> bool {
     matches!(node.duty(), Duty::Out(_))
-}
-
-impl Checkable for TwoPhaseCommit {
-    type Judge = Records<TwoPhase>;
-
-    fn step_checkers(setup: &ClusterSetup<Self>) -> Vec<Box<dyn StepChecker<Self>>> {
-        vec![PerNode::<Self, rules::Rules>::boxed(setup)]
-    }
-
-    fn draw_setup(nodes: u16, stream: &mut Stream) -> ClusterSetup<Self> {
-        use Presumption as P;
-        let options = TwoPhaseOptions {
-            presumption: one_of(&[P::Nothing, P::Abort, P::Commit], stream),
-            read_only_vote: stream.chance(500_000),
-            one_phase: stream.chance(500_000),
-            cooperative_termination: stream.chance(750_000),
-            vote_timeout_us: mostly(stream, 100_000, &[20_000, 40_000, 2_000_000]),
-            decision_timeout_us: mostly(stream, 120_000, &[15_000, 40_000, 500_000]),
-            resources: draw_resources(nodes, stream),
-            ..TwoPhaseOptions::default()
-        };
-        ClusterSetup { nodes, clients: 3, options, workload: workload(stream), ..ClusterSetup::default() }
-    }
-
-    /// Nothing of a site is kept anywhere else, so a disk that is lost is lost for good. That says little about all
-    /// that happens afterwards; so it happens in one run of eight only, drawn together with the workload.
-    fn fault_model(setup: &ClusterSetup<Self>) -> FaultModel {
-        let mut model = FaultModel { late: LATE, ..FaultModel::asynchronous(setup.nodes) };
-        let think_us = setup.workload.map_or(0, |workload| workload.think_us_mean);
-        if !think_us.is_multiple_of(8) {
-            (model.chaos.corrupt_tail, model.chaos.lose_disk, model.chaos.disks_lost_max) = (0, 0, 0);
-        }
-        model
-    }
-
-    /// In some runs, sites forget outcomes so soon that retries of a one-phase commit find only the session.
-    fn harden(setup: &mut ClusterSetup<Self>, _: &mut FaultModel, stream: &mut Stream) {
-        if stream.chance(150_000) {
-            let options = &mut setup.options;
-            (options.one_phase, options.resources.outcomes_kept, options.resources.checkpoint_records) =
-                (true, 1, 1);
-            options.resources.retransmit_us = 150_000;
-        }
-    }
-
-    fn holds_for_this_life(message: &Message) -> bool {
-        holds_for_this_life(message)
-    }
-
-    fn draw_command(
-        cluster: &Cluster<Self>,
-        _: ClientId,
-        _: &[OperationOf<Self>],
-        stream: &mut Stream,
-    ) -> Option<Command> {
-        Some(Generator { nodes: cluster.setup().nodes, keys: cluster.workload()?.keys, stream }.command())
-    }
-
-    fn audit(cluster: &Cluster<Self>, _: &Self::Judge, history: &[OperationOf<Self>], audit: &mut Audit) {
-        commands::count_shapes(cluster.setup().nodes, history, audit);
-    }
-
-    fn unfinished(cluster: &Cluster<Self>) -> Option<String> {
-        unfinished(cluster)
-    }
-
-    fn draw_operation(&self, _: &ClusterSetup<Self>, _: &mut Stream) -> Option<OperatorRequest> {
-        Some(OperatorRequest::Checkpoint)
-    }
-
-    fn patience_us(setup: &ClusterSetup<Self>) -> u64 {
-        let options = &setup.options;
-        patience_us(
-            &options.resources,
-            setup.client.timeout_us + options.vote_timeout_us + options.decision_timeout_us,
-        )
-    }
-
-    /// A vote takes a message there, a write and a message back. Where that is longer on average than the coordinator waits,
-    /// hardly any transaction commits, whoever asks for it.
-    fn promises_progress(setup: &ClusterSetup<Self>) -> bool {
-        setup.options.vote_timeout_us >= round_trip_us(setup)
-    }
-
-    fn serves(answer: &Answer) -> bool {
-        matches!(answer, Answer::Committed { .. })
-    }
-
-    fn models() -> Vec<lamplight_check::explore::Model<Self>> {
-        models::all()
-    }
-
-    /// Without its coordinator nothing goes on, and without too many sites hardly anything. Where the decision was
-    /// left to a site that has lost its disk, the client that waits for it waits for ever.
-    fn is_crippled(cluster: &Cluster<Self>) -> bool {
-        let out = || cluster.nodes().iter().flatten().filter(|node| is_out(node));
-        let is_left_alone = cluster.setup().options.one_phase && out().next().is_some();
-        is_left_alone
-            || out().any(|node| node.id() == COORDINATOR)
-            || out().count() * 3 >= cluster.nodes().len()
-    }
-
-    fn judge(setup: &ClusterSetup<Self>, history: &[OperationOf<Self>]) -> Judgement {
-        judge(setup.nodes, &setup.options.resources, history)
-    }
-
-    fn annotate(setup: &ClusterSetup<Self>, _: &Self::Judge, history: &[OperationOf<Self>]) -> Annotations {
-        annotate(setup.nodes, &setup.options.resources, history)
-    }
-
-    fn unsettled(cluster: &Cluster<Self>) -> Option<String> {
-        unsettled(cluster)
-    }
 }
 
 impl Checkable for ThreePhaseCommit {

@@ -4,6 +4,7 @@ use lamplight_check::rule::CheckedRule;
 
 pub(crate) const WRITE_AHEAD: CheckedRule = CheckedRule::guarantee("commit/write-ahead");
 pub(crate) const ATOMICITY: CheckedRule = CheckedRule::guarantee("commit/atomicity");
+pub(crate) const HEURISTIC_DAMAGE: CheckedRule = CheckedRule::guarantee("two-phase-commit/heuristic-damage");
 pub(crate) const NONBLOCKING: CheckedRule = CheckedRule::guarantee("three-phase-commit/nonblocking");
 pub(crate) const COORDINATOR: CheckedRule = CheckedRule::model("commit/coordinator");
 pub(crate) const PARTICIPANT: CheckedRule = CheckedRule::model("commit/participant");

@@ -133,6 +133,9 @@ pub struct Coordinator {
     pub(super) waits: WaitForGraph,
     /// Which record has to be durable before these clients may be told how their latest request ended.
     pub(super) unsaid: SortedMap<ClientId, u64>,
+    /// The wrong heuristic decisions that participants have reported.
+    #[serde(skip_serializing_if = "SortedMap::is_empty")]
+    pub(crate) damage: SortedMap<(TransactionId, NodeId), Outcome>,
 }
 
 impl Coordinator {

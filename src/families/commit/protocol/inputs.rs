@@ -33,6 +33,36 @@ impl<V: Variant> Node<V> {
         }
     }
 
+    pub(super) fn dispatch(&mut self, cx: &mut Context<'_, V>, input: Input<Self>) {
+        match (self.duty, input) {
+            (_, Input::Request { client, request, .. }) if self.id != COORDINATOR => {
+                let why = Reason::NotCoordinator { coordinator: COORDINATOR };
+                cx.effects.reply(client, request, Answer::Redirected { to: COORDINATOR }, why);
+            }
+            (Duty::TakesPart, Input::Request { client, request, command }) => {
+                self.on_request(cx, client, request, &command);
+            }
+            (_, Input::Request { client, request, .. }) => {
+                cx.effects.reply(client, request, Answer::NotReady, Reason::NotReady);
+            }
+            (Duty::Out(_), _) => {}
+            (_, Input::Synced(sync)) => {
+                let then = self.log.synced(sync);
+                self.durable(cx, then);
+            }
+            (Duty::Starting, _) => {}
+            (Duty::TakesPart, Input::Message { from, message }) => self.message(cx, from, message),
+            (Duty::TakesPart, Input::Timer(timer)) => self.timer(cx, timer),
+            (Duty::TakesPart, Input::Operation(Operation::Checkpoint)) => self.checkpoint(cx),
+        }
+    }
+
+    /// A checkpoint is a step's last effect.
+    pub(super) fn finish_step(&mut self, cx: &mut Context<'_, V>) {
+        self.resume_granted(cx);
+        self.checkpoint_if_long(cx);
+    }
+
     fn take_part(&mut self, cx: &mut Context<'_, V>) {
         self.duty = Duty::TakesPart;
         let in_doubt: Vec<TransactionId> = self.site.in_doubt().map(|(transaction, _)| transaction).collect();
@@ -195,7 +225,7 @@ impl<V: Variant> Participant for Node<V> {
         }
         let record = Record::Started { incarnation };
         let why = Reason::Starts { incarnation };
-        let cx = &mut Context { settings, options: setup.options, nodes: setup.nodes, now_us, effects };
+        let cx = &mut Context::new(setup, now_us, effects);
         if cx.breaks(Rule::TakePartBeforeStartIsDurable) {
             node.log.force(record, Then::Nothing, why, cx.effects);
             node.take_part(cx);
@@ -212,36 +242,9 @@ impl<V: Variant> Participant for Node<V> {
         surroundings: &mut Surroundings<'_>,
         effects: &mut Effects<Self>,
     ) {
-        let cx = &mut Context {
-            settings: V::settings(setup.options),
-            options: setup.options,
-            nodes: setup.nodes,
-            now_us: surroundings.now_us,
-            effects,
-        };
-        match (self.duty, input) {
-            (_, Input::Request { client, request, .. }) if self.id != COORDINATOR => {
-                let why = Reason::NotCoordinator { coordinator: COORDINATOR };
-                cx.effects.reply(client, request, Answer::Redirected { to: COORDINATOR }, why);
-            }
-            (Duty::TakesPart, Input::Request { client, request, command }) => {
-                self.on_request(cx, client, request, &command);
-            }
-            (_, Input::Request { client, request, .. }) => {
-                cx.effects.reply(client, request, Answer::NotReady, Reason::NotReady);
-            }
-            (Duty::Out(_), _) => {}
-            (_, Input::Synced(sync)) => {
-                let then = self.log.synced(sync);
-                self.durable(cx, then);
-            }
-            (Duty::Starting, _) => {}
-            (Duty::TakesPart, Input::Message { from, message }) => self.message(cx, from, message),
-            (Duty::TakesPart, Input::Timer(timer)) => self.timer(cx, timer),
-            (Duty::TakesPart, Input::Operation(Operation::Checkpoint)) => self.checkpoint(cx),
-        }
-        self.resume_granted(cx);
-        self.checkpoint_if_long(cx);
+        let cx = &mut Context::new(setup, surroundings.now_us, effects);
+        self.dispatch(cx, input);
+        self.finish_step(cx);
     }
 
     fn message_kind(message: &Self::Message) -> u8 {

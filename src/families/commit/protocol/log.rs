@@ -8,7 +8,7 @@
 
 use std::collections::VecDeque;
 
-use lamplight_protocol::{ClientId, Effects, NodeId, RequestId, SyncId};
+use lamplight_protocol::{ClientId, Effects, NodeId, Participant, RequestId, SyncId};
 use serde::Serialize;
 
 use super::message::Record;
@@ -155,12 +155,12 @@ impl Log {
 
     /// Writes a record and has it made durable; then `then`.
     #[track_caller]
-    pub(super) fn force<V: Variant>(
+    pub(super) fn force<P: Participant<Record = Record>>(
         &mut self,
         record: Record,
         then: Then,
-        why: Reason,
-        effects: &mut Effects<Node<V>>,
+        why: P::Reason,
+        effects: &mut Effects<P>,
     ) {
         self.entries.push(Entry { record: record.clone(), write: Write::Forced });
         effects.append(record, why);
@@ -169,7 +169,7 @@ impl Log {
 
     /// Has all that was written so far made durable; then `then`.
     #[track_caller]
-    pub(super) fn flush<V: Variant>(&mut self, then: Then, why: Reason, effects: &mut Effects<Node<V>>) {
+    pub(super) fn flush<P: Participant>(&mut self, then: Then, why: P::Reason, effects: &mut Effects<P>) {
         self.last_sync += 1;
         let sync = SyncId(self.last_sync);
         effects.sync(sync, why);

@@ -14,6 +14,7 @@
 //! * `voting` and `participant`: both sides of the vote and of the decision.
 //! * [`two_phase`] and [`three_phase`]: what distinguishes the two, above all what is done in doubt.
 //! * `recovery`: what a log means after a crash. [`node`] and `inputs`: all of it as a participant of a cluster.
+//! * [`server`]: two-phase commit with an operator's heuristic decisions.
 //! * [`monitor`]: the invariants AC1 to AC5, isolation and durability.
 //!
 //! [`paxos_commit`] shares the transactions, the locks and the store, and has its own node.
@@ -24,6 +25,7 @@ pub mod deadlock;
 mod inputs;
 pub mod locks;
 pub mod log;
+pub(crate) mod member;
 pub mod message;
 pub mod monitor;
 pub mod node;
@@ -33,6 +35,7 @@ pub mod paxos_commit;
 pub mod reason;
 mod recovery;
 mod requests;
+pub mod server;
 pub mod session;
 mod shared_list;
 pub mod site;

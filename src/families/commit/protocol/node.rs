@@ -7,7 +7,7 @@ use std::fmt::Debug;
 use std::hash::Hash;
 use std::marker::PhantomData;
 
-use lamplight_protocol::{Effects, Invalid, NodeId, RuleName};
+use lamplight_protocol::{Effects, Invalid, NodeId, RuleName, Setup};
 use serde::{Serialize, de::DeserializeOwned};
 
 use super::coordinator::Coordinator;
@@ -92,7 +92,17 @@ pub struct Context<'a, V: Variant> {
     pub(super) effects: &'a mut Effects<Node<V>>,
 }
 
-impl<V: Variant> Context<'_, V> {
+impl<'a, V: Variant> Context<'a, V> {
+    pub(super) fn new(setup: Setup<'a, V::Options>, now_us: u64, effects: &'a mut Effects<Node<V>>) -> Self {
+        Context {
+            settings: V::settings(setup.options),
+            options: setup.options,
+            nodes: setup.nodes,
+            now_us,
+            effects,
+        }
+    }
+
     /// Whether this rule is broken. Asked last, where keeping it makes a difference.
     pub(super) fn breaks(&mut self, rule: Rule) -> bool {
         self.effects.reached(rule);

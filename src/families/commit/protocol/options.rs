@@ -213,7 +213,6 @@ rules! {
     abort_at_recovery => AbortAtRecovery,
 }
 
-#[cfg(feature = "scene")]
 impl BreakRules {
     pub(crate) fn rule_set(&self) -> lamplight_protocol::RuleSet {
         self.broken()

@@ -16,6 +16,7 @@ use super::message::{Checkpoint, Record};
 use super::node::{Context, Duty, Node, Settings, Variant};
 use super::options::{Presumption, Rule};
 use super::reason::Reason;
+use super::server::{Heuristic, HeuristicState};
 use super::session::{Ending, Session};
 use super::site::{Branch, BranchState, Ended, Site};
 use super::store::Version;
@@ -204,7 +205,7 @@ impl Site {
             Record::Commit { transaction, origin, .. } => {
                 self.branches.remove(transaction);
                 self.locks.release(*transaction);
-                self.end(*transaction, Ended::Committed);
+                self.replay_end(record, *transaction, Outcome::Commit);
                 if let Some(origin) = origin {
                     self.sessions.remember(Session::committed(*transaction, origin));
                 }
@@ -214,13 +215,23 @@ impl Site {
                     self.store.undo(&branch.undo);
                 }
                 self.locks.release(*transaction);
-                self.end(*transaction, Ended::Aborted);
+                self.replay_end(record, *transaction, Outcome::Abort);
             }
             Record::Started { .. }
             | Record::Initiation { .. }
             | Record::End { .. }
             | Record::Refused(_)
             | Record::Checkpoint(_) => {}
+        }
+    }
+
+    fn replay_end(&mut self, record: &Record, transaction: TransactionId, outcome: Outcome) {
+        if record.heuristic().is_some() {
+            self.heuristics
+                .insert(transaction, Heuristic { guessed: outcome, state: HeuristicState::Applied });
+        } else {
+            self.heuristics.remove(&transaction);
+            self.end(transaction, outcome.into());
         }
     }
 
@@ -343,7 +354,10 @@ impl<V: Variant> Node<V> {
         let presumes_nothing = cx.settings.presumption == Presumption::Nothing;
         let stays = |entry: &&Entry| match &entry.record {
             Record::Refused(session) => presumes_nothing && is_open(session.transaction),
-            record => record.transaction().is_some_and(is_open),
+            record => match record.heuristic() {
+                Some((transaction, _)) => self.site.heuristics.contains_key(&transaction),
+                None => record.transaction().is_some_and(is_open),
+            },
         };
         let open: Vec<Entry> = self.log.entries_from(0).filter(stays).cloned().collect();
         if open.is_empty() || !cx.breaks(Rule::DropOpenTransactionsAtCheckpoint) {

@@ -10,6 +10,7 @@ use serde::Serialize;
 use super::locks::LockTable;
 use super::message::ProcessState;
 use super::options::ResourceOptions;
+use super::server::{Heuristic, HeuristicState};
 use super::session::Sessions;
 use super::store::{Store, Version};
 use super::transaction::{
@@ -203,6 +204,9 @@ pub struct Site {
     pub(super) to_tell: SortedMap<TransactionId, Arc<[NodeId]>>,
     /// Transactions that have just got a lock and can go on.
     pub(super) granted: VecDeque<TransactionId>,
+    /// The transactions that an operator decided here. They are neither open nor ended.
+    #[serde(skip_serializing_if = "SortedMap::is_empty")]
+    pub(crate) heuristics: SortedMap<TransactionId, Heuristic>,
 }
 
 impl Site {
@@ -221,6 +225,7 @@ impl Site {
             coordinator_incarnation: 0,
             to_tell: SortedMap::new(),
             granted: VecDeque::new(),
+            heuristics: SortedMap::new(),
         }
     }
 
@@ -257,6 +262,12 @@ impl Site {
     /// The transactions that this site is in doubt about, the oldest first.
     pub fn in_doubt(&self) -> impl Iterator<Item = (TransactionId, &Branch)> {
         self.branches().filter(|(_, branch)| branch.state.is_in_doubt())
+    }
+
+    /// The heuristic decisions that are known to be wrong, the oldest first.
+    pub(crate) fn damaged(&self) -> impl Iterator<Item = (TransactionId, Outcome)> {
+        let damaged = self.heuristics.iter().filter(|(_, it)| it.state == HeuristicState::Damaged);
+        damaged.map(|(transaction, it)| (*transaction, it.guessed))
     }
 
     /// Whether the site acts as backup coordinator of some transaction.

@@ -24,6 +24,7 @@ pub type Key = Arc<str>;
 /// It begins with the coordinator's incarnation, so that a coordinator that has forgotten all about a
 /// transaction can never give its name to another one.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug, Default, Serialize, Deserialize)]
+#[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 pub struct TransactionId {
     /// How often the coordinator had been started when the transaction began. In Paxos Commit, the client's number.
     pub incarnation: u32,

@@ -151,6 +151,13 @@ pub(super) fn cue(message: &Message, from: &Parties, to: &Parties, lang: Lang) -
 
 fn unqualified_cue(message: &Message, from: &Parties, to: &Parties, lang: Lang) -> Cue {
     let (s, t) = (from.s(), transaction_name(message.transaction(), lang));
+    let sender = from.first().and_then(|party| party.node());
+    if sender.and_then(|sender| message.reported_heuristic(sender)).is_some() {
+        return Cue::new(say!(lang, "{from} report{s} a wrong guess.", "{from} 报告猜错了结果。"))
+            .name(word!(lang, "heuristic damage", "启发式损坏"))
+            .face("")
+            .tone(Tone::Bad);
+    }
     match message {
         Message::Work { .. } => {
             Cue::new(say!(lang, "{from} hand{s} out the work.", "{from} 分发操作。")).face(t)

@@ -10,8 +10,8 @@ use super::broken_reasons;
 use crate::protocol::{AbortCause, COORDINATOR, NoVote, Reason as R};
 use crate::scenario::{ACCOUNT, BANK};
 
-pub(super) fn of<P: Portray<Reason = R>>(decision: &Decision<'_, P>) -> Option<Because> {
-    let (why, who, lang) = (decision.why, decision.who, decision.lang);
+pub(super) fn of<P: Portray>(why: &R, decision: &Decision<'_, P>) -> Option<Because> {
+    let (who, lang) = (decision.who, decision.lang);
     let (s, is, has) = (who.s(), who.either("is", "are"), who.either("has", "have"));
     let (bank, banks) = (BANK.one(decision.names), BANK.many(decision.names));
     if let R::DecidesOnMajority { yes, participants, .. } = *why {

@@ -19,6 +19,13 @@ pub(super) fn ended_text(outcome: Outcome, lang: Lang) -> &'static str {
     }
 }
 
+pub(super) fn guess_text(guessed: Outcome, lang: Lang) -> &'static str {
+    match guessed {
+        Outcome::Commit => word!(lang, "committed by hand", "已手动提交"),
+        Outcome::Abort => word!(lang, "rolled back by hand", "已手动回滚"),
+    }
+}
+
 pub(super) fn no_vote_text(why: NoVote, names: &dyn Names) -> String {
     let lang = names.lang();
     match why {

@@ -8,9 +8,8 @@ use lamplight_scene::{Lang, word};
 
 use super::picture::account::Account;
 use super::picture::participant;
-use super::view::View;
-use crate::protocol::{BranchState, COORDINATOR, Coordinator, Duty, Node, Outcome, Phase, Site, Vote};
-use crate::scenario::Staged;
+use super::view::{Drawn, View};
+use crate::protocol::{BranchState, COORDINATOR, Coordinator, Duty, Outcome, Phase, Site, Vote};
 
 /// The coordinator goes by its duty, too.
 pub(super) const NAMED_NODES: &[(&str, NodeId)] = &[("coordinator", COORDINATOR)];
@@ -61,17 +60,20 @@ fn first_book<'a>(node: &View<'a>) -> Option<&'a crate::protocol::Coordination> 
     node.coordinator.into_iter().flat_map(Coordinator::transactions).next().map(|(_, book)| book)
 }
 
-fn who_voted<V: Staged>(node: &Node<V>, is: fn(&Vote) -> bool) -> FactValue {
+fn who_voted<P: Drawn>(node: &P, is: fn(&Vote) -> bool) -> FactValue {
     let votes = first_book(&node.into()).map(|book| &book.votes);
     let found = votes.into_iter().flatten().filter(|(_, vote)| is(vote)).map(|(site, _)| *site);
     FactValue::Nodes(found.collect())
 }
 
 /// The list, for each of the two protocols.
-pub(super) struct FactsOf<V>(PhantomData<V>);
+pub(super) struct FactsOf<P>(PhantomData<P>);
 
-impl<V: Staged> FactsOf<V> {
-    pub(super) const FACTS: &'static [FactOf<Node<V>>] = &[
+impl<P: Drawn> FactsOf<P> {
+    /// All but the last two, which are about heuristic decisions.
+    pub(super) const BASE_FACTS: &'static [FactOf<P>] = Self::FACTS.split_at(Self::FACTS.len() - 2).0;
+
+    pub(super) const FACTS: &'static [FactOf<P>] = &[
         FactOf::new(
             "role",
             FactKind::Word(&["coordinator", "participant"]),
@@ -243,6 +245,43 @@ impl<V: Staged> FactsOf<V> {
         FactOf::new("balance", FactKind::Number, balance_meaning, |node, _| {
             balance(node.site().and_then(participant::account))
         }),
+        FactOf::new(
+            "heuristic",
+            FactKind::Word(&["committed", "aborted"]),
+            |lang| {
+                word!(
+                    lang,
+                    "the oldest heuristic decision that a participant still remembers",
+                    "参与者仍记得的最早的启发式决定"
+                )
+            },
+            |node, _| {
+                let oldest = node.site().and_then(|site| site.heuristics.values().next());
+                FactValue::word(oldest.map(|heuristic| match heuristic.guessed {
+                    Outcome::Commit => "committed",
+                    Outcome::Abort => "aborted",
+                }))
+            },
+        ),
+        FactOf::new(
+            "damaged",
+            FactKind::Names,
+            |lang| {
+                word!(
+                    lang,
+                    "transactions on which the node knows of a wrong heuristic decision",
+                    "节点已知存在错误启发式决定的事务"
+                )
+            },
+            |node, _| {
+                let own = node.site().into_iter().flat_map(Site::damaged).map(|(t, _)| t);
+                let reported =
+                    node.coordinator().into_iter().flat_map(|it| it.damage.keys()).map(|(t, _)| *t);
+                let mut names: Vec<String> = own.chain(reported).map(|t| t.to_string()).collect();
+                names.dedup();
+                FactValue::Names(names)
+            },
+        ),
     ];
 }
 

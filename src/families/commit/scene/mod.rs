@@ -10,10 +10,12 @@ mod causes;
 mod commands;
 mod facts;
 pub mod headline;
+mod heuristic;
 mod messages;
 mod option_labels;
 mod paxos_commit;
 mod picture;
+mod portray;
 mod properties;
 mod reasons;
 mod records;
@@ -24,37 +26,18 @@ mod trace;
 mod view;
 mod violations;
 
-use lamplight_check::replay::RunChecker;
-use lamplight_protocol::{NodeId, RuleSet, Watched};
 use lamplight_scene::Lang;
-use lamplight_scene::detail::Detail;
-use lamplight_scene::facts::{FactOf, Verb};
 use lamplight_scene::lang::plural;
-use lamplight_scene::model::Prompt;
-use lamplight_scene::model::{Cell, Field, Outline, Quorum, Table, Tone};
-use lamplight_scene::moment::Moment;
-use lamplight_scene::names::{Names, Naming, Role, Roles, WithArticles, sentence};
-use lamplight_scene::picture::Picture;
-use lamplight_scene::playback::traffic::TokenLabel;
-use lamplight_scene::playback::{Because, Cue, Decision, Parties};
-use lamplight_scene::portray::{Face, Layout, Portrait, Portray, ViolationOf};
-use lamplight_scene::property::Property;
-use lamplight_scene::story::Hints;
-use lamplight_scene::{Topic, meaning, say, word};
-use lamplight_sim::step::Body;
-use lamplight_sim::{Address, Cluster, ClusterSetup};
-use serde_json::Value;
+use lamplight_scene::model::{Cell, Field, Quorum, Tone};
+use lamplight_scene::names::Names;
+use lamplight_scene::portray::Portrait;
+use lamplight_scene::{meaning, say, word};
+use lamplight_sim::Address;
 
-use self::facts::FactsOf;
-use self::headline::Headline;
 pub use self::paxos_commit::PaxosCommitHeadline;
-use self::view::{View, views};
-use crate::describe::{self, branch_text};
-use crate::protocol::{
-    Answer, BranchState, COORDINATOR, Command, Coordination, Duty, Message, Node, OperatorRequest,
-    OutBecause, Outcome, Phase, Reason, Record, Timer, Vote,
-};
-use crate::scenario::Staged;
+use self::view::View;
+use crate::describe::branch_text;
+use crate::protocol::{BranchState, COORDINATOR, Coordination, Duty, OutBecause, Outcome, Phase, Vote};
 
 /// How many records of a log are drawn beside its node.
 const TAIL_CELLS: usize = 7;
@@ -119,6 +102,9 @@ fn participant(node: View<'_>, lang: Lang) -> (String, String, Tone) {
             _ => Tone::Member,
         };
         return (role.to_owned(), t.to_string(), tone);
+    }
+    if let Some((t, heuristic)) = node.site.and_then(|site| site.heuristics.iter().next()) {
+        return (causes::guess_text(heuristic.guessed, lang).to_owned(), t.to_string(), Tone::Contender);
     }
     let (role, figure) = match node.last_ended() {
         Some((t, Some(outcome))) => (causes::ended_text(outcome, lang), t.to_string()),
@@ -223,6 +209,10 @@ fn fields(node: View<'_>, names: &dyn Names) -> Vec<Field> {
             "协调者等待图中的一条边"
         )));
     }
+    for ((t, site), guessed) in node.coordinator.into_iter().flat_map(|coordinator| &coordinator.damage) {
+        let name = say!(lang, "damage to {t} at {}", "{t} 在 {} 上不一致", names.of(*site));
+        fields.push(Field::new(format!("damage {t} {site}"), name, causes::guess_text(*guessed, lang)));
+    }
     let Some(site) = node.site else {
         fields.push(log_field(node, lang));
         return fields;
@@ -243,6 +233,13 @@ fn fields(node: View<'_>, names: &dyn Names) -> Vec<Field> {
                 text,
             ));
         }
+    }
+    for (t, heuristic) in &site.heuristics {
+        fields.push(Field::new(
+            format!("state {t}"),
+            t.to_string(),
+            causes::guess_text(heuristic.guessed, lang),
+        ));
     }
     for (key, version) in site.store().iter() {
         let by = version.written_by.map_or_else(|| "–".to_owned(), |t| t.to_string());
@@ -266,318 +263,4 @@ fn log_field(node: View<'_>, lang: Lang) -> Field {
         word!(lang, "log", "日志"),
         say!(lang, "{all} record{s}, {durable} durable", "{all} 条记录，{durable} 条已持久化"),
     )
-}
-
-impl<V: Staged> Portray for Node<V> {
-    type Headline = Headline;
-
-    const FACTS: &'static [FactOf<Self>] = FactsOf::<V>::FACTS;
-    const VERBS: &'static [Verb] = facts::VERBS;
-    const CHECKER: Option<RunChecker<Self>> = V::CHECKER;
-    const STORY: Hints<Self> = Hints { topics: story::topics, harm: story::harm };
-    const NAMED_NODES: &'static [(&'static str, NodeId)] = facts::NAMED_NODES;
-
-    fn title(lang: Lang) -> &'static str {
-        match V::NAME {
-            "three-phase-commit" => word!(lang, "Three-phase commit", "三阶段提交"),
-            _ => word!(lang, "Two-phase commit", "两阶段提交"),
-        }
-    }
-
-    fn topic() -> Topic {
-        match V::NAME {
-            "three-phase-commit" => Topic::Consensus,
-            _ => Topic::StartHere,
-        }
-    }
-
-    fn primer(lang: Lang) -> &'static str {
-        word!(
-            lang,
-            "Participants lock and update their keys; k1@n2 is the key k1 on n2. The coordinator commits a transaction only if none of them votes no. Each node recovers from its log after a crash.",
-            "参与者锁定并更新各自的键；k1@n2 表示 n2 上的键 k1。只有没有参与者投反对票，协调者才提交事务。崩溃后，各节点从自己的日志恢复。"
-        )
-    }
-
-    fn summary(lang: Lang) -> &'static str {
-        match V::NAME {
-            "three-phase-commit" => word!(
-                lang,
-                "Survives a coordinator crash, but not a partition.",
-                "能应对协调者崩溃，但不能应对网络分区。"
-            ),
-            _ => word!(
-                lang,
-                "Commits a transaction everywhere or nowhere.",
-                "事务要么全部提交，要么全部中止。"
-            ),
-        }
-    }
-
-    fn picture(moment: &Moment<'_, Self>) -> Option<Picture> {
-        Some(picture::picture(moment))
-    }
-
-    fn cue(message: &Message, from: &Parties, to: &Parties, lang: Lang) -> Option<Cue> {
-        Some(beats::cue(message, from, to, lang))
-    }
-
-    fn outcome(why: &Reason, who: &Parties, lang: Lang) -> Option<String> {
-        beats::outcome(why, who, lang)
-    }
-
-    fn because(decision: &Decision<'_, Self>) -> Option<Because> {
-        because::of(decision)
-    }
-
-    fn client_cue(body: &Body<Self>, from: &Parties, to: &Parties, lang: Lang) -> Option<String> {
-        beats::client_cue(body, from, to, lang)
-    }
-
-    fn pill(body: &Body<Self>, _: &ClusterSetup<Self>, names: &dyn Names) -> Option<TokenLabel> {
-        beats::client_pill(body, names)
-    }
-
-    fn message_gist(message: &Message, lang: Lang) -> String {
-        messages::gist(message, lang)
-    }
-
-    fn layout(_: &Self::Options) -> Layout {
-        Layout::CoordinatorAbove
-    }
-
-    fn outline() -> Outline {
-        Outline::Card
-    }
-
-    fn option_label(field: &str, lang: Lang) -> Option<&'static str> {
-        option_labels::label(field, lang)
-    }
-
-    fn role(node: NodeId, _: Option<u16>, _: &Self::Options, lang: Lang) -> Option<Role> {
-        Some(roles::role(node, lang))
-    }
-
-    fn face(kind: u8) -> Face {
-        messages::face(kind)
-    }
-
-    fn portrait(&self, _: NodeId, _: &Self::Options, lang: Lang) -> Portrait {
-        portrait(self.into(), lang)
-    }
-
-    fn durable_portrait(&self, _: NodeId, _: &Self::Options, lang: Lang) -> Portrait {
-        // Recovery appends abort records that are not on the disk yet.
-        let node: View<'_> = self.into();
-        let recovered =
-            node.log.entries().iter().rev().filter(|entry| entry.write == crate::protocol::Write::Recovered);
-        let cells = recovered.take(TAIL_CELLS).map(|entry| {
-            let text = records::text(&entry.record, lang);
-            Cell {
-                hint: text.clone(),
-                text,
-                tone: records::tone(&entry.record),
-                settled: true,
-                changed: false,
-            }
-        });
-        let mut tail: Vec<Cell> = cells.filter(|cell| cell.tone != Tone::Plain).collect();
-        tail.reverse();
-        Portrait { tail, ..portrait(node, lang) }
-    }
-
-    fn stands_since_us(&self) -> Option<u64> {
-        self.site()?.in_doubt().next()?.1.in_doubt_since_us
-    }
-
-    fn badge(&self, lang: Lang) -> Option<Cell> {
-        badge(self.into(), lang)
-    }
-
-    fn is_locked(&self) -> bool {
-        self.site().is_some_and(|site| site.locks().iter().any(|(_, lock)| !lock.holders.is_empty()))
-    }
-
-    fn quorums(nodes: &[Option<Self>], _: &Self::Options) -> Vec<Quorum> {
-        quorums(&views(nodes))
-    }
-
-    fn headline(cluster: &Cluster<Self>) -> Headline {
-        headline::of(&views(cluster.nodes()))
-    }
-
-    fn headline_text(headline: &Headline, lang: Lang) -> String {
-        let naming = Naming::new(1, &|node, lang| Some(roles::role(node, lang)));
-        sentence(&naming.names(lang), &|names| headline::text(headline, names))
-    }
-
-    fn named_headline(headline: &Headline, names: &dyn Names) -> String {
-        headline::text(headline, names)
-    }
-
-    fn timer_rank(timer: Timer) -> Option<u8> {
-        match timer {
-            Timer::Decision(_) => Some(0),
-            Timer::Answers(_) => Some(1),
-            Timer::Backup(_) | Timer::Election(_) => Some(2),
-            Timer::Work(_) => Some(3),
-            Timer::Prepare(_) => Some(4),
-            Timer::Retransmit(_) => None,
-        }
-    }
-
-    fn timer_name(timer: Timer, lang: Lang) -> String {
-        describe::timer_name(timer, lang)
-    }
-
-    fn message_text(message: &Message, lang: Lang) -> String {
-        Self::named_message(message, &lang)
-    }
-
-    fn named_message(message: &Message, names: &dyn Names) -> String {
-        messages::text(message, names)
-    }
-
-    fn message_fields(message: &Message, lang: Lang) -> Vec<Field> {
-        messages::fields(message, lang)
-    }
-
-    fn reason_text(why: &Reason, node: NodeId, lang: Lang) -> String {
-        Self::named_reason(why, node, &lang)
-    }
-
-    fn step_text(detail: &Detail<Self>, names: &dyn Names) -> Option<String> {
-        reasons::released_no_vote(detail, &WithArticles(names))
-    }
-
-    fn named_reason(why: &Reason, node: NodeId, names: &dyn Names) -> String {
-        let names = WithArticles(names);
-        broken_reasons::text(why, node, &names).unwrap_or_else(|| reasons::text(why, node, &names))
-    }
-
-    fn broken_rules(options: &Self::Options) -> RuleSet {
-        V::settings(options).break_rules.rule_set()
-    }
-
-    fn reason_source(why: &Reason) -> &'static str {
-        why.section()
-    }
-
-    fn reason_weight(why: &Reason) -> u8 {
-        if Self::is_milestone(why) { 9 } else { reasons::weight(why) }
-    }
-
-    fn fields(&self, options: &Self::Options, lang: Lang) -> Vec<Field> {
-        fields(self.into(), &Roles::<Self>::new(options, lang))
-    }
-
-    fn named_fields(&self, _: &Self::Options, names: &dyn Names) -> Vec<Field> {
-        fields(self.into(), names)
-    }
-
-    fn omit_recovery(tables: &mut [Table], crashed: NodeId) {
-        tables::omit_recovery(tables, crashed);
-    }
-
-    fn tables(nodes: &[Option<Self>], _: &Self::Options, lang: Lang) -> Vec<Table> {
-        let nodes = views(nodes);
-        vec![
-            tables::transactions(&nodes, lang),
-            tables::locks(&nodes, lang),
-            tables::logs(&nodes, lang),
-            tables::writes(&nodes, lang),
-        ]
-    }
-
-    fn record_text(record: &Record, lang: Lang) -> String {
-        records::text(record, lang)
-    }
-
-    fn command_text(command: &Command) -> String {
-        command.to_string()
-    }
-
-    fn named_command(command: &Command, names: &dyn Names) -> String {
-        beats::named_command(command, names)
-    }
-
-    fn parse_command(text: &str, lang: Lang) -> Result<Command, String> {
-        commands::parse(text, lang)
-    }
-
-    fn commands(lang: Lang) -> Vec<Prompt> {
-        commands::prompts(lang)
-    }
-
-    fn answer_text(answer: &Answer, lang: Lang) -> String {
-        Self::named_answer(answer, &lang)
-    }
-
-    fn result_text(answer: &Answer) -> String {
-        commands::values_read(answer).unwrap_or_else(|| Self::answer_text(answer, Lang::En))
-    }
-
-    fn former_result_text(answer: &Answer) -> Option<String> {
-        Some(Self::answer_text(answer, Lang::En))
-    }
-
-    fn is_success(answer: &Answer) -> bool {
-        matches!(answer, Answer::Committed { .. })
-    }
-
-    fn named_answer(answer: &Answer, names: &dyn Names) -> String {
-        commands::answer_text(answer, &WithArticles(names))
-    }
-
-    fn operation_text(operation: &OperatorRequest) -> String {
-        match operation {
-            OperatorRequest::Checkpoint => "checkpoint".to_owned(),
-        }
-    }
-
-    fn parse_operation(text: &str, lang: Lang) -> Result<OperatorRequest, String> {
-        match text.trim() {
-            "checkpoint" => Ok(OperatorRequest::Checkpoint),
-            _ => Err(word!(lang, "Unknown command. Enter “checkpoint”.", "未知命令，请输入 checkpoint。")
-                .to_owned()),
-        }
-    }
-
-    fn operations(&self, _: NodeId, _: u16, lang: Lang) -> Vec<Prompt> {
-        match self.duty() {
-            Duty::TakesPart => vec![Prompt {
-                label: word!(lang, "write a checkpoint", "写入检查点").to_owned(),
-                example: "checkpoint".to_owned(),
-            }],
-            Duty::Starting | Duty::Out(_) => Vec::new(),
-        }
-    }
-
-    fn properties(setup: &ClusterSetup<Self>, lang: Lang) -> Vec<Property> {
-        properties::list(setup, lang)
-    }
-
-    fn rule_text(name: &str, lang: Lang) -> Option<&'static str> {
-        properties::rule_text(name, lang)
-    }
-
-    fn example_conditions(lang: Lang) -> Vec<Prompt> {
-        properties::examples(lang)
-    }
-
-    fn violation_text(violation: &ViolationOf<Self>, lang: Lang) -> (String, String) {
-        Self::named_violation(violation, &lang)
-    }
-
-    fn named_violation(violation: &ViolationOf<Self>, names: &dyn Names) -> (String, String) {
-        violations::text(violation, &WithArticles(names))
-    }
-
-    fn trace_state(&self, before: Option<&Self>) -> Value {
-        trace::state(self.into(), before.map(View::from))
-    }
-
-    fn era_text(era: u64, lang: Lang) -> String {
-        say!(lang, "start {era}", "第 {era} 次启动")
-    }
 }

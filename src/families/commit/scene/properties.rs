@@ -1,15 +1,14 @@
 //! The properties, breakable rules and example conditions, in words.
 
+use crate::scene::view::Drawn;
 use lamplight_scene::lang::Language;
 use lamplight_scene::model::Prompt;
 use lamplight_scene::property::Property;
 use lamplight_scene::{Lang, word};
 use lamplight_sim::{ClusterSetup, Intervention};
 
-use crate::protocol::{Node, Variant};
-
 /// Whether the setup loses, delays or cuts off messages, or pauses nodes.
-fn is_asynchronous<V: Variant>(setup: &ClusterSetup<Node<V>>) -> bool {
+fn is_asynchronous<P: Drawn>(setup: &ClusterSetup<P>) -> bool {
     use Intervention as I;
     let mut script = setup.script.iter().map(|scripted| &scripted.act);
     setup.network.loss_ppm > 0
@@ -22,8 +21,8 @@ fn is_asynchronous<V: Variant>(setup: &ClusterSetup<Node<V>>) -> bool {
         })
 }
 
-pub(super) fn list<V: Variant>(setup: &ClusterSetup<Node<V>>, lang: Lang) -> Vec<Property> {
-    let is_three_phase = V::NAME == "three-phase-commit";
+pub(super) fn list<P: Drawn>(setup: &ClusterSetup<P>, lang: Lang) -> Vec<Property> {
+    let is_three_phase = P::NAME == "three-phase-commit";
     let is_unsafe = is_three_phase && is_asynchronous(setup);
     let asynchronous = word!(
         lang,
@@ -39,8 +38,8 @@ pub(super) fn list<V: Variant>(setup: &ClusterSetup<Node<V>>, lang: Lang) -> Vec
     } else {
         word!(
             lang,
-            "All nodes that decide a transaction reach the same decision.",
-            "对同一事务作出决定的所有节点的决定都相同。"
+            "All nodes that decide a transaction reach the same decision, unless an operator decides for one.",
+            "除非运维人员替某个节点作出决定，否则对同一事务作出决定的所有节点的决定都相同。"
         )
     };
     vec![Property::invariant(word!(lang, "All decide alike (AC1)", "决定一致（AC1）"), agreement).unless(is_unsafe, asynchronous),
@@ -51,7 +50,7 @@ Property::invariant(word!(lang, "Durability", "持久性"), word!(lang, "Announc
 Property::invariant(word!(lang, "One outcome for one request", "请求结果唯一"), word!(lang, "A request commits at most once, and never after its client was told that it aborted.", "一个请求最多提交一次，且不会在客户端得知其中止之后提交。")).client_visible().unless(is_unsafe, asynchronous),
 Property::invariant(word!(lang, "Locks held in doubt", "存疑期间持有锁"), word!(lang, "A participant keeps a transaction's locks while it is in doubt.", "参与者在事务存疑期间一直持有它的锁。")),
 Property::client_history(word!(lang, "Strict serializability", "严格可串行化"), word!(lang, "Every committed transaction appears to take effect at one moment between its request and its response.", "每个已提交的事务都像是在其请求与响应之间的某一时刻生效。")).unless(is_unsafe, asynchronous),
-Property::non_blocking(word!(lang, "Non-blocking", "非阻塞"), word!(lang, "Operational nodes decide every transaction without waiting for crashed nodes to recover.", "正常运行的节点无需等待崩溃的节点恢复，就能决定每个事务。")).unless(V::NAME == "two-phase-commit", word!(lang, "If the coordinator crashes, participants in doubt may have to wait until it recovers.", "如果协调者崩溃，存疑的参与者可能必须等到它恢复。"))]
+Property::non_blocking(word!(lang, "Non-blocking", "非阻塞"), word!(lang, "Operational nodes decide every transaction without waiting for crashed nodes to recover.", "正常运行的节点无需等待崩溃的节点恢复，就能决定每个事务。")).unless(P::NAME == "two-phase-commit", word!(lang, "If the coordinator crashes, participants in doubt may have to wait until it recovers.", "如果协调者崩溃，存疑的参与者可能必须等到它恢复。"))]
 }
 
 /// A rule without an English text here is shown with its doc comment.
@@ -147,6 +146,9 @@ pub(super) fn rule_text(name: &str, lang: Lang) -> Option<&'static str> {
         "tell_abort_before_it_is_remembered" => {
             chinese("协调者在中止持久化之前就告知客户端，因而崩溃后迟到的重复请求可能提交。")
         }
+        "hide_heuristic_damage" => chinese(
+            "参与者确认了与其启发式决定相反的决定，却不报告数据已不一致（违反 X/Open XA，1991，§2.3.3）。",
+        ),
         "skip_pre_commit" => {
             chinese("所有参与者一投赞成票，协调者就提交，不发送 PreCommit（违反 Skeen，1981）。")
         }

@@ -4,13 +4,14 @@ use lamplight_protocol::{EffectBody, NodeId};
 use lamplight_scene::detail::Detail;
 use lamplight_scene::lang::plural;
 use lamplight_scene::names::Names;
+use lamplight_scene::say;
 use lamplight_scene::telling::leading_effect;
-use lamplight_scene::{Portray, say};
 use lamplight_sim::{Happening, InputKind};
 
 use super::beats::transaction_text;
 use super::causes::{abort_text, gave_up_text, no_vote_text, outcome_text, refusal_text, state_text};
 use super::roles;
+use super::view::Drawn;
 use crate::protocol::{COORDINATOR, Outcome, Reason};
 
 /// How much a reader wants to hear this reason, of all those of a step that are no milestones.
@@ -605,13 +606,12 @@ pub(super) fn text(why: &Reason, id: NodeId, names: &dyn Names) -> String {
 }
 
 /// The sentence of a no vote that has waited for fsync. The participant aborted in an earlier step.
-pub(super) fn released_no_vote<P: Portray<Reason = Reason>>(
-    detail: &Detail<P>,
-    names: &dyn Names,
-) -> Option<String> {
+pub(super) fn released_no_vote<P: Drawn>(detail: &Detail<P>, names: &dyn Names) -> Option<String> {
     let is_synced = matches!(detail.happening, Happening::Input { kind: InputKind::Synced, .. });
     let leading = leading_effect(&detail.effects).filter(|_| is_synced)?;
-    let (EffectBody::Send { .. }, Reason::VotesNo { transaction, why }) = (&leading.body, leading.why) else {
+    let (EffectBody::Send { .. }, Reason::VotesNo { transaction, why }) =
+        (&leading.body, *P::base_reason(&leading.why)?)
+    else {
         return None;
     };
     let node = names.of(detail.party?.node()?);

@@ -4,10 +4,13 @@ use lamplight_scene::Lang;
 use lamplight_scene::model::Tone;
 use lamplight_scene::{say, word};
 
-use crate::protocol::{Record, Write};
+use crate::protocol::{Outcome, Record, Write};
 
 /// A record in short.
 pub(super) fn text(record: &Record, lang: Lang) -> String {
+    if let Some((transaction, guessed)) = record.heuristic() {
+        return format!("{} {transaction}", heuristic_kind(guessed, lang));
+    }
     match record {
         Record::Started { incarnation } => say!(lang, "start {incarnation}", "第 {incarnation} 次启动"),
         Record::Update { transaction, key, before, after } => {
@@ -24,6 +27,13 @@ pub(super) fn text(record: &Record, lang: Lang) -> String {
         }
         Record::End { transaction } => say!(lang, "end {transaction}", "结束 {transaction}"),
         Record::Checkpoint(_) => word!(lang, "checkpoint", "检查点").to_owned(),
+    }
+}
+
+pub(super) fn heuristic_kind(guessed: Outcome, lang: Lang) -> &'static str {
+    match guessed {
+        Outcome::Commit => word!(lang, "manual commit", "手动提交"),
+        Outcome::Abort => word!(lang, "manual abort", "手动中止"),
     }
 }
 

@@ -10,43 +10,50 @@ use crate::protocol::{Answer, Command, Node, Operation, Reason as R, Variant};
 
 pub(super) fn topics<T: Variant>(clue: Clue<'_, Node<T>>) -> Vec<Topic> {
     match clue {
-        Clue::Reason(
-            R::VotesYes { transaction, .. }
-            | R::VotesTooEarly { transaction, .. }
-            | R::VotesNo { transaction, .. }
-            | R::VotesReadOnly { transaction, .. }
-            | R::DecidesCommit { transaction, .. }
-            | R::DecidesOnMajority { transaction, .. }
-            | R::DecidesAbort { transaction, .. }
-            | R::DecidesAlone { transaction, .. }
-            | R::TellsDecision { transaction, .. }
-            | R::LearnsDecision { transaction, .. }
-            | R::Presumes { transaction, .. }
-            | R::UndoesLoser { transaction, .. }
-            | R::AbortsUnvoted { transaction, .. }
-            | R::AbortsAloneInDoubt { transaction, .. }
-            | R::Blocked { transaction, .. }
-            | R::PreCommits { transaction, .. }
-            | R::CommitsAfterPreCommit { transaction, .. }
-            | R::TakesOver { transaction, .. }
-            | R::AllUncertain { transaction, .. }
-            | R::SomeCommittable { transaction, .. },
-        ) => vec![Kind::Transaction.of(&transaction)],
-        Clue::Violation(
-            V::SplitDecision { transaction, .. }
-            | V::ReversedDecision { transaction, .. }
-            | V::CommittedWithoutVote { transaction, .. }
-            | V::LostDecision { transaction, .. }
-            | V::LockReleasedInDoubt { transaction, .. }
-            | V::LostWrite { committed: transaction, .. },
-        ) => vec![Kind::Transaction.of(transaction)],
-        Clue::Violation(
-            V::TwoOutcomes { first, second, .. } | V::DirtyRead { reader: first, writer: second, .. },
-        ) => vec![Kind::Transaction.of(first), Kind::Transaction.of(second)],
-        Clue::Violation(V::NotSerialisable { circle }) => {
-            circle.iter().map(|it| Kind::Transaction.of(it)).collect()
-        }
+        Clue::Reason(why) => reason_topics(why),
+        Clue::Violation(violation) => violation_topics(violation),
+        Clue::Command(_) => Vec::new(),
+    }
+}
+
+pub(super) fn reason_topics(why: R) -> Vec<Topic> {
+    match why {
+        R::VotesYes { transaction, .. }
+        | R::VotesTooEarly { transaction, .. }
+        | R::VotesNo { transaction, .. }
+        | R::VotesReadOnly { transaction, .. }
+        | R::DecidesCommit { transaction, .. }
+        | R::DecidesOnMajority { transaction, .. }
+        | R::DecidesAbort { transaction, .. }
+        | R::DecidesAlone { transaction, .. }
+        | R::TellsDecision { transaction, .. }
+        | R::LearnsDecision { transaction, .. }
+        | R::Presumes { transaction, .. }
+        | R::UndoesLoser { transaction, .. }
+        | R::AbortsUnvoted { transaction, .. }
+        | R::AbortsAloneInDoubt { transaction, .. }
+        | R::Blocked { transaction, .. }
+        | R::PreCommits { transaction, .. }
+        | R::CommitsAfterPreCommit { transaction, .. }
+        | R::TakesOver { transaction, .. }
+        | R::AllUncertain { transaction, .. }
+        | R::SomeCommittable { transaction, .. } => vec![Kind::Transaction.of(&transaction)],
         _ => Vec::new(),
+    }
+}
+
+pub(super) fn violation_topics(violation: &V) -> Vec<Topic> {
+    match violation {
+        V::SplitDecision { transaction, .. }
+        | V::ReversedDecision { transaction, .. }
+        | V::CommittedWithoutVote { transaction, .. }
+        | V::LostDecision { transaction, .. }
+        | V::LockReleasedInDoubt { transaction, .. }
+        | V::LostWrite { committed: transaction, .. } => vec![Kind::Transaction.of(transaction)],
+        V::TwoOutcomes { first, second, .. } | V::DirtyRead { reader: first, writer: second, .. } => {
+            vec![Kind::Transaction.of(first), Kind::Transaction.of(second)]
+        }
+        V::NotSerialisable { circle } => circle.iter().map(|it| Kind::Transaction.of(it)).collect(),
     }
 }
 

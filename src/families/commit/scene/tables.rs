@@ -53,6 +53,7 @@ pub(super) fn transactions(nodes: &[Option<View<'_>>], lang: Lang) -> Table {
     for node in nodes.iter().flatten() {
         known.extend(node.coordinator.into_iter().flat_map(|c| c.transactions().map(|(t, _)| t)));
         known.extend(node.site.into_iter().flat_map(|site| site.branches().map(|(t, _)| t)));
+        known.extend(node.site.into_iter().flat_map(|site| site.heuristics.keys().copied()));
         known.extend(node.site.into_iter().flat_map(|site| site.latest_ended(TRANSACTIONS_SHOWN)));
     }
     let skipped = known.len().saturating_sub(TRANSACTIONS_SHOWN);
@@ -113,6 +114,10 @@ fn standing(node: &View<'_>, t: TransactionId, lang: Lang) -> Option<Cell> {
             ),
             BranchState::Committing => cell(word!(lang, "commit", "提交"), Tone::Good, false, ""),
         };
+    }
+    if let Some(heuristic) = site.heuristics.get(&t) {
+        let hint = word!(lang, "an operator's heuristic decision", "运维人员的启发式决定");
+        return cell(causes::guess_text(heuristic.guessed, lang), Tone::Contender, true, hint);
     }
     match site.ended(t)? {
         Ended::Committed => cell(word!(lang, "commit", "提交"), Tone::Good, true, ""),

@@ -4,6 +4,7 @@ use lamplight_scene::scenario::json::value_of;
 use serde_json::{Value, json};
 
 use super::view::View;
+use crate::protocol::server::HeuristicState;
 use crate::protocol::{BranchState, Duty, Outcome, Phase, Vote, Write};
 
 fn phase_json(phase: Phase) -> &'static str {
@@ -102,7 +103,7 @@ pub(super) fn state(node: View<'_>, before: Option<View<'_>>) -> Value {
             write => written.push(json!({ "record": record, "forced": write == Write::Forced })),
         }
     }
-    json!({
+    let mut state = json!({
         "member": !matches!(node.duty, Duty::Out(_)),
         "incarnation": node.incarnation,
         "transactions": transactions,
@@ -114,5 +115,14 @@ pub(super) fn state(node: View<'_>, before: Option<View<'_>>) -> Value {
         "records_written": written,
         "records_recovered": recovered,
         "held_for_disk": node.log.held().map(value_of).collect::<Vec<_>>(),
-    })
+    });
+    let heuristics = node.site.into_iter().flat_map(|site| &site.heuristics).map(|(t, heuristic)| {
+        let is_damaged = heuristic.state == HeuristicState::Damaged;
+        json!({ "transaction": t.to_string(), "guessed": value_of(&heuristic.guessed), "damaged": is_damaged })
+    });
+    let heuristics: Vec<Value> = heuristics.collect();
+    if let Some(state) = state.as_object_mut().filter(|_| !heuristics.is_empty()) {
+        state.insert("heuristics".to_owned(), heuristics.into());
+    }
+    state
 }

@@ -22,6 +22,7 @@ mod evidence;
 mod field_commit;
 mod guarantees;
 mod headlines;
+mod heuristics;
 mod narration;
 mod paxos_commit;
 mod pictures;

@@ -17,7 +17,7 @@ use self::coordinator::Coordinator;
 use self::participant::Participant;
 use crate::check::rule_names as rule;
 use crate::describe::timer_name;
-use crate::protocol::node::Node;
+use crate::protocol::member::Member;
 use crate::protocol::three_phase::ThreePhase;
 use crate::protocol::two_phase::TwoPhase;
 use crate::protocol::{
@@ -25,7 +25,7 @@ use crate::protocol::{
     TransactionId, TwoPhaseOptions, Variant,
 };
 
-type Step<'a, V> = NodeStep<'a, Node<V>>;
+type Step<'a, P> = NodeStep<'a, P>;
 
 /// The options, as the rules read them. The protocol derives its own settings, which could be wrong.
 #[derive(Clone, Copy)]
@@ -89,9 +89,9 @@ impl Configured for ThreePhase {
 }
 
 /// The records that a step appends, each with the sync that forces it.
-fn appended<'a, V: Variant>(
-    step: &Step<'a, V>,
-) -> impl Iterator<Item = (&'a Record, Option<u64>)> + use<'a, V> {
+fn appended<'a, P: Member>(
+    step: &Step<'a, P>,
+) -> impl Iterator<Item = (&'a Record, Option<u64>)> + use<'a, P> {
     let effects = step.effects;
     effects.iter().enumerate().filter_map(|(at, effect)| {
         match (&effect.body, effects.get(at + 1).map(|next| &next.body)) {
@@ -103,7 +103,7 @@ fn appended<'a, V: Variant>(
 }
 
 /// The transaction that the step's message or timer is about.
-fn subject<V: Variant>(step: &Step<'_, V>) -> Option<TransactionId> {
+fn subject<P: Member>(step: &Step<'_, P>) -> Option<TransactionId> {
     match step.input? {
         Input::Message { message, .. } => Some(message.transaction()),
         Input::Timer(timer) => Some(timer.transaction()),
@@ -140,12 +140,12 @@ pub(super) struct Rules {
     records: usize,
 }
 
-impl<V: Configured> NodeModel<Node<V>> for Rules {
+impl<P: Member<Variant: Configured>> NodeModel<P> for Rules {
     type Shared = ();
     const RULE: CheckedRule = rule::NODE;
 
-    fn start(step: &mut Step<'_, V>, _: Option<Self>, _: &mut ()) -> Result<Option<Self>, Stop> {
-        let (disk, config) = (step.disk(), V::config(step.options));
+    fn start(step: &mut Step<'_, P>, _: Option<Self>, _: &mut ()) -> Result<Option<Self>, Stop> {
+        let (disk, config) = (step.disk(), P::Variant::config(P::base_options(step.options)));
         let incarnation = last_incarnation(&disk.records).saturating_add(1);
         let role = match step.id {
             _ if disk.records.is_empty() || matches!(disk.tail, Tail::Damaged { .. }) => Role::Quarantined,
@@ -163,8 +163,8 @@ impl<V: Configured> NodeModel<Node<V>> for Rules {
         }))
     }
 
-    fn step(&mut self, step: &mut Step<'_, V>, (): &mut ()) -> Result<(), Stop> {
-        let (config, duty) = (V::config(step.options), step.node.duty());
+    fn step(&mut self, step: &mut Step<'_, P>, (): &mut ()) -> Result<(), Stop> {
+        let (config, duty) = (P::Variant::config(P::base_options(step.options)), step.node.duty());
         if matches!(self.role, Role::Quarantined) {
             require!(
                 matches!(duty, Duty::Out(_)) && step.sends().next().is_none(),
@@ -224,12 +224,12 @@ impl<V: Configured> NodeModel<Node<V>> for Rules {
 }
 
 impl Rules {
-    fn check_checkpoint<V: Variant>(&mut self, step: &Step<'_, V>, config: Config<'_>) -> Verdict {
+    fn check_checkpoint<P: Member>(&mut self, step: &Step<'_, P>, config: Config<'_>) -> Verdict {
         let was_rewriting = self.syncs.is_rewriting();
         self.syncs.follow(step);
         self.records += appended(step).count();
         let limit = config.resources.checkpoint_records as usize;
-        let is_asked = matches!(step.input, Some(Input::Operation(_)));
+        let is_asked = matches!(step.input, Some(Input::Operation(operation)) if P::is_checkpoint(operation));
         let is_due = step.input.is_some() && (is_asked || (limit > 0 && self.records >= limit));
         let Some(records) = step.new_logs().last() else {
             require!(

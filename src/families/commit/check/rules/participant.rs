@@ -16,10 +16,11 @@ use crate::check::locks::{Queues, must_hold};
 use crate::check::rule_names as rule;
 use crate::check::{objection, opening_balance};
 use crate::describe;
+use crate::protocol::member::Member;
 use crate::protocol::node::Node;
 use crate::protocol::{
     BranchState, COORDINATOR, DeadlockHandling, Ended, GaveUp, Key, Message, NoVote, Operation, Outcome,
-    Record, Site, Timer, TransactionId, Variant, Vote,
+    Record, Site, Timer, TransactionId, Vote,
 };
 
 /// With this many syncs in flight, or this many transactions open, a participant may ignore requests.
@@ -53,7 +54,7 @@ fn is_unvoted(state: BranchState) -> bool {
 }
 
 /// The outcome that the step logs for a transaction, and whether it is forced.
-fn logged_outcome<V: Variant>(step: &Step<'_, V>, t: TransactionId) -> Option<(Outcome, bool)> {
+fn logged_outcome<P: Member>(step: &Step<'_, P>, t: TransactionId) -> Option<(Outcome, bool)> {
     appended(step).find_map(|(record, sync)| match record {
         Record::Commit { transaction, .. } if *transaction == t => Some((Outcome::Commit, sync.is_some())),
         Record::Abort { transaction, .. } if *transaction == t => Some((Outcome::Abort, sync.is_some())),
@@ -61,7 +62,7 @@ fn logged_outcome<V: Variant>(step: &Step<'_, V>, t: TransactionId) -> Option<(O
     })
 }
 
-fn must_log<V: Variant>(step: &Step<'_, V>, t: TransactionId, outcome: Outcome, is_forced: bool) -> Verdict {
+fn must_log<P: Member>(step: &Step<'_, P>, t: TransactionId, outcome: Outcome, is_forced: bool) -> Verdict {
     require!(
         logged_outcome(step, t) == Some((outcome, is_forced)),
         "did not write the {} {} record that {t} calls for",
@@ -96,9 +97,9 @@ impl Participant {
         }
     }
 
-    pub(super) fn step<V: Variant>(
+    pub(super) fn step<P: Member>(
         &mut self,
-        step: &Step<'_, V>,
+        step: &Step<'_, P>,
         config: Config<'_>,
         resumes: bool,
     ) -> Result<(), Stop> {
@@ -111,7 +112,12 @@ impl Participant {
                 .filter_map(|branch| branch.doubt.as_ref())
                 .for_each(|doubt| doubt.inquire(config, &mut due));
         }
-        if let Some(t) = subject(step) {
+        // `commit/heuristic-damage` covers a transaction from an operator's decision on.
+        for (t, _) in appended(step).filter_map(|(record, _)| record.heuristic()) {
+            self.branches.remove(&t);
+        }
+        let by_hand: BTreeSet<TransactionId> = self.log.heuristics.keys().copied().collect();
+        if let Some(t) = subject(step).filter(|t| !by_hand.contains(t)) {
             self.terminate(step, config, t, &mut due).under(rule::TERMINATION)?;
             if let Some((from, message)) = step.message() {
                 self.on_message(step, config, site, from, message)?;
@@ -122,8 +128,11 @@ impl Participant {
             Some(_) => self.follow_branches(step, config, site, &due)?,
             None => self.check_recovery(step, site)?,
         }
-        self.queues.step(site.locks(), |t| self.branches.contains_key(&t)).under(rule::LOCKS)?;
-        Ok(self.check_sends(step, site, &due)?)
+        let is_logging = |t| self.log.heuristics.contains_key(&t) && self.responses.in_flight() > 0;
+        self.queues
+            .step(site.locks(), |t| self.branches.contains_key(&t) || is_logging(t))
+            .under(rule::LOCKS)?;
+        Ok(self.check_sends(step, site, &due, &by_hand)?)
     }
 
     fn value(&self, id: NodeId, config: Config<'_>, key: &Key) -> i64 {
@@ -136,9 +145,9 @@ impl Participant {
         });
     }
 
-    fn terminate<V: Variant>(
+    fn terminate<P: Member>(
         &mut self,
-        step: &Step<'_, V>,
+        step: &Step<'_, P>,
         config: Config<'_>,
         t: TransactionId,
         due: &mut Due,
@@ -174,9 +183,9 @@ impl Participant {
         Ok(())
     }
 
-    fn on_message<V: Variant>(
+    fn on_message<P: Member>(
         &mut self,
-        step: &Step<'_, V>,
+        step: &Step<'_, P>,
         config: Config<'_>,
         site: &Site,
         from: NodeId,
@@ -244,9 +253,9 @@ impl Participant {
         Ok(())
     }
 
-    fn on_work<V: Variant>(
+    fn on_work<P: Member>(
         &mut self,
-        step: &Step<'_, V>,
+        step: &Step<'_, P>,
         config: Config<'_>,
         site: &Site,
         t: TransactionId,
@@ -316,9 +325,9 @@ impl Participant {
     }
 
     /// `participants` is `None` for a one-phase commit.
-    fn on_prepare<V: Variant>(
+    fn on_prepare<P: Member>(
         &mut self,
-        step: &Step<'_, V>,
+        step: &Step<'_, P>,
         config: Config<'_>,
         site: &Site,
         t: TransactionId,
@@ -396,7 +405,7 @@ impl Participant {
         Ok(())
     }
 
-    fn follow_log<V: Variant>(&mut self, step: &Step<'_, V>, config: Config<'_>, site: &Site) -> Verdict {
+    fn follow_log<P: Member>(&mut self, step: &Step<'_, P>, config: Config<'_>, site: &Site) -> Verdict {
         let mut touched: Vec<Key> = Vec::new();
         for (record, _) in appended(step) {
             if let Record::Update { key, before, .. } = record {
@@ -433,7 +442,7 @@ impl Participant {
         Ok(())
     }
 
-    fn check_recovery<V: Variant>(&mut self, step: &Step<'_, V>, site: &Site) -> Verdict {
+    fn check_recovery<P: Member>(&mut self, step: &Step<'_, P>, site: &Site) -> Verdict {
         let log = &self.log;
         for t in log.writes.keys() {
             require!(
@@ -470,9 +479,9 @@ impl Participant {
         Ok(())
     }
 
-    fn follow_branches<V: Variant>(
+    fn follow_branches<P: Member>(
         &mut self,
-        step: &Step<'_, V>,
+        step: &Step<'_, P>,
         config: Config<'_>,
         site: &Site,
         due: &Due,
@@ -557,9 +566,9 @@ impl Participant {
         Ok(())
     }
 
-    fn check_branch<V: Variant>(
+    fn check_branch<P: Member>(
         &self,
-        step: &Step<'_, V>,
+        step: &Step<'_, P>,
         site: &Site,
         t: TransactionId,
         branch: &Branch,
@@ -597,7 +606,13 @@ impl Participant {
         }
     }
 
-    fn check_sends<V: Variant>(&mut self, step: &Step<'_, V>, site: &Site, due: &Due) -> Verdict {
+    fn check_sends<P: Member>(
+        &mut self,
+        step: &Step<'_, P>,
+        site: &Site,
+        due: &Due,
+        by_hand: &BTreeSet<TransactionId>,
+    ) -> Verdict {
         let mut termination = 0;
         for (to, sent) in step.sends() {
             let plain = match *sent {
@@ -611,6 +626,7 @@ impl Participant {
             };
             let is_owed = self.responses.release(|(receiver, owed)| *receiver == to && *owed == plain);
             let is_justified = match sent {
+                _ if by_hand.contains(&sent.transaction()) => true,
                 // Two syncs may release the same response, and a decision that is already durable is repeated at once.
                 Message::Vote { .. } | Message::Acknowledge { .. } => {
                     is_owed || matches!(step.input, Some(Input::Synced(_)))
@@ -628,14 +644,14 @@ impl Participant {
                 is_justified,
                 "sent {} to {to}, which the protocol does not call for",
                 "向 {to} 发送了协议没有要求的 {}",
-                Node::<V>::quote(sent)
+                Node::<P::Variant>::quote(sent)
             );
         }
         require!(
             termination == due.sends.len(),
             "did not send exactly these messages: {}",
             "没有恰好发送这些消息：{}",
-            Node::<V>::quote(&due.sends)
+            Node::<P::Variant>::quote(&due.sends)
         );
         // A yes vote lapses if the transaction aborts first, and a response if the outcome is forgotten first.
         let is_overloaded = self.responses.in_flight() >= BACKLOG;

@@ -19,6 +19,8 @@ pub(super) struct SiteLog {
     /// The peers and the read keys of each transaction that is prepared and undecided.
     pub(super) prepared: BTreeMap<TransactionId, (NodeSet, Vec<Key>)>,
     pub(super) outcomes: BTreeMap<TransactionId, Outcome>,
+    /// The heuristic decisions that no real decision has replaced.
+    pub(super) heuristics: BTreeMap<TransactionId, Outcome>,
     pub(super) forgotten: TransactionId,
     /// Each client's latest request that this site committed in one phase.
     pub(super) sessions: BTreeMap<ClientId, (RequestId, TransactionId)>,
@@ -32,6 +34,11 @@ impl SiteLog {
     }
 
     pub(super) fn read(&mut self, record: &Record) {
+        if let Some((t, guessed)) = record.heuristic() {
+            self.close(t, guessed);
+            self.heuristics.insert(t, guessed);
+            return;
+        }
         match record {
             Record::Update { transaction, key, before, after } => {
                 self.writes.entry(*transaction).or_default().entry(key.clone()).or_insert(before.value);
@@ -65,10 +72,15 @@ impl SiteLog {
         }
     }
 
-    fn end(&mut self, t: TransactionId, outcome: Outcome) {
+    fn close(&mut self, t: TransactionId, outcome: Outcome) {
         self.values
             .extend(self.writes.remove(&t).filter(|_| outcome == Outcome::Abort).into_iter().flatten());
         self.prepared.remove(&t);
+    }
+
+    fn end(&mut self, t: TransactionId, outcome: Outcome) {
+        self.close(t, outcome);
+        self.heuristics.remove(&t);
         self.outcomes.insert(t, outcome);
     }
 
@@ -87,7 +99,7 @@ impl SiteLog {
             );
         }
         require!(
-            (&new.writes, &new.prepared) == (&self.writes, &self.prepared),
+            (&new.writes, &new.prepared, &new.heuristics) == (&self.writes, &self.prepared, &self.heuristics),
             "lost the records of an open transaction in a checkpoint",
             "在检查点中丢失了未结束事务的记录"
         );

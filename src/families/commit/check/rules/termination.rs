@@ -6,7 +6,8 @@ use std::collections::BTreeMap;
 use lamplight_protocol::{Input, NodeId, NodeSet};
 
 use super::{Config, Step};
-use crate::protocol::{COORDINATOR, Message, Outcome, ProcessState, Timer, TransactionId, Variant};
+use crate::protocol::member::Member;
+use crate::protocol::{COORDINATOR, Message, Outcome, ProcessState, Timer, TransactionId};
 
 #[derive(Clone, Copy, PartialEq)]
 enum Stage {
@@ -79,7 +80,7 @@ impl Doubt {
     }
 
     /// Handles a message or timer of this transaction.
-    pub(super) fn step<V: Variant>(&mut self, step: &Step<'_, V>, config: Config<'_>, due: &mut Due) {
+    pub(super) fn step<P: Member>(&mut self, step: &Step<'_, P>, config: Config<'_>, due: &mut Due) {
         let transaction = self.t;
         match step.input {
             Some(Input::Timer(Timer::Decision(_))) if !config.is_three_phase || self.has_crashed => {

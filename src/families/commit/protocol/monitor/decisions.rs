@@ -8,6 +8,7 @@ use super::super::message::Vote;
 use super::super::requests::OPEN_MAX;
 use super::super::transaction::{COORDINATOR, Outcome, TransactionId};
 use super::CommitViolation;
+use super::guesses::Guesses;
 
 /// How many transactions are known in full. Of older ones only the outcome is kept, in two bits.
 const KNOWN_IN_FULL: usize = 256;
@@ -56,6 +57,8 @@ pub(super) struct Decisions {
     pub(super) accounts: SortedMap<TransactionId, Account>,
     /// The outcomes of older transactions, by incarnation: committed, aborted.
     settled: SortedMap<u32, (Bits, Bits)>,
+    #[serde(skip_serializing_if = "Guesses::is_empty")]
+    pub(super) guesses: Guesses,
 }
 
 impl Decisions {

@@ -107,14 +107,19 @@ impl History {
         let gone: Vec<TransactionId> =
             self.touched.keys().copied().filter(|t| !self.is_committed(*t) && !stays(*t)).collect();
         for transaction in gone {
-            let touched = self.touched.remove(&transaction).unwrap_or_default();
-            let (here, elsewhere): (Vec<_>, Vec<_>) = touched.into_iter().partition(|(s, _)| *s == site);
-            for at in here {
-                self.remove_access(transaction, at);
-            }
-            if !elsewhere.is_empty() {
-                self.touched.insert(transaction, elsewhere);
-            }
+            self.undone_at(site, transaction);
+        }
+    }
+
+    /// What a transaction did at one site is gone.
+    pub(super) fn undone_at(&mut self, site: NodeId, transaction: TransactionId) {
+        let touched = self.touched.remove(&transaction).unwrap_or_default();
+        let (here, elsewhere): (Vec<_>, Vec<_>) = touched.into_iter().partition(|(s, _)| *s == site);
+        for at in here {
+            self.remove_access(transaction, at);
+        }
+        if !elsewhere.is_empty() {
+            self.touched.insert(transaction, elsewhere);
         }
     }
 
@@ -134,6 +139,7 @@ impl History {
                 if let (true, Some(writer)) = (*reader == transaction, *version)
                     && !self.is_committed(writer)
                     && decisions.outcome(writer) != Some(Outcome::Commit)
+                    && !decisions.guesses.is_commit(writer, site)
                 {
                     return Some(CommitViolation::DirtyRead { reader: transaction, writer, site });
                 }

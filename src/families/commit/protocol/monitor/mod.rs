@@ -13,6 +13,7 @@
 //! A process has decided when it says so to one in doubt or to a client, or when a record of the decision is durable.
 
 mod decisions;
+mod guesses;
 mod isolation;
 mod requests;
 mod violation;
@@ -24,14 +25,17 @@ use serde::Serialize;
 #[cfg(feature = "scene")]
 pub(crate) use self::decisions::Account;
 use self::decisions::Decisions;
+pub(crate) use self::guesses::Guess;
 use self::isolation::History;
 use self::requests::Requests;
 pub use self::violation::CommitViolation;
 use super::coordinator::{Coordinator, Phase};
 use super::locks::LockMode;
 use super::log::Write;
+use super::member::Member;
 use super::message::{Message, Record};
 use super::node::{Duty, Node, Variant};
+use super::server::HeuristicState;
 use super::site::{Ended, Site};
 use super::store::Version;
 use super::transaction::{Answer, COORDINATOR, Key, Outcome, TransactionId};
@@ -84,6 +88,10 @@ impl CommitMonitor {
     /// AC5: who has not decided. In a run whose failures have all been repaired for long enough nobody is
     /// left, but for those who depend on a disk that was lost.
     pub fn undecided<V: Variant>(&self, nodes: &[Option<Node<V>>]) -> Vec<Undecided> {
+        CommitMonitor::undecided_among(nodes)
+    }
+
+    pub(crate) fn undecided_among<P: Member>(nodes: &[Option<P>]) -> Vec<Undecided> {
         let is_out = |id: &NodeId| {
             let node = nodes.get(id.index()).and_then(Option::as_ref);
             node.is_some_and(|node| matches!(node.duty(), Duty::Out(_)))
@@ -111,6 +119,36 @@ impl CommitMonitor {
     #[cfg(feature = "scene")]
     pub(crate) fn accounts(&self) -> &SortedMap<TransactionId, Account> {
         &self.decisions.accounts
+    }
+
+    /// The heuristic decisions, each with the real one if there is one yet.
+    #[cfg(feature = "check")]
+    pub(crate) fn guesses(&self) -> impl Iterator<Item = (Guess, Option<Outcome>)> {
+        self.decisions.guesses.iter().map(|guess| (*guess, self.decisions.outcome(guess.transaction)))
+    }
+
+    /// Notes the heuristic decisions that are durable at a participant, or have been reported to the coordinator.
+    fn follow_guesses<P: Member>(&mut self, node: &P) {
+        let site = node.id();
+        for (transaction, heuristic) in node.site().into_iter().flat_map(|it| &it.heuristics) {
+            let is_durable =
+                node.duty() == Duty::TakesPart && !matches!(heuristic.state, HeuristicState::Logging { .. });
+            if is_durable && self.decisions.guesses.get(*transaction, site).is_none() {
+                let guess =
+                    Guess { transaction: *transaction, site, guessed: heuristic.guessed, is_reported: false };
+                Arc::make_mut(&mut self.decisions).guesses.set(guess);
+                if guess.guessed == Outcome::Abort {
+                    Arc::make_mut(&mut self.history).undone_at(site, *transaction);
+                }
+            }
+        }
+        for (transaction, site) in node.coordinator().into_iter().flat_map(|it| it.damage.keys()) {
+            if let Some(guess) = self.decisions.guesses.get(*transaction, *site).filter(|it| !it.is_reported)
+            {
+                let guess = Guess { is_reported: true, ..*guess };
+                Arc::make_mut(&mut self.decisions).guesses.set(guess);
+            }
+        }
     }
 
     fn decided(
@@ -143,12 +181,13 @@ impl CommitMonitor {
         }
     }
 
-    fn effect<V: Variant>(
+    fn effect<P: Member>(
         &mut self,
-        node: NodeId,
-        body: &EffectBody<Node<V>>,
+        step: &Observation<'_, P>,
+        body: &EffectBody<P>,
         number: &mut u64,
     ) -> Option<CommitViolation> {
+        let node = step.node;
         match body {
             EffectBody::Append { record } => {
                 let this = *number;
@@ -156,7 +195,18 @@ impl CommitMonitor {
                 self.record(node, this, record);
                 None
             }
-            EffectBody::Send { to, message } => self.message(node, *to, message),
+            EffectBody::Send { to, message: Message::Decision { transaction, outcome, .. } } => {
+                // What a process says to one that knows the outcome decides nothing: a question that was answered
+                // long ago may arrive once more and be answered by presumption.
+                let receiver = step.nodes.get(to.index()).and_then(|it| it.as_ref()?.site());
+                let is_news = self.in_doubt.contains_key(&(*to, *transaction))
+                    || receiver.is_some_and(|site| site.heuristics.contains_key(transaction));
+                is_news.then(|| self.decided(node, *transaction, *outcome))?
+            }
+            EffectBody::Send { to, message } => {
+                self.message(node, *to, message);
+                None
+            }
             EffectBody::Reply { client, request, answer } => match answer {
                 Answer::Committed { transaction, .. } => self.decided(node, *transaction, Outcome::Commit),
                 Answer::Aborted { transaction, .. } => {
@@ -173,6 +223,7 @@ impl CommitMonitor {
 
     fn record(&mut self, node: NodeId, number: u64, record: &Record) {
         let (transaction, outcome) = match record {
+            _ if record.heuristic().is_some() => return,
             Record::Commit { transaction, .. } => (*transaction, Outcome::Commit),
             Record::Abort { transaction, .. } => (*transaction, Outcome::Abort),
             Record::Update { transaction, key, .. } => {
@@ -183,38 +234,27 @@ impl CommitMonitor {
         self.on_their_way.entry(node).or_default().push(OnItsWay { number, transaction, outcome });
     }
 
-    fn message(&mut self, node: NodeId, to: NodeId, message: &Message) -> Option<CommitViolation> {
+    fn message(&mut self, node: NodeId, to: NodeId, message: &Message) {
         match message {
             Message::Work { transaction, client, request, operations, .. } => {
                 Arc::make_mut(&mut self.decisions).takes_part(*transaction, to);
                 if !self.requests.knows(*transaction) && operations.iter().any(|o| !o.is_read()) {
                     Arc::make_mut(&mut self.requests).carries_out(*transaction, *client, *request);
                 }
-                None
             }
             Message::Worked { transaction, readings, .. } => {
                 let history = Arc::make_mut(&mut self.history);
                 for reading in readings.iter().filter(|reading| reading.written_by != Some(*transaction)) {
                     history.read(*transaction, node, &reading.at.key, reading.written_by);
                 }
-                None
             }
             Message::Vote { transaction, vote, .. } => {
                 Arc::make_mut(&mut self.decisions).voted(*transaction, node, *vote);
-                None
             }
             Message::Acknowledge { transaction } => {
                 Arc::make_mut(&mut self.decisions).acknowledged(*transaction, node);
-                None
             }
-            // What a process says to one that is not in doubt decides nothing: a question that was answered
-            // long ago may arrive once more and be answered by presumption.
-            Message::Decision { transaction, outcome, .. }
-                if self.in_doubt.contains_key(&(to, *transaction)) =>
-            {
-                self.decided(node, *transaction, *outcome)
-            }
-            _ => None,
+            _ => {}
         }
     }
 
@@ -229,7 +269,7 @@ impl CommitMonitor {
         ready.into_iter().find_map(|entry| self.decided(node, entry.transaction, entry.outcome))
     }
 
-    fn locks_in_doubt<V: Variant>(&mut self, node: &Node<V>) -> Option<CommitViolation> {
+    fn locks_in_doubt<P: Member>(&mut self, node: &P) -> Option<CommitViolation> {
         let site = node.site()?;
         let id = node.id();
         let mut violation = None;
@@ -259,12 +299,13 @@ impl CommitMonitor {
 
     /// Decisions that were on their way to the disk when the node crashed: some of them arrived, and are durable
     /// once a sync after the restart says so.
-    fn found_on_disk<V: Variant>(&mut self, node: &Node<V>) {
+    fn found_on_disk<P: Member>(&mut self, node: &P) {
         let Some(on_their_way) = self.on_their_way.get_mut(&node.id()) else { return };
         on_their_way.retain_mut(|OnItsWay { number, transaction, outcome }| {
             let mut recovered =
                 node.log().entries_from(0).take_while(|entry| entry.write == Write::Recovered);
             let found = recovered.position(|entry| match entry.record {
+                _ if entry.record.heuristic().is_some() => false,
                 Record::Commit { transaction: t, .. } => t == *transaction && *outcome == Outcome::Commit,
                 Record::Abort { transaction: t, .. } => t == *transaction && *outcome == Outcome::Abort,
                 _ => false,
@@ -276,13 +317,14 @@ impl CommitMonitor {
 
     /// What open transactions did at a site is gone after a crash, unless it is in doubt about them or has
     /// found that they were committed. An abort counts once it is durable: another crash may take it back.
-    fn lost_by_crash<V: Variant>(&mut self, node: &Node<V>) {
+    fn lost_by_crash<P: Member>(&mut self, node: &P) {
         let (id, Some(site)) = (node.id(), node.site()) else { return };
         if self.history.has_open(id) {
             let on_their_way = self.on_their_way.get(&id);
             let stays = |transaction: TransactionId| {
                 on_their_way.into_iter().flatten().any(|entry| entry.transaction == transaction)
                     || site.ended(transaction) == Some(Ended::Committed)
+                    || site.heuristics.contains_key(&transaction)
                     || site.in_doubt().any(|(other, _)| other == transaction)
             };
             Arc::make_mut(&mut self.history).crashed(id, stays);
@@ -290,7 +332,7 @@ impl CommitMonitor {
     }
 
     /// What a node knows after a restart against what it had said before.
-    fn after_restart<V: Variant>(&self, node: &Node<V>, options: &V::Options) -> Option<CommitViolation> {
+    fn after_restart<P: Member>(&self, node: &P, options: &P::Options) -> Option<CommitViolation> {
         match (node.coordinator(), node.site()) {
             (Some(coordinator), _) => {
                 self.decisions.told_by(COORDINATOR).find_map(|(transaction, decided)| {
@@ -298,7 +340,7 @@ impl CommitMonitor {
                     let says = match coordinator.phase(transaction) {
                         Some(Phase::Completing(outcome)) => Some(outcome),
                         Some(_) => None,
-                        None => Some(V::settings(options).presumption.outcome()),
+                        None => Some(P::settings(options).presumption.outcome()),
                     };
                     let lost = CommitViolation::LostDecision { transaction, node: COORDINATOR, decided };
                     (in_doubt && says != Some(decided)).then_some(lost)
@@ -320,7 +362,12 @@ impl CommitMonitor {
                         let on_its_way = self.on_their_way.get(&id).into_iter().flatten().any(|entry| {
                             Some(entry.transaction) == found && entry.outcome == Outcome::Commit
                         });
-                        (found != Some(committed) && !in_doubt && !on_its_way).then(|| {
+                        let guess = |t| site.heuristics.get(&t).map(|heuristic| heuristic.guessed);
+                        let is_by_hand = guess(committed) == Some(Outcome::Abort)
+                            || found.is_some_and(|t| {
+                                guess(t) == Some(Outcome::Commit) || self.decisions.guesses.is_commit(t, id)
+                            });
+                        (found != Some(committed) && !in_doubt && !on_its_way && !is_by_hand).then(|| {
                             CommitViolation::LostWrite { site: id, key: key.clone(), committed, found }
                         })
                     })
@@ -331,10 +378,10 @@ impl CommitMonitor {
     }
 }
 
-impl<V: Variant> Monitor<Node<V>> for CommitMonitor {
+impl<P: Member> Monitor<P> for CommitMonitor {
     type Violation = CommitViolation;
 
-    fn new(nodes: u16, _options: &V::Options) -> Self {
+    fn new(nodes: u16, _options: &P::Options) -> Self {
         CommitMonitor {
             decisions: Arc::default(),
             history: Arc::default(),
@@ -346,7 +393,7 @@ impl<V: Variant> Monitor<Node<V>> for CommitMonitor {
         }
     }
 
-    fn observe(&mut self, step: &Observation<'_, Node<V>>) -> Option<CommitViolation> {
+    fn observe(&mut self, step: &Observation<'_, P>) -> Option<CommitViolation> {
         let id = step.node;
         let Some(node) = step.subject() else {
             // A start that never became durable is counted again by the next one, so numbers do not tell them apart.
@@ -368,6 +415,7 @@ impl<V: Variant> Monitor<Node<V>> for CommitMonitor {
             self.lost_by_crash(node);
             violation = self.after_restart(node, step.options);
         }
+        self.follow_guesses(node);
         let appended = step.effects.iter().filter(|e| matches!(e.body, EffectBody::Append { .. })).count();
         let is_rewritten =
             step.effects.iter().any(|effect| matches!(effect.body, EffectBody::Rewrite { .. }));
@@ -375,7 +423,7 @@ impl<V: Variant> Monitor<Node<V>> for CommitMonitor {
         let replaced = if is_rewritten { node.log().len() } else { 0 };
         let mut number = node.log().written().saturating_sub((appended + replaced) as u64);
         for effect in step.effects {
-            violation = violation.or(self.effect(id, &effect.body, &mut number));
+            violation = violation.or(self.effect(step, &effect.body, &mut number));
         }
         violation = violation.or(self.became_durable(id, node.log().durable_written()));
         violation = violation.or(self.locks_in_doubt(node));

@@ -9,18 +9,14 @@ use lamplight_sim::Address;
 
 use super::focus::Focus;
 use super::{log, parts};
-use crate::protocol::{AbortCause, COORDINATOR, Duty, Ended, Node, Phase, Vote};
-use crate::scenario::Staged;
+use crate::protocol::{AbortCause, COORDINATOR, Duty, Ended, Phase, Vote};
 use crate::scene::beats::transaction_tag;
 use crate::scene::phase_text;
+use crate::scene::view::Drawn;
 
-pub(super) fn card<V: Staged>(
-    moment: &Moment<'_, Node<V>>,
-    focus: Option<&Focus<'_>>,
-    is_wide: bool,
-) -> Card {
+pub(super) fn card<P: Drawn>(moment: &Moment<'_, P>, focus: Option<&Focus<'_>>, is_wide: bool) -> Card {
     let lang = moment.lang;
-    let status = match (moment.cluster.node(COORDINATOR).map(Node::duty), focus) {
+    let status = match (moment.cluster.node(COORDINATOR).map(P::duty), focus) {
         (Some(Duty::Out(_)), _) => say!(lang, "quarantined", "已停用"),
         (Some(Duty::Starting), _) => say!(lang, "starting", "启动中"),
         (_, Some(Focus { book: Some(book), .. })) if book.phase == Phase::Working => {
@@ -42,16 +38,16 @@ pub(super) fn card<V: Staged>(
 }
 
 /// What a wide stage gives to the card.
-pub(super) fn width<V: Staged>(moment: &Moment<'_, Node<V>>) -> u16 {
+pub(super) fn width<P: Drawn>(moment: &Moment<'_, P>) -> u16 {
     if has_pre_commit(moment) { 600 } else { 440 }
 }
 
-fn has_pre_commit<V: Staged>(moment: &Moment<'_, Node<V>>) -> bool {
-    V::settings(moment.options()).asks_outcomes
+fn has_pre_commit<P: Drawn>(moment: &Moment<'_, P>) -> bool {
+    P::settings(moment.options()).asks_outcomes
 }
 
 /// A panel for each phase. The one that the coordinator is in stands out.
-fn phases<V: Staged>(moment: &Moment<'_, Node<V>>, focus: Option<&Focus<'_>>, is_wide: bool) -> Block {
+fn phases<P: Drawn>(moment: &Moment<'_, P>, focus: Option<&Focus<'_>>, is_wide: bool) -> Block {
     let (lang, t) = (moment.lang, focus.map(|focus| focus.t));
     let phase = focus.and_then(|focus| Some(focus.book?.phase));
     let mut number = 0;
@@ -87,7 +83,7 @@ fn phases<V: Staged>(moment: &Moment<'_, Node<V>>, focus: Option<&Focus<'_>>, is
 }
 
 /// How many banks have acknowledged the pre-commit, while the coordinator waits for them.
-fn acknowledgments<V: Staged>(moment: &Moment<'_, Node<V>>, focus: Option<&Focus<'_>>) -> Slots {
+fn acknowledgments<P: Drawn>(moment: &Moment<'_, P>, focus: Option<&Focus<'_>>) -> Slots {
     let book = focus.and_then(|focus| focus.book).filter(|book| book.phase == Phase::PreCommitting);
     let tile = book.map(|book| {
         let (all, awaited) = (book.voters.len(), book.awaited.len());
@@ -101,7 +97,7 @@ fn acknowledgments<V: Staged>(moment: &Moment<'_, Node<V>>, focus: Option<&Focus
 }
 
 /// A narrow stage has no line for headers, so each vote names its bank.
-fn votes<V: Staged>(moment: &Moment<'_, Node<V>>, focus: Option<&Focus<'_>>, is_wide: bool) -> Slots {
+fn votes<P: Drawn>(moment: &Moment<'_, P>, focus: Option<&Focus<'_>>, is_wide: bool) -> Slots {
     let mut sites =
         focus.map_or_else(|| moment.node_ids().skip(1).collect(), |focus| focus.account.participants.clone());
     sites.sort_unstable();
@@ -120,7 +116,7 @@ fn votes<V: Staged>(moment: &Moment<'_, Node<V>>, focus: Option<&Focus<'_>>, is_
 }
 
 /// A bank's vote as the coordinator knows it.
-fn vote<V: Staged>(moment: &Moment<'_, Node<V>>, focus: &Focus<'_>, site: NodeId) -> Option<Tile> {
+fn vote<P: Drawn>(moment: &Moment<'_, P>, focus: &Focus<'_>, site: NodeId) -> Option<Tile> {
     let lang = moment.lang;
     // A crash erases the votes, even if the decision survives it.
     moment.cluster.node(COORDINATOR).filter(|node| node.incarnation() == focus.t.incarnation)?;

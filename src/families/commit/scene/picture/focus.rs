@@ -3,8 +3,9 @@
 use lamplight_protocol::{NodeId, NodeSet};
 use lamplight_sim::Cluster;
 
-use crate::protocol::monitor::Account;
-use crate::protocol::{AbortCause, COORDINATOR, Coordination, Node, Outcome, Phase, TransactionId, Variant};
+use crate::protocol::monitor::{Account, Guess};
+use crate::protocol::{AbortCause, COORDINATOR, Coordination, Outcome, Phase, TransactionId};
+use crate::scene::view::Drawn;
 
 pub(super) struct Focus<'a> {
     pub t: TransactionId,
@@ -16,6 +17,8 @@ pub(super) struct Focus<'a> {
     pub in_doubt: NodeSet,
     pub committed: NodeSet,
     pub aborted: NodeSet,
+    /// The heuristic decisions on it.
+    pub guesses: Vec<Guess>,
 }
 
 fn deciders(account: &Account, outcome: Outcome) -> NodeSet {
@@ -26,19 +29,20 @@ fn is_split(account: &Account) -> bool {
     !deciders(account, Outcome::Commit).is_empty() && !deciders(account, Outcome::Abort).is_empty()
 }
 
-pub(super) fn latest_aborts<V: Variant>(cluster: &Cluster<Node<V>>) -> Vec<(TransactionId, AbortCause)> {
-    cluster.node(COORDINATOR).and_then(Node::coordinator).map(|node| node.latest_aborts()).unwrap_or_default()
+pub(super) fn latest_aborts<P: Drawn>(cluster: &Cluster<P>) -> Vec<(TransactionId, AbortCause)> {
+    cluster.node(COORDINATOR).and_then(P::coordinator).map(|node| node.latest_aborts()).unwrap_or_default()
 }
 
 impl<'a> Focus<'a> {
     /// A recent transaction with conflicting decisions, or else the oldest open one, or else the newest.
-    pub(super) fn of<V: Variant>(cluster: &'a Cluster<Node<V>>) -> Option<Focus<'a>> {
+    pub(super) fn of<P: Drawn>(cluster: &'a Cluster<P>) -> Option<Focus<'a>> {
         let accounts = cluster.monitor().accounts();
-        let coordinator = cluster.node(COORDINATOR).and_then(Node::coordinator);
+        let coordinator = cluster.node(COORDINATOR).and_then(P::coordinator);
         let books = || coordinator.into_iter().flat_map(|coordinator| coordinator.transactions());
         let sites = || cluster.nodes().iter().flatten().filter_map(|node| Some((node.id(), node.site()?)));
         let candidates = [
             accounts.iter().rev().find(|(_, account)| is_split(account)).map(|(t, _)| *t),
+            sites().filter_map(|(_, site)| site.heuristics.keys().next().copied()).min(),
             books().next().map(|(t, _)| t),
             sites().filter_map(|(_, site)| Some(site.in_doubt().next()?.0)).min(),
             accounts.keys().next_back().copied(),
@@ -49,7 +53,18 @@ impl<'a> Focus<'a> {
         let in_doubt = in_doubt.map(|(id, _)| id).collect();
         let committed = deciders(account, Outcome::Commit);
         let aborted = deciders(account, Outcome::Abort);
-        let mut focus = Focus { t, account, book, in_doubt, committed, aborted };
+        let durable = cluster.monitor().guesses().map(|(guess, _)| guess);
+        let mut guesses: Vec<Guess> = durable.filter(|guess| guess.transaction == t).collect();
+        for (id, site) in sites() {
+            let logging = site.heuristics.get(&t).filter(|_| guesses.iter().all(|guess| guess.site != id));
+            guesses.extend(logging.map(|it| Guess {
+                transaction: t,
+                site: id,
+                guessed: it.guessed,
+                is_reported: false,
+            }));
+        }
+        let mut focus = Focus { t, account, book, in_doubt, committed, aborted, guesses };
         // The monitor counts a decision only once it is durable or announced, which is later than a node acts on it.
         if let Some(Phase::Completing(outcome)) = book.map(|book| book.phase) {
             focus.add(COORDINATOR, outcome);
@@ -80,21 +95,29 @@ impl<'a> Focus<'a> {
         self.committed.contains(node).then_some(Outcome::Commit).or(aborted)
     }
 
+    /// Whether a node has reached the opposite decision.
+    pub(super) fn is_wrong(&self, guess: &Guess) -> bool {
+        match guess.guessed {
+            Outcome::Commit => !self.aborted.is_empty(),
+            Outcome::Abort => !self.committed.is_empty(),
+        }
+    }
+
     pub(super) fn is_split(&self) -> bool {
         !self.committed.is_empty() && !self.aborted.is_empty()
     }
 
     /// The bank that aborted first, if it did so by the termination protocol of 3PC.
-    pub(super) fn aborting_backup<V: Variant>(&self, cluster: &Cluster<Node<V>>) -> Option<NodeId> {
+    pub(super) fn aborting_backup<P: Drawn>(&self, cluster: &Cluster<P>) -> Option<NodeId> {
         let known = self.account.decided.iter().find(|(_, outcome)| *outcome == Outcome::Abort);
         let first = known.map(|(node, _)| *node).or(self.aborted.first()).filter(|node| *node != COORDINATOR);
-        let settings = V::settings(&cluster.setup().options);
+        let settings = P::settings(&cluster.setup().options);
         let all_agreed = self.account.participants.iter().all(|site| self.agreed(*site) == Some(true));
         first.filter(|_| settings.asks_outcomes && !settings.break_rules.any() && all_agreed)
     }
 
     /// Why the coordinator aborted it, if it runs and remembers.
-    pub(super) fn abort_cause<V: Variant>(&self, cluster: &Cluster<Node<V>>) -> Option<AbortCause> {
+    pub(super) fn abort_cause<P: Drawn>(&self, cluster: &Cluster<P>) -> Option<AbortCause> {
         let remembered = || latest_aborts(cluster).into_iter().find(|(t, _)| *t == self.t);
         self.book.and_then(|book| book.cause).or_else(|| Some(remembered()?.1))
     }

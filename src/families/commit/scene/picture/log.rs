@@ -7,15 +7,18 @@ use lamplight_scene::names::phrase;
 use lamplight_scene::picture::{Block, Content, Fill, Label, Slots, Tile};
 use lamplight_scene::{Lang, word};
 
-use crate::protocol::{COORDINATOR, Node, Record, TransactionId, Write};
-use crate::scenario::Staged;
+use crate::protocol::{COORDINATOR, Record, TransactionId, Write};
 use crate::scene::beats::{transaction_name, transaction_tag};
 use crate::scene::records;
+use crate::scene::view::Drawn;
 
 /// How many of the last records are searched.
 const RECORDS_SEARCHED: usize = 256;
 
 fn kind(record: &Record, shows_ends: bool, lang: Lang) -> Option<&'static str> {
+    if let Some((_, guessed)) = record.heuristic() {
+        return Some(records::heuristic_kind(guessed, lang));
+    }
     match record {
         Record::Initiation { .. } => Some(word!(lang, "begin", "开始")),
         Record::Prepared { .. } => Some(word!(lang, "prepared", "已准备")),
@@ -27,8 +30,8 @@ fn kind(record: &Record, shows_ends: bool, lang: Lang) -> Option<&'static str> {
 }
 
 /// A row of `most` tiles. Only records of other transactions than `focus` name theirs.
-pub(super) fn tail<V: Staged>(
-    moment: &Moment<'_, Node<V>>,
+pub(super) fn tail<P: Drawn>(
+    moment: &Moment<'_, P>,
     focus: Option<TransactionId>,
     id: NodeId,
     most: usize,
@@ -41,10 +44,11 @@ pub(super) fn tail<V: Staged>(
     // A commit record can survive a killed process without an fsync. The monitor counts it only after one.
     let is_unsynced = |record: &Record| {
         let Record::Commit { transaction, .. } = record else { return false };
-        moment.cluster.monitor().accounts().get(transaction).is_some_and(|it| it.decided.is_empty())
+        let account = moment.cluster.monitor().accounts().get(transaction);
+        record.heuristic().is_none() && account.is_some_and(|it| it.decided.is_empty())
     };
     let mut tiles = Vec::new();
-    if let Some(log) = moment.state(id).map(Node::log) {
+    if let Some(log) = moment.state(id).map(P::log) {
         let first = log.len().saturating_sub(RECORDS_SEARCHED);
         // A crashed node is shown as it would restart, so leave out what recovery would append.
         let entries = (first..).zip(log.entries_from(first));
@@ -56,12 +60,14 @@ pub(super) fn tail<V: Staged>(
             let is_durable =
                 *at < log.durable() || (entry.write == Write::Recovered && !is_unsynced(&entry.record));
             let (fill, tone) = match entry.record {
+                _ if entry.record.heuristic().is_some() => (Fill::Solid, Tone::Contender),
                 Record::Commit { .. } => (Fill::Solid, Tone::Good),
                 Record::Abort { .. } => (Fill::Solid, Tone::Plain),
                 _ => (Fill::Filled, Tone::Member),
             };
             let t = entry.record.transaction().unwrap_or_default();
             let text = match focus == Some(t) {
+                _ if entry.record.heuristic().is_some() => Label::or(*kind, word!(lang, "manual", "手动")),
                 true => Label::from(*kind),
                 false => Label::or(format!("{kind} {}", transaction_tag(t)), *kind),
             };

@@ -3,6 +3,7 @@
 pub(super) mod account;
 mod coordinator;
 mod focus;
+mod heuristic;
 mod log;
 pub(super) mod participant;
 pub(super) mod parts;
@@ -19,8 +20,8 @@ use lamplight_scene::word;
 
 use self::focus::Focus;
 use self::verdict::Verdict;
-use crate::protocol::{COORDINATOR, Node};
-use crate::scenario::Staged;
+use crate::protocol::COORDINATOR;
+use crate::scene::view::Drawn;
 
 /// How many cards fit in the row of banks.
 const WIDE_CARDS: usize = 4;
@@ -32,12 +33,13 @@ const BANK_WIDTH: u16 = 330;
 const NARROW_TOTAL_WIDTH: u16 = 96;
 const NARROW_CLIENT_WIDTH: u16 = 44;
 
-pub(super) fn picture<V: Staged>(moment: &Moment<'_, Node<V>>) -> Picture {
+pub(super) fn picture<P: Drawn>(moment: &Moment<'_, P>) -> Picture {
     let lang = moment.lang;
     let focus = Focus::of(moment.cluster);
     let focus = focus.as_ref();
     let verdict = Verdict::written(moment.names(), &|names| {
-        focus.map_or_else(|| Verdict::idle(lang), |focus| verdict::of(moment.cluster, focus, names))
+        let Some(focus) = focus else { return Verdict::idle(lang) };
+        heuristic::verdict(focus, names).unwrap_or_else(|| verdict::of(moment.cluster, focus, names))
     });
     let money = total::count(moment, focus);
     let changed =
@@ -62,7 +64,7 @@ pub(super) fn picture<V: Staged>(moment: &Moment<'_, Node<V>>) -> Picture {
     }
     let sites: Vec<NodeId> = moment.node_ids().skip(1).collect();
     let is_in_doubt = |site| {
-        moment.cluster.node(site).and_then(Node::site).is_some_and(|site| site.in_doubt().next().is_some())
+        moment.cluster.node(site).and_then(P::site).is_some_and(|site| site.in_doubt().next().is_some())
     };
     let banks = |is_wide| {
         let most = if is_wide { WIDE_CARDS } else { NARROW_CARDS };
@@ -74,7 +76,7 @@ pub(super) fn picture<V: Staged>(moment: &Moment<'_, Node<V>>) -> Picture {
     let space = || Block::from(Part::Space);
     let wide = |clients: Block| {
         let total = Block::column(total.iter().cloned().chain([space()]).collect()).gaps(0, 0);
-        let width = coordinator::width::<V>(moment);
+        let width = coordinator::width::<P>(moment);
         let top = vec![clients.width(SIDE_WIDTH), coordinator(true).width(width), total.width(SIDE_WIDTH)];
         let gap_x = if sites.len() <= NARROW_CARDS { 150 } else { 30 };
         let banks = banks(true).into_iter().map(|bank| bank.width(BANK_WIDTH)).collect();

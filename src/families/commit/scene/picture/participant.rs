@@ -11,13 +11,13 @@ use super::account::{self, Account};
 use super::focus::Focus;
 use super::{log, parts};
 use crate::describe::branch_text;
-use crate::protocol::{Branch, BranchState, Duty, Node, Site, TransactionId};
-use crate::scenario::Staged;
-use crate::scene::view::View;
+use crate::protocol::{Branch, BranchState, Duty, Site, TransactionId};
+use crate::scene::causes::guess_text;
+use crate::scene::view::{Drawn, View};
 
 /// A lock is red only if `verdict`, the tone of the outcome, is.
-pub(super) fn card<V: Staged>(
-    moment: &Moment<'_, Node<V>>,
+pub(super) fn card<P: Drawn>(
+    moment: &Moment<'_, P>,
     focus: Option<&Focus<'_>>,
     id: NodeId,
     is_wide: bool,
@@ -40,7 +40,7 @@ pub(super) fn card<V: Staged>(
         ),
         false => (status, tone),
     };
-    let site = moment.state(id).filter(|node| !matches!(node.duty(), Duty::Out(_))).and_then(Node::site);
+    let site = moment.state(id).filter(|node| !matches!(node.duty(), Duty::Out(_))).and_then(P::site);
     let slots =
         site.and_then(account).map_or_else(account::blank, |it| it.slots(moment, id, in_focus, verdict));
     Card::new([Address::Node(id)], moment.name(id))
@@ -62,6 +62,12 @@ fn status(
     focus: Option<&Focus<'_>>,
     lang: Lang,
 ) -> (Label, Tone) {
+    if let Some(focus) = focus.filter(|_| node.duty == Duty::TakesPart && branch.is_none())
+        && let Some(guess) = focus.guesses.iter().find(|guess| guess.site == node.id)
+    {
+        let tone = if focus.is_wrong(guess) { Tone::Bad } else { Tone::Contender };
+        return (Label::or(guess_text(guess.guessed, lang), word!(lang, "by hand", "手动")), tone);
+    }
     let in_focus = focus.and_then(|focus| Some((focus.t, node.site?.ended(focus.t)?.outcome())));
     let (t, (state, tone)) = match (node.duty, branch, in_focus.or(node.last_ended())) {
         (Duty::Out(_), ..) => return (parts::quarantined(lang), Tone::Bad),

@@ -5,9 +5,10 @@ use lamplight_scene::moment::Moment;
 use lamplight_scene::picture::{Argument, Block, CommandBox};
 use lamplight_scene::{say, word};
 
-use crate::protocol::{Answer, Command, Node, Outcome};
-use crate::scenario::{Staged, account};
+use crate::protocol::{Answer, Command, Outcome};
+use crate::scenario::account;
 use crate::scene::causes::ended_text;
+use crate::scene::view::Drawn;
 
 const USUAL_AMOUNT: i64 = 30;
 
@@ -21,7 +22,7 @@ fn amount_to_bob(command: &Command) -> Option<i64> {
 }
 
 /// The reader types only the amount, unless the run has other commands for their client.
-pub(super) fn card<V: Staged>(moment: &Moment<'_, Node<V>>) -> Option<Block> {
+pub(super) fn card<P: Drawn>(moment: &Moment<'_, P>) -> Option<Block> {
     let lang = moment.lang;
     let has_both_banks = moment.cluster.setup().nodes > account("bob").site.0;
     let reader = moment.reader().filter(|_| moment.shows("command-box") && has_both_banks)?;

@@ -7,8 +7,9 @@ use lamplight_scene::{say, word};
 
 use super::focus::Focus;
 use super::verdict::Verdict;
-use crate::protocol::{Balance, Duty, Node, Outcome, TransactionId};
-use crate::scenario::{ACCOUNT, Staged};
+use crate::protocol::{Balance, Duty, Outcome, TransactionId};
+use crate::scenario::ACCOUNT;
+use crate::scene::view::Drawn;
 
 /// With more accounts, the bar would be too fine to read.
 const ACCOUNTS_MAX: usize = 4;
@@ -23,8 +24,8 @@ pub(super) struct Money {
 }
 
 /// `None` unless the setup lists a few accounts, and only chosen commands change them.
-pub(super) fn count<V: Staged>(moment: &Moment<'_, Node<V>>, focus: Option<&Focus<'_>>) -> Option<Money> {
-    let accounts = &V::settings(moment.options()).resources.balances;
+pub(super) fn count<P: Drawn>(moment: &Moment<'_, P>, focus: Option<&Focus<'_>>) -> Option<Money> {
+    let accounts = &P::settings(moment.options()).resources.balances;
     if !(2..=ACCOUNTS_MAX).contains(&accounts.len()) || moment.has_workload() {
         return None;
     }
@@ -48,7 +49,7 @@ pub(super) fn count<V: Staged>(moment: &Moment<'_, Node<V>>, focus: Option<&Focu
 }
 
 /// The headline of an author who points at the total, once that has changed.
-pub(super) fn verdict<V: Staged>(moment: &Moment<'_, Node<V>>, money: &Money) -> Option<Verdict> {
+pub(super) fn verdict<P: Drawn>(moment: &Moment<'_, P>, money: &Money) -> Option<Verdict> {
     let Money { opening, total, .. } = money;
     let text = say!(
         moment.lang,
@@ -60,7 +61,7 @@ pub(super) fn verdict<V: Staged>(moment: &Moment<'_, Node<V>>, money: &Money) ->
 }
 
 /// A changed total is harm only if the headline reports some.
-pub(super) fn block<V: Staged>(moment: &Moment<'_, Node<V>>, money: Money, headline: Tone) -> Block {
+pub(super) fn block<P: Drawn>(moment: &Moment<'_, P>, money: Money, headline: Tone) -> Block {
     let (Money { opening, total, mut shares }, lang) = (money, moment.lang);
     let tone = if total != opening && headline == Tone::Bad { Tone::Bad } else { Tone::Plain };
     shares.extend(
@@ -85,14 +86,10 @@ pub(super) fn block<V: Staged>(moment: &Moment<'_, Node<V>>, money: Money, headl
 }
 
 /// An account's committed balance, and the change that a committed transaction still owes it. A lost disk holds nothing.
-fn balance<V: Staged>(
-    moment: &Moment<'_, Node<V>>,
-    focus: Option<&Focus<'_>>,
-    account: &Balance,
-) -> (i64, i64) {
+fn balance<P: Drawn>(moment: &Moment<'_, P>, focus: Option<&Focus<'_>>, account: &Balance) -> (i64, i64) {
     let (id, key) = (account.at.site, &account.at.key);
     let node = moment.state(id).filter(|node| !matches!(node.duty(), Duty::Out(_)));
-    let Some(site) = node.and_then(Node::site) else { return (0, 0) };
+    let Some(site) = node.and_then(P::site) else { return (0, 0) };
     let in_place = site.store().get(key).value;
     let before = site
         .branches()
@@ -104,11 +101,7 @@ fn balance<V: Staged>(
     }
 }
 
-fn is_committed<V: Staged>(
-    moment: &Moment<'_, Node<V>>,
-    focus: Option<&Focus<'_>>,
-    t: TransactionId,
-) -> bool {
+fn is_committed<P: Drawn>(moment: &Moment<'_, P>, focus: Option<&Focus<'_>>, t: TransactionId) -> bool {
     let decisions =
         moment.cluster.monitor().accounts().get(&t).into_iter().flat_map(|account| &account.decided);
     focus.is_some_and(|focus| focus.t == t && !focus.committed.is_empty())

@@ -11,9 +11,10 @@ use lamplight_sim::step::{Body, Envelope, Event};
 
 use super::focus::{Focus, latest_aborts};
 use crate::protocol::deadlock::WaitForGraph;
-use crate::protocol::{AbortCause, COORDINATOR, Duty, Message, Node, Phase, TransactionId, Variant};
+use crate::protocol::{AbortCause, COORDINATOR, Duty, Message, Phase, TransactionId};
 use crate::scenario::{ACCOUNT, BANK, MONEY};
 use crate::scene::beats::transaction_name;
+use crate::scene::view::Drawn;
 use crate::scene::{causes, roles};
 
 /// How many waiters of each bank are searched for a deadlock.
@@ -76,7 +77,7 @@ impl Verdict {
     }
 }
 
-pub(super) fn of<V: Variant>(cluster: &Cluster<Node<V>>, focus: &Focus<'_>, names: &dyn Names) -> Verdict {
+pub(super) fn of<P: Drawn>(cluster: &Cluster<P>, focus: &Focus<'_>, names: &dyn Names) -> Verdict {
     let (lang, t) = (names.lang(), focus.t);
     match (focus.committed.is_empty(), focus.aborted.is_empty()) {
         (false, false) => {
@@ -112,13 +113,13 @@ pub(super) fn of<V: Variant>(cluster: &Cluster<Node<V>>, focus: &Focus<'_>, name
     }
 }
 
-fn is_coordinating<V: Variant>(cluster: &Cluster<Node<V>>) -> bool {
+fn is_coordinating<P: Drawn>(cluster: &Cluster<P>) -> bool {
     cluster.node(COORDINATOR).is_some_and(|node| node.duty() == Duty::TakesPart)
 }
 
 /// Why the backup coordinator of 3PC aborted a transaction that others committed.
-fn termination<V: Variant>(
-    cluster: &Cluster<Node<V>>,
+fn termination<P: Drawn>(
+    cluster: &Cluster<P>,
     focus: &Focus<'_>,
     backup: NodeId,
     names: &dyn Names,
@@ -143,7 +144,7 @@ fn termination<V: Variant>(
     text
 }
 
-fn aborted<V: Variant>(cluster: &Cluster<Node<V>>, focus: &Focus<'_>, names: &dyn Names) -> Verdict {
+fn aborted<P: Drawn>(cluster: &Cluster<P>, focus: &Focus<'_>, names: &dyn Names) -> Verdict {
     let lang = names.lang();
     let t = transaction_name(focus.t, lang);
     let text = match (focus.abort_cause(cluster), focus.aborting_backup(cluster)) {
@@ -178,7 +179,7 @@ fn aborted<V: Variant>(cluster: &Cluster<Node<V>>, focus: &Focus<'_>, names: &dy
     Verdict::new(text, Tone::Plain)
 }
 
-fn stuck<V: Variant>(cluster: &Cluster<Node<V>>, focus: &Focus<'_>, names: &dyn Names) -> Option<Verdict> {
+fn stuck<P: Drawn>(cluster: &Cluster<P>, focus: &Focus<'_>, names: &dyn Names) -> Option<Verdict> {
     let (lang, t) = (names.lang(), focus.t);
     if let Some(cycle) = deadlock(cluster, t) {
         let text = say!(
@@ -197,10 +198,10 @@ fn stuck<V: Variant>(cluster: &Cluster<Node<V>>, focus: &Focus<'_>, names: &dyn 
     blocked(cluster, focus, names)
 }
 
-fn blocked<V: Variant>(cluster: &Cluster<Node<V>>, focus: &Focus<'_>, names: &dyn Names) -> Option<Verdict> {
+fn blocked<P: Drawn>(cluster: &Cluster<P>, focus: &Focus<'_>, names: &dyn Names) -> Option<Verdict> {
     let (lang, t) = (names.lang(), focus.t);
     let all_in_doubt = focus.account.participants.iter().all(|site| focus.in_doubt.contains(*site));
-    let has_backup = V::settings(&cluster.setup().options).asks_outcomes;
+    let has_backup = P::settings(&cluster.setup().options).asks_outcomes;
     let (t, coordinator) = (transaction_name(t, lang), roles::coordinator(names));
     let is_announced = cluster.queue().iter().any(|entry| {
         let Event::Message(Envelope { body: Body::Peer(message), .. }) = &entry.event else { return false };
@@ -222,7 +223,7 @@ fn blocked<V: Variant>(cluster: &Cluster<Node<V>>, focus: &Focus<'_>, names: &dy
     })
 }
 
-fn progress<V: Variant>(cluster: &Cluster<Node<V>>, focus: &Focus<'_>, names: &dyn Names) -> String {
+fn progress<P: Drawn>(cluster: &Cluster<P>, focus: &Focus<'_>, names: &dyn Names) -> String {
     let lang = names.lang();
     let (t, coordinator) = (transaction_name(focus.t, lang), roles::coordinator(names));
     if !is_coordinating(cluster) {
@@ -272,7 +273,7 @@ fn progress<V: Variant>(cluster: &Cluster<Node<V>>, focus: &Focus<'_>, names: &d
 }
 
 /// The cycle through `t` in the banks' own lock tables, which the coordinator may not know yet.
-fn deadlock<V: Variant>(cluster: &Cluster<Node<V>>, t: TransactionId) -> Option<Vec<TransactionId>> {
+fn deadlock<P: Drawn>(cluster: &Cluster<P>, t: TransactionId) -> Option<Vec<TransactionId>> {
     let mut graph = WaitForGraph::default();
     for (id, site) in cluster.nodes().iter().flatten().filter_map(|node| Some((node.id(), node.site()?))) {
         for waiter in site.locks().waiting().take(WAITERS_SEARCHED) {

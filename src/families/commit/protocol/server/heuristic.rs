@@ -1,0 +1,228 @@
+//! Heuristic decisions (X/Open XA 1991, §2.3.3).
+//!
+//! An operator commits or rolls back an in-doubt transaction at one participant, which frees its locks. That is a guess.
+//! The participant remembers it until it learns the real decision, and reports a wrong guess to the coordinator until an
+//! operator tells it to forget.
+
+use lamplight_protocol::{Effects, NodeId};
+use serde::Serialize;
+
+use super::options::AddedRule;
+use super::{Options, Reason, Rejection, Server};
+use crate::protocol::log::Then;
+use crate::protocol::{COORDINATOR, Message, Outcome, Record, Timer, TransactionId, Vote};
+
+/// How many heuristic decisions a participant remembers. It rejects further ones.
+const HEURISTICS_MAX: usize = 64;
+/// How many reports the coordinator remembers. Participants repeat theirs, so one that is dropped comes back.
+const REPORTS_MAX: usize = 4_096;
+
+/// A heuristic decision that its participant still remembers.
+#[derive(Clone, Copy, PartialEq, Eq, Hash, Debug, Serialize)]
+pub(crate) struct Heuristic {
+    pub(crate) guessed: Outcome,
+    pub(crate) state: HeuristicState,
+}
+
+#[derive(Clone, Copy, PartialEq, Eq, Hash, Debug, Serialize)]
+pub(crate) enum HeuristicState {
+    /// The locks are held until this many records are durable, because a crash would bring the doubt back.
+    Logging { records: u64 },
+    /// The locks are free, and the real decision is unknown.
+    Applied,
+    /// The real decision is the opposite.
+    Damaged,
+}
+
+impl Server {
+    pub(super) fn decide_heuristically(
+        &mut self,
+        wanted: Option<TransactionId>,
+        guessed: Outcome,
+        effects: &mut Effects<Server>,
+    ) {
+        let site = &mut self.node.site;
+        if site.heuristics.len() >= HEURISTICS_MAX {
+            return effects.note(Reason::Rejects { why: Rejection::TooMany });
+        }
+        let found = site.in_doubt().map(|(transaction, _)| transaction).find(|it| is_meant(*it, wanted));
+        let Some((transaction, branch)) = found.and_then(|it| Some((it, site.branches.remove(&it)?))) else {
+            return effects.note(Reason::Rejects { why: Rejection::NotInDoubt });
+        };
+        if guessed == Outcome::Abort {
+            site.store.undo(&branch.undo);
+        }
+        let why = Reason::DecidesHeuristically { transaction, guessed };
+        self.node.log.force(Record::of_heuristic(transaction, guessed), Then::Nothing, why, effects);
+        let state = HeuristicState::Logging { records: self.node.log.written() };
+        site.heuristics.insert(transaction, Heuristic { guessed, state });
+    }
+
+    pub(super) fn release_once_durable(&mut self, effects: &mut Effects<Server>) {
+        let durable = self.node.log.durable_written();
+        let site = &mut self.node.site;
+        for (transaction, heuristic) in &mut site.heuristics {
+            if matches!(heuristic.state, HeuristicState::Logging { records } if records <= durable) {
+                heuristic.state = HeuristicState::Applied;
+                site.granted.extend(site.locks.release(*transaction));
+                effects.note(Reason::ReleasesAfterHeuristic { transaction: *transaction });
+            }
+        }
+    }
+
+    /// Handles a message about a transaction that was decided heuristically here.
+    pub(super) fn on_message(
+        &mut self,
+        options: &Options,
+        from: NodeId,
+        message: &Message,
+        effects: &mut Effects<Server>,
+    ) {
+        let transaction = message.transaction();
+        let Some(Heuristic { guessed, state }) = self.node.site.heuristics.get(&transaction).copied() else {
+            return;
+        };
+        match (message, state) {
+            // The participant will ask again.
+            (Message::Decision { .. }, HeuristicState::Logging { .. }) => {}
+            (Message::Decision { outcome, .. }, _) if *outcome == guessed => {
+                self.resolve(
+                    options,
+                    transaction,
+                    guessed,
+                    Reason::HeuristicMatches { transaction, guessed },
+                    effects,
+                );
+            }
+            (Message::Decision { .. }, _) => self.report_damage(options, transaction, effects),
+            // A guess that other participants took for the decision would spread the damage.
+            (Message::Inquire { .. }, _) => effects.note(Reason::WithholdsHeuristic { transaction }),
+            // After a rollback, the vote is not repeated: the coordinator then times out, and aborts too.
+            (Message::Prepare { incarnation, .. }, _) if guessed == Outcome::Commit => {
+                let vote = Message::Vote { transaction, incarnation: *incarnation, vote: Vote::Yes };
+                effects.send(from, vote, crate::protocol::Reason::VotesAgain { transaction }.into());
+            }
+            _ => {}
+        }
+    }
+
+    fn report_damage(
+        &mut self,
+        options: &Options,
+        transaction: TransactionId,
+        effects: &mut Effects<Server>,
+    ) {
+        let Some(heuristic) = self.node.site.heuristics.get_mut(&transaction) else { return };
+        let guessed = heuristic.guessed;
+        effects.reached(AddedRule::HideHeuristicDamage.index());
+        if AddedRule::HideHeuristicDamage.is_in(options.broken_rules()) {
+            let why = Reason::HidesDamage { transaction, guessed };
+            return self.resolve(options, transaction, guessed.opposite(), why, effects);
+        }
+        let why = match std::mem::replace(&mut heuristic.state, HeuristicState::Damaged) {
+            HeuristicState::Damaged => Reason::ReportsDamageAgain { transaction },
+            _ => Reason::FindsDamage { transaction, guessed },
+        };
+        effects.send(COORDINATOR, Message::report_of_heuristic(transaction, guessed), why);
+    }
+
+    pub(super) fn on_report(
+        &mut self,
+        site: NodeId,
+        transaction: TransactionId,
+        guessed: Outcome,
+        effects: &mut Effects<Server>,
+    ) {
+        let damage = &mut self.node.coordinator.damage;
+        if damage.insert((transaction, site), guessed).is_none() {
+            effects.note(Reason::LearnsOfDamage { transaction, site, guessed });
+        }
+        if damage.len() > REPORTS_MAX {
+            damage.pop_first();
+        }
+    }
+
+    pub(super) fn forget(
+        &mut self,
+        options: &Options,
+        wanted: Option<TransactionId>,
+        effects: &mut Effects<Server>,
+    ) {
+        let found = self.node.site.damaged().find(|(transaction, _)| is_meant(*transaction, wanted));
+        let Some((transaction, guessed)) = found else {
+            return effects.note(Reason::Rejects { why: Rejection::NoDamage });
+        };
+        self.resolve(
+            options,
+            transaction,
+            guessed.opposite(),
+            Reason::ForgetsHeuristic { transaction },
+            effects,
+        );
+    }
+
+    /// Logs the real decision in place of the guess, which changes no value. The participant may then tell it to others.
+    fn resolve(
+        &mut self,
+        options: &Options,
+        transaction: TransactionId,
+        outcome: Outcome,
+        why: Reason,
+        effects: &mut Effects<Server>,
+    ) {
+        self.node.site.heuristics.remove(&transaction);
+        self.node.site.end(transaction, outcome.into());
+        effects.cancel_timer(Timer::Decision(transaction), why);
+        let then = match options.presumption.acknowledges(outcome) {
+            true => Then::Acknowledge(transaction),
+            false => Then::Nothing,
+        };
+        self.node.log.force(Record::of_decision(transaction, outcome, &[]), then, why, effects);
+    }
+}
+
+fn is_meant(transaction: TransactionId, wanted: Option<TransactionId>) -> bool {
+    wanted.is_none_or(|wanted| wanted == transaction)
+}
+
+impl Record {
+    fn of_decision(transaction: TransactionId, outcome: Outcome, to_tell: &[NodeId]) -> Record {
+        match outcome {
+            Outcome::Commit => Record::Commit { transaction, participants: to_tell.into(), origin: None },
+            Outcome::Abort => Record::Abort { transaction, participants: to_tell.into() },
+        }
+    }
+
+    /// A decision record lists the nodes that have yet to be told. Only a heuristic one lists the coordinator.
+    fn of_heuristic(transaction: TransactionId, guessed: Outcome) -> Record {
+        Record::of_decision(transaction, guessed, &[COORDINATOR])
+    }
+
+    /// The transaction and the guess, if this is the record of a heuristic decision.
+    pub(crate) fn heuristic(&self) -> Option<(TransactionId, Outcome)> {
+        match self {
+            Record::Commit { transaction, participants, .. } if **participants == [COORDINATOR] => {
+                Some((*transaction, Outcome::Commit))
+            }
+            Record::Abort { transaction, participants } if **participants == [COORDINATOR] => {
+                Some((*transaction, Outcome::Abort))
+            }
+            _ => None,
+        }
+    }
+}
+
+impl Message {
+    /// XA's `XA_HEURCOM` and `XA_HEURRB`. No other decision of a participant has `acknowledge` set.
+    fn report_of_heuristic(transaction: TransactionId, guessed: Outcome) -> Message {
+        Message::Decision { transaction, outcome: guessed, acknowledge: true }
+    }
+
+    /// The wrong guess, if this message from this node reports one.
+    pub(crate) fn reported_heuristic(&self, from: NodeId) -> Option<Outcome> {
+        match self {
+            Message::Decision { outcome, acknowledge: true, .. } if from != COORDINATOR => Some(*outcome),
+            _ => None,
+        }
+    }
+}

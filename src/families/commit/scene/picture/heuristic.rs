@@ -1,0 +1,78 @@
+//! The headline of a transaction on which an operator has guessed.
+
+use lamplight_scene::model::Tone;
+use lamplight_scene::names::Names;
+use lamplight_scene::say;
+
+use super::focus::Focus;
+use super::verdict::Verdict;
+use crate::protocol::Outcome;
+use crate::scenario::ACCOUNT;
+use crate::scene::beats::transaction_name;
+use crate::scene::roles;
+
+pub(super) fn verdict(focus: &Focus<'_>, names: &dyn Names) -> Option<Verdict> {
+    let wrong = focus.guesses.iter().find(|guess| focus.is_wrong(guess));
+    let guess = wrong.or(focus.guesses.first()).filter(|_| !focus.is_split())?;
+    let lang = names.lang();
+    let t = transaction_name(focus.t, lang);
+    let bank = names.of(guess.site);
+    let coordinator = roles::coordinator(names);
+    if wrong.is_some() {
+        let text = match guess.guessed {
+            Outcome::Commit => say!(
+                lang,
+                "{t} aborted, but {bank} committed it by hand.",
+                "{t} 已中止，{bank} 却手动提交了它。"
+            ),
+            Outcome::Abort => say!(
+                lang,
+                "{t} committed, but {bank} rolled it back by hand.",
+                "{t} 已提交，{bank} 却手动回滚了它。"
+            ),
+        };
+        let detail = match guess.is_reported {
+            true => say!(
+                lang,
+                "{coordinator} has received the report. Only an operator can repair the {}.",
+                "{coordinator}已收到报告。只有运维人员才能修复{}。",
+                ACCOUNT.many(names)
+            ),
+            false => say!(
+                lang,
+                "{coordinator} does not know about the damage.",
+                "{coordinator}并不知道数据已不一致。"
+            ),
+        };
+        return Some(Verdict { text, tone: Tone::Bad, detail });
+    }
+    if focus.committed.is_empty() && focus.aborted.is_empty() {
+        let text = match guess.guessed {
+            Outcome::Commit => {
+                say!(lang, "An operator committed {t} at {bank}.", "运维人员在 {bank} 上提交了 {t}。")
+            }
+            Outcome::Abort => {
+                say!(lang, "An operator rolled back {t} at {bank}.", "运维人员在 {bank} 上回滚了 {t}。")
+            }
+        };
+        let detail = say!(
+            lang,
+            "That is a guess: {coordinator} may have decided otherwise.",
+            "这只是猜测：{coordinator}可能作出了相反的决定。"
+        );
+        return Some(Verdict { text, tone: Tone::Contender, detail });
+    }
+    let text = match guess.guessed {
+        Outcome::Commit => say!(
+            lang,
+            "{t} committed, so the guess at {bank} was right.",
+            "{t} 已提交，{bank} 上的猜测是对的。"
+        ),
+        Outcome::Abort => say!(
+            lang,
+            "{t} aborted, so the guess at {bank} was right.",
+            "{t} 已中止，{bank} 上的猜测是对的。"
+        ),
+    };
+    Some(Verdict::new(text, Tone::Good))
+}

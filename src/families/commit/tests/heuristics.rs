@@ -1,0 +1,113 @@
+//! An operator's heuristic decisions in two-phase commit.
+
+use lamplight_check::run::{Plan, Scope, Subject, run_audited};
+use lamplight_commit::{PROTOCOLS, TwoPhaseCommit, TwoPhaseServer};
+use lamplight_protocol::Participant;
+use lamplight_scene::Lang;
+use lamplight_scene::scenario::Presets;
+use lamplight_testkit::field::passes;
+use lamplight_testkit::{open, picture_when};
+
+/// The coordinator crashes with both banks in doubt. Its commit record is durable only if `is_committed`.
+fn blocked(presumption: &str, is_committed: bool) -> String {
+    let moment = if is_committed { "coordinator.phase = completing-commit" } else { "2 nodes are in doubt" };
+    format!(
+        "protocol two-phase-commit
+        nodes 3
+        set options.presumption = {presumption}
+        wait 20ms
+        c1 transfer 30 from alice to bob
+        wait until 2 nodes are in doubt
+        {}
+        crash n1
+        wait 50ms
+        expect now 2 nodes are in doubt",
+        if is_committed { format!("cut n1 to n2\ncut n1 to n3\nwait until {moment}") } else { String::new() }
+    )
+}
+
+#[test]
+fn a_guess_frees_the_locks_and_a_right_one_leaves_no_trace() {
+    for presumption in ["nothing", "abort", "commit"] {
+        passes::<TwoPhaseServer>(&format!(
+            "{}
+            n2 rollback prepared
+            wait 500ms
+            expect now n2.locked = 0 and n2.heuristic = aborted and n3 is in doubt
+            restart n1
+            wait until n2 aborted and n3 aborted
+            expect now n2.heuristic = none and n2.balance = 100 and not cluster.hazard and not violated",
+            blocked(presumption, false)
+        ));
+    }
+}
+
+#[test]
+fn a_wrong_commit_is_reported_under_every_presumption() {
+    for presumption in ["nothing", "abort", "commit"] {
+        passes::<TwoPhaseServer>(&format!(
+            "{}
+            n2 commit prepared
+            wait 50ms
+            restart n1
+            wait until coordinator.damaged >= 1
+            expect now n2.balance = 70 and cluster.hazard and not violated",
+            blocked(presumption, false)
+        ));
+    }
+}
+
+#[test]
+fn a_wrong_guess_survives_checkpoints_and_restarts_until_it_is_forgotten() {
+    let script = format!(
+        "{}
+        n2 rollback prepared t1
+        wait 50ms
+        n2 forget
+        n2 checkpoint
+        wait 50ms
+        crash n2
+        restart n2
+        heal
+        restart n1
+        wait until coordinator.damaged >= 1 and n3 committed
+        expect now n2.balance = 100 and n3.balance = 130 and n2.heuristic = aborted
+        crash n1
+        restart n1
+        wait until coordinator.damaged >= 1
+        n2 forget
+        wait 500ms
+        expect now n2.heuristic = none and coordinator.open = 0 and n2.balance = 100
+        expect now cluster.hazard and not violated",
+        blocked("abort", true)
+    );
+    passes::<TwoPhaseServer>(&script);
+    let picture = picture_when(PROTOCOLS, &script, "coordinator.damaged >= 1");
+    for part in ["but bank A rolled it back by hand", "has received the report", "manual abort"] {
+        assert!(picture.contains(part), "{part}: {picture}");
+    }
+}
+
+#[test]
+fn the_guarantees_alone_find_hidden_damage() {
+    let rule = TwoPhaseServer::RULES.iter().find(|rule| rule.name == "hide_heuristic_damage").unwrap();
+    let subject = Subject::<TwoPhaseServer>::Protocol { nodes: 5, adjust: |_| {}, broken: Some(rule.index) };
+    assert!((0..200).any(|seed| {
+        let plan = Plan::of::<TwoPhaseServer>();
+        let (_, audit) = run_audited(&subject, seed, plan, Scope::default().guarantees_only());
+        audit.violated_rule(seed).is_some_and(|rule| rule.name == "two-phase-commit/heuristic-damage")
+    }));
+}
+
+#[test]
+fn without_a_guess_the_server_takes_the_steps_of_the_released_node() {
+    for preset in TwoPhaseCommit::presets() {
+        let name = format!("two-phase-commit/{}", preset.name);
+        let [released, server] =
+            [open::<TwoPhaseCommit>(&name), open::<TwoPhaseServer>(&name)].map(|mut bench| {
+                bench.seek(300);
+                format!("{:?}", bench.sentences(1, 300, Lang::En))
+            });
+        assert_eq!(released, server, "{name}");
+    }
+}
