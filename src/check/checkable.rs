@@ -197,6 +197,10 @@ pub trait Checkable: Watched + Commands {
     /// Whether the clients were told what the protocol promises.
     fn judge(setup: &ClusterSetup<Self>, history: &[OperationOf<Self>]) -> Judgement;
 
+    /// Whether [`Checkable::judge_run`] reads the judge, which must then see every step even if no rule is checked.
+    #[doc(hidden)]
+    const HISTORY_NEEDS_JUDGE: bool = false;
+
     /// [`Checkable::judge`], for a protocol whose operators can change what clients are promised.
     #[doc(hidden)]
     fn judge_run(

@@ -54,7 +54,7 @@ impl<P: Checkable> Examiner<P> {
         if self.limits.watches_faults {
             self.liveness.step(cluster, step);
         }
-        if self.limits.rules == Rules::None {
+        if self.limits.rules == Rules::None && !P::HISTORY_NEEDS_JUDGE {
             return None;
         }
         self.disks.violation(cluster, step).filter(|_| !self.liveness.faults().is_excused())

@@ -20,7 +20,7 @@ use self::commands::{Generator, specified_operations};
 pub use self::heuristics::ServerRecords;
 pub use self::records::Records;
 use crate::describe;
-use crate::protocol::member::Member;
+use crate::protocol::monitor::Member;
 use crate::protocol::node::Node;
 use crate::protocol::three_phase::ThreePhase;
 use crate::protocol::transaction::VALUE_MAX;

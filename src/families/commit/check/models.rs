@@ -4,7 +4,7 @@ use lamplight_check::explore::{Model, Plan};
 use lamplight_protocol::{ClientId, NodeId, RequestId};
 use serde::Serialize;
 
-use crate::protocol::member::Member;
+use crate::protocol::monitor::Member;
 use crate::protocol::{
     COORDINATOR, Command, Operation, Place, Presumption, ResourceOptions, Timer, TwoPhaseOptions,
 };

@@ -14,7 +14,7 @@ use lamplight_sim::{Cluster, ClusterSetup, Happening, Step};
 
 use crate::check::rule_names as rule;
 use crate::describe;
-use crate::protocol::member::Member;
+use crate::protocol::monitor::Member;
 use crate::protocol::node::{Node, Variant};
 use crate::protocol::session::{Ending, Session};
 use crate::protocol::{

@@ -18,7 +18,7 @@ use super::{
     LATE, Records, ServerRecords, annotate, draw_resources, holds_for_this_life, is_out, judge, models,
     mostly, patience_us, rules, unfinished, unsettled, workload,
 };
-use crate::protocol::member::Member;
+use crate::protocol::monitor::Member;
 use crate::protocol::server::{HeuristicState, Operation, Server};
 use crate::protocol::two_phase::TwoPhase;
 use crate::protocol::{
@@ -179,6 +179,8 @@ impl Checkable for Server {
         let last = operations.len() as u64 - 1;
         operations.get(if last == 0 { 0 } else { stream.between(0, last) as usize }).copied()
     }
+
+    const HISTORY_NEEDS_JUDGE: bool = true;
 
     fn judge_run(
         setup: &ClusterSetup<Self>,

@@ -25,7 +25,6 @@ pub mod deadlock;
 mod inputs;
 pub mod locks;
 pub mod log;
-pub(crate) mod member;
 pub mod message;
 pub mod monitor;
 pub mod node;

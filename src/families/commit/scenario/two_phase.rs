@@ -16,7 +16,7 @@ use super::{
     FIRST_US, LATENCY_US, Staged, ask, at, collection, crash, cut, read, resources, restart, second_asks,
     slow, steady, transfer,
 };
-use crate::protocol::member::Member;
+use crate::protocol::monitor::Member;
 use crate::protocol::server::Server;
 use crate::protocol::two_phase::TwoPhase;
 use crate::protocol::{

@@ -12,7 +12,7 @@ use lamplight_scene::{Lang, say, word};
 use super::beats::{self, transaction_name, transaction_text};
 use super::causes::{ended_text, guess_text};
 use super::{because, roles, story};
-use crate::protocol::member::Member;
+use crate::protocol::monitor::Member;
 use crate::protocol::server::{Operation, Reason, Rejection, Server};
 use crate::protocol::{CommitMonitor, Duty, Outcome, TransactionId};
 

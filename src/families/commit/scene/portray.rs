@@ -26,7 +26,7 @@ use super::{
     picture, portrait, properties, quorums, reasons, records, roles, story, tables, trace, violations,
 };
 use crate::describe;
-use crate::protocol::member::Member;
+use crate::protocol::monitor::Member;
 use crate::protocol::server::{self, Server};
 use crate::protocol::{
     Answer, Command, Duty, Message, Node, OperatorRequest, Reason, Record, Timer, TwoPhaseCommit,

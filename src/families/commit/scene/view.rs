@@ -3,7 +3,7 @@
 use lamplight_protocol::NodeId;
 use lamplight_scene::Portray;
 
-use crate::protocol::member::Member;
+use crate::protocol::monitor::Member;
 use crate::protocol::{Branch, BranchState, Coordinator, Duty, Log, Outcome, Site, TransactionId};
 
 /// A node of 2PC or 3PC that can be drawn.

@@ -206,6 +206,8 @@ impl Checkable for Server {
         membership::waits_for_learner(cluster.nodes())
     }
 
+    const HISTORY_NEEDS_JUDGE: bool = true;
+
     fn judge_run(_: &ClusterSetup<Self>, judge: &Self::Judge, history: &[OperationOf<Self>]) -> Judgement {
         judge.served.judge(history)
     }

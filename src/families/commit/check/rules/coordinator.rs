@@ -14,7 +14,7 @@ use super::coordinator_log::{self, Request, Sessions};
 use super::{Config, Step, appended, set_of, subject};
 use crate::check::commands::specified_operations;
 use crate::check::records::request_text;
-use crate::protocol::member::Member;
+use crate::protocol::monitor::Member;
 use crate::protocol::node::Node;
 use crate::protocol::{
     Answer, Command, GaveUp, Message, NoVote, Operation, Outcome, Phase, Presumption, ProcessState, Record,

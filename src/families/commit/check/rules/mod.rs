@@ -17,7 +17,7 @@ use self::coordinator::Coordinator;
 use self::participant::Participant;
 use crate::check::rule_names as rule;
 use crate::describe::timer_name;
-use crate::protocol::member::Member;
+use crate::protocol::monitor::Member;
 use crate::protocol::three_phase::ThreePhase;
 use crate::protocol::two_phase::TwoPhase;
 use crate::protocol::{

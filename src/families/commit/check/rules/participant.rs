@@ -16,7 +16,7 @@ use crate::check::locks::{Queues, must_hold};
 use crate::check::rule_names as rule;
 use crate::check::{objection, opening_balance};
 use crate::describe;
-use crate::protocol::member::Member;
+use crate::protocol::monitor::Member;
 use crate::protocol::node::Node;
 use crate::protocol::{
     BranchState, COORDINATOR, DeadlockHandling, Ended, GaveUp, Key, Message, NoVote, Operation, Outcome,

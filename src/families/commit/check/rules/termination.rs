@@ -6,7 +6,7 @@ use std::collections::BTreeMap;
 use lamplight_protocol::{Input, NodeId, NodeSet};
 
 use super::{Config, Step};
-use crate::protocol::member::Member;
+use crate::protocol::monitor::Member;
 use crate::protocol::{COORDINATOR, Message, Outcome, ProcessState, Timer, TransactionId};
 
 #[derive(Clone, Copy, PartialEq)]

@@ -15,6 +15,7 @@
 mod decisions;
 mod guesses;
 mod isolation;
+mod member;
 mod requests;
 mod violation;
 
@@ -27,12 +28,12 @@ pub(crate) use self::decisions::Account;
 use self::decisions::Decisions;
 pub(crate) use self::guesses::Guess;
 use self::isolation::History;
+pub(crate) use self::member::Member;
 use self::requests::Requests;
 pub use self::violation::CommitViolation;
 use super::coordinator::{Coordinator, Phase};
 use super::locks::LockMode;
 use super::log::Write;
-use super::member::Member;
 use super::message::{Message, Record};
 use super::node::{Duty, Node, Variant};
 use super::server::HeuristicState;

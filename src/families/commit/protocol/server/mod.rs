@@ -16,7 +16,7 @@ use serde::{Deserialize, Serialize};
 pub(crate) use self::heuristic::{Heuristic, HeuristicState};
 pub use self::options::Options;
 pub use self::reason::{Reason, Rejection};
-use super::member::Member;
+use super::monitor::Member;
 use super::node::Context;
 use super::two_phase::TwoPhase;
 use super::{

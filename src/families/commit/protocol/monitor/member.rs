@@ -1,9 +1,9 @@
-//! What the monitor, the checker and the scene read from a [`Node`] and from a [`Server`](super::server::Server) alike.
+//! What the monitor, the checker and the scene read from a [`Node`] and from a [`Server`](crate::protocol::server::Server) alike.
 
 use lamplight_protocol::{NodeId, Participant};
 
-use super::node::{Operation, Settings};
-use super::{
+use crate::protocol::node::{Operation, Settings};
+use crate::protocol::{
     Answer, Command, CommitMonitor, Coordinator, Duty, Log, Message, Node, Reason, Record, Site, Timer,
     Variant,
 };
