@@ -37,7 +37,7 @@ fn a_story_shows_the_rule_acting_and_says_that_only_an_invariant_broke() {
     assert_eq!((kinds(&story), &story["ends_in_harm"]), (vec!["rule", "failure"], &Value::Bool(false)));
     let (_, text, _) = lamplight(&["explain", FIGURE_8]);
     assert!(
-        text.contains("n1 advances commitIndex to 2") && text.contains("No harm to a client is found"),
+        text.contains("n1 advances commitIndex to 2") && text.contains("No harm has been found"),
         "{text}"
     );
 }

@@ -24,6 +24,7 @@ export interface KnownNodeFacts {
   learners: string[];
   joint: boolean;
   configuration_index: number;
+  recoveries: number | null;
   next_index: number | null;
   match_index: number | null;
   ballot: string | null;
@@ -53,6 +54,8 @@ export interface KnownNodeFacts {
   log_length: number;
   log_durable: number;
   balance: number | null;
+  heuristic: "committed" | "aborted" | null;
+  damaged: string[] | null;
   status: "outside" | "joining" | "member" | "leaving" | null;
   refilling: boolean;
   keys: number;
@@ -178,13 +181,13 @@ export interface KnownClusterFacts {
   leader: string | null;
   running: number;
   split: boolean;
+  hazard: boolean;
   chosen: string | string[] | null;
   lost: number;
   overlap: number;
   messages: number;
   forced_writes: number;
   holder: string | null;
-  hazard: boolean;
   hazards: number;
   rejections: number;
   wakeups: number;

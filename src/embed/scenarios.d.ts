@@ -35,6 +35,13 @@ export type ScenarioId =
   | "raft/lease-drift"
   | "raft/lease-drift-broken"
   | "raft/figure-16"
+  | "raft/single-server-change"
+  | "raft/competing-changes"
+  | "raft/competing-changes-broken"
+  | "raft/election-timer"
+  | "raft/election-timer-broken"
+  | "raft/forced-recovery"
+  | "raft/two-clusters"
   | "paxos/calm"
   | "paxos/duel"
   | "paxos/duel-back-off"
@@ -69,6 +76,8 @@ export type ScenarioId =
   | "two-phase-commit/presumed-commit"
   | "two-phase-commit/read-only"
   | "two-phase-commit/deadlock"
+  | "two-phase-commit/heuristic-decision"
+  | "two-phase-commit/heuristic-damage"
   | "three-phase-commit/commit"
   | "three-phase-commit/where-two-phase-blocks"
   | "three-phase-commit/committable"
@@ -338,6 +347,7 @@ export interface Settings {
   "options.break_rules.answer_before_sync"?: boolean;
   "options.break_rules.apply_uncommitted"?: boolean;
   "options.break_rules.campaign_before_sync"?: boolean;
+  "options.break_rules.change_before_own_commit"?: boolean;
   "options.break_rules.commit_beyond_verified"?: boolean;
   "options.break_rules.commit_earlier_term"?: boolean;
   "options.break_rules.commit_without_majority"?: boolean;
@@ -346,6 +356,7 @@ export interface Settings {
   "options.break_rules.count_old_rounds"?: boolean;
   "options.break_rules.follow_old_leader"?: boolean;
   "options.break_rules.heed_removed_server"?: boolean;
+  "options.break_rules.ignore_cluster_id"?: boolean;
   "options.break_rules.ignore_higher_term"?: boolean;
   "options.break_rules.ignore_incarnation"?: boolean;
   "options.break_rules.ignore_old_majority"?: boolean;
@@ -363,6 +374,7 @@ export interface Settings {
   "options.break_rules.read_before_own_commit"?: boolean;
   "options.break_rules.read_before_read_index"?: boolean;
   "options.break_rules.read_without_round"?: boolean;
+  "options.break_rules.reset_timer_on_every_request"?: boolean;
   "options.break_rules.return_before_sync"?: boolean;
   "options.break_rules.return_without_entry"?: boolean;
   "options.break_rules.return_without_vote"?: boolean;
@@ -395,6 +407,7 @@ export interface Settings {
   "options.messages_in_flight_max"?: number;
   "options.pre_vote"?: boolean;
   "options.reads"?: "read_index" | "lease";
+  "options.single_server_changes"?: boolean;
   "options.snapshot_chunk_bytes_max"?: number;
   "options.snapshot_every_entries"?: number;
   "options.uncommitted_entries_max"?: number;
@@ -479,6 +492,7 @@ export interface Settings {
   "options.break_rules.forget_decision_left_to_one"?: boolean;
   "options.break_rules.forget_initiation_at_recovery"?: boolean;
   "options.break_rules.forget_outcomes_asked_for"?: boolean;
+  "options.break_rules.hide_heuristic_damage"?: boolean;
   "options.break_rules.ignore_decision_as_backup"?: boolean;
   "options.break_rules.ignore_earlier_commit"?: boolean;
   "options.break_rules.keep_deadlocks"?: boolean;
@@ -899,6 +913,13 @@ export interface RaftFile {
     | "lease-drift"
     | "lease-drift-broken"
     | "figure-16"
+    | "single-server-change"
+    | "competing-changes"
+    | "competing-changes-broken"
+    | "election-timer"
+    | "election-timer-broken"
+    | "forced-recovery"
+    | "two-clusters"
     | "raft/calm"
     | "raft/leader-crash"
     | "raft/split-vote"
@@ -931,7 +952,14 @@ export interface RaftFile {
     | "raft/follower-read"
     | "raft/lease-drift"
     | "raft/lease-drift-broken"
-    | "raft/figure-16";
+    | "raft/figure-16"
+    | "raft/single-server-change"
+    | "raft/competing-changes"
+    | "raft/competing-changes-broken"
+    | "raft/election-timer"
+    | "raft/election-timer-broken"
+    | "raft/forced-recovery"
+    | "raft/two-clusters";
   protocol: "raft";
   seed?: number | null;
   setup?: {
@@ -1091,7 +1119,7 @@ export interface TwoPhaseCommitFile {
    * @maxItems 10000
    */
   interventions?: {
-    act: InterventionWithCommitOperation;
+    act: InterventionWithTwoPhaseOperation;
     skipped?: boolean;
     step: number;
     target?: string;
@@ -1110,6 +1138,8 @@ export interface TwoPhaseCommitFile {
     | "presumed-commit"
     | "read-only"
     | "deadlock"
+    | "heuristic-decision"
+    | "heuristic-damage"
     | "two-phase-commit/commit"
     | "two-phase-commit/no-vote"
     | "two-phase-commit/vote-timeout"
@@ -1122,7 +1152,9 @@ export interface TwoPhaseCommitFile {
     | "two-phase-commit/presumed-abort"
     | "two-phase-commit/presumed-commit"
     | "two-phase-commit/read-only"
-    | "two-phase-commit/deadlock";
+    | "two-phase-commit/deadlock"
+    | "two-phase-commit/heuristic-decision"
+    | "two-phase-commit/heuristic-damage";
   protocol: "two-phase-commit";
   seed?: number | null;
   setup?: {
@@ -1137,7 +1169,7 @@ export interface TwoPhaseCommitFile {
      * @maxItems 10000
      */
     script?: {
-      act: InterventionWithCommitOperation;
+      act: InterventionWithTwoPhaseOperation;
       at_us: number;
       from_leader?: boolean;
     }[];
@@ -4400,6 +4432,143 @@ export type InterventionWithTransactionsOperation =
       };
     };
 
+export type InterventionWithTwoPhaseOperation =
+  | {
+      crash: {
+        node: NodeId;
+        unsent?: number;
+        unsynced?: Unsynced;
+      };
+    }
+  | {
+      restart: {
+        node: NodeId;
+      };
+    }
+  | {
+      pause: {
+        node: NodeId;
+      };
+    }
+  | {
+      resume: {
+        node: NodeId;
+      };
+    }
+  | {
+      cut: {
+        both_ways: boolean;
+        from: Address;
+        to: Address;
+      };
+    }
+  | {
+      mend: {
+        from: Address;
+        to: Address;
+      };
+    }
+  | {
+      partition: {
+        groups: NodeId[][];
+      };
+    }
+  | "heal"
+  | {
+      drop: {
+        event: EventId;
+      };
+    }
+  | {
+      hold: {
+        event: EventId;
+      };
+    }
+  | {
+      release: {
+        event: EventId;
+      };
+    }
+  | {
+      delay: {
+        by_us: number;
+        event: EventId;
+      };
+    }
+  | {
+      duplicate: {
+        after_us: number;
+        event: EventId;
+      };
+    }
+  | {
+      deliver_now: {
+        event: EventId;
+      };
+    }
+  | {
+      choose: {
+        event: EventId;
+      };
+    }
+  | {
+      network: {
+        options: LinkOptions;
+      };
+    }
+  | {
+      link: {
+        from: Address;
+        options?: LinkOptions | null;
+        to: Address;
+      };
+    }
+  | {
+      clock: {
+        drift_ppm: number;
+        node: NodeId;
+        skew_us: number;
+      };
+    }
+  | {
+      disk: {
+        node?: NodeId | null;
+        options: DiskOptions;
+      };
+    }
+  | {
+      corrupt_tail: {
+        node: NodeId;
+      };
+    }
+  | {
+      lose_disk: {
+        node: NodeId;
+      };
+    }
+  | {
+      command: {
+        client: ClientId;
+        command: CommitCommand;
+      };
+    }
+  | {
+      operation: {
+        node: NodeId;
+        operation: TwoPhaseOperation;
+      };
+    }
+  | {
+      workload: {
+        workload?: Workload | null;
+      };
+    }
+  | {
+      chaos: {
+        chaos?: Chaos | null;
+      };
+    };
+
 export type InterventionWithZabRequest =
   | {
       crash: {
@@ -4883,7 +5052,8 @@ export type RaftOperation =
       change_voters: {
         voters: NodeId[];
       };
-    };
+    }
+  | "force_new_cluster";
 
 export interface RaftOptions {
   break_rules?: {
@@ -4892,6 +5062,7 @@ export interface RaftOptions {
     answer_before_sync?: boolean;
     apply_uncommitted?: boolean;
     campaign_before_sync?: boolean;
+    change_before_own_commit?: boolean;
     commit_beyond_verified?: boolean;
     commit_earlier_term?: boolean;
     commit_without_majority?: boolean;
@@ -4900,6 +5071,7 @@ export interface RaftOptions {
     count_old_rounds?: boolean;
     follow_old_leader?: boolean;
     heed_removed_server?: boolean;
+    ignore_cluster_id?: boolean;
     ignore_higher_term?: boolean;
     ignore_incarnation?: boolean;
     ignore_old_majority?: boolean;
@@ -4917,6 +5089,7 @@ export interface RaftOptions {
     read_before_own_commit?: boolean;
     read_before_read_index?: boolean;
     read_without_round?: boolean;
+    reset_timer_on_every_request?: boolean;
     return_before_sync?: boolean;
     return_without_entry?: boolean;
     return_without_vote?: boolean;
@@ -4950,6 +5123,7 @@ export interface RaftOptions {
   messages_in_flight_max?: number;
   pre_vote?: boolean;
   reads?: ReadPolicy;
+  single_server_changes?: boolean;
   snapshot_chunk_bytes_max?: number;
   snapshot_every_entries?: number;
   uncommitted_entries_max?: number;
@@ -5200,6 +5374,11 @@ export interface ThreePhaseOptions {
   sync_us_max?: number;
 }
 
+export interface TransactionId {
+  incarnation: number;
+  number: number;
+}
+
 export type TransactionStep =
   | {
       read: {
@@ -5327,6 +5506,24 @@ export type TransactionsStatement =
       };
     };
 
+export type TwoPhaseOperation =
+  | "checkpoint"
+  | {
+      commit_prepared: {
+        transaction?: TransactionId | null;
+      };
+    }
+  | {
+      rollback_prepared: {
+        transaction?: TransactionId | null;
+      };
+    }
+  | {
+      forget: {
+        transaction?: TransactionId | null;
+      };
+    };
+
 export interface TwoPhaseOptions {
   break_rules?: {
     abort_alone_while_in_doubt?: boolean;
@@ -5352,6 +5549,7 @@ export interface TwoPhaseOptions {
     forget_decision_left_to_one?: boolean;
     forget_initiation_at_recovery?: boolean;
     forget_outcomes_asked_for?: boolean;
+    hide_heuristic_damage?: boolean;
     ignore_decision_as_backup?: boolean;
     ignore_earlier_commit?: boolean;
     keep_deadlocks?: boolean;

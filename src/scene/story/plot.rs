@@ -87,11 +87,7 @@ impl Failures {
             return add(turns, &self.last, word!(lang, "The harm.", "后果。"), text, lang);
         }
         let statement = property.map(|it| say!(lang, "The guarantee: {}", "协议本应保证：{}", it.statement));
-        let caveat = word!(
-            lang,
-            "No harm to a client is found up to this step.",
-            "到这一步为止，未发现客户端受到影响。"
-        );
+        let caveat = word!(lang, "No harm has been found yet.", "到这一步为止，未发现客户端受到影响。");
         // A cluster that does not settle may leave a client waiting.
         let caveat = if self.last.kind == VerdictKind::Liveness { "" } else { caveat };
         add(

@@ -292,8 +292,8 @@ fn modulo_text(lang: Lang) -> &'static str {
 fn points_text(lang: Lang) -> &'static str {
     word!(
         lang,
-        "Compare the load with 1, 10 and 100 virtual nodes per node. More vnodes even out the ranges, but 400 keys still leave some random variation.",
-        "对比每节点 1、10、100 个虚拟节点时的负载。虚拟节点越多越均衡，但 400 个键仍有随机波动。"
+        "Compare the load with 1, 10 and 100 virtual nodes per node. More vnodes even out the ranges on average, but one ring can still be unlucky.",
+        "对比每节点 1、10、100 个虚拟节点时的负载。平均而言虚拟节点越多越均衡，但具体某个环仍可能不够均匀。"
     )
 }
 

@@ -67,7 +67,7 @@ impl Presets for Server {
         ("raft/competing-changes", "time > 460ms and n2 leads"),
         ("raft/competing-changes-broken", "violated"),
         ("raft/election-timer", "n2 leads"),
-        ("raft/election-timer-broken", "violated"),
+        ("raft/election-timer-broken", "n1 is down and delivers PreVote to n2 from n3"),
         ("raft/forced-recovery", "c3 was answered"),
         ("raft/two-clusters", "2 nodes lead and c1.answered >= 3"),
     ];

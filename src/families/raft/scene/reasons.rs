@@ -402,6 +402,11 @@ pub(super) fn text(why: &BaseReason, node: NodeId, lang: Lang) -> String {
             "{node} advances commitIndex to {index} because a majority of the {nodes} nodes stores that entry. The entry is from term {term}, not the current term {own_term}, so another leader can still overwrite it.",
             "{node} 因 {nodes} 个节点中的多数派已存储条目 {index}，将 commitIndex 推进到 {index}。该条目来自任期 {term} 而非当前任期 {own_term}，仍可能被其他领导者覆盖。"
         ),
+        R::Committed { index, nodes: 1, .. } => say!(
+            lang,
+            "{node} advances commitIndex to {index} by itself, because it is the only voter.",
+            "{node} 是唯一的投票成员，因此独自将 commitIndex 推进到 {index}。"
+        ),
         R::Committed { index, term, nodes, .. } => say!(
             lang,
             "{node} advances commitIndex to {index}: a majority of the {nodes} nodes has acknowledged that entry, and it is from the current term ({term}).",

@@ -5,6 +5,7 @@ use std::sync::Arc;
 
 use lamplight_protocol::key_value::Store;
 use lamplight_protocol::{NodeId, NodeSet};
+use lamplight_raft::group::ClusterId;
 use lamplight_raft::protocol::message::AppendResult;
 use lamplight_raft::protocol::{Role, majority};
 use lamplight_raft::scene::headline::{Headline as H, ServerHeadline};
@@ -16,8 +17,8 @@ use lamplight_testkit::headlines::{Reader, Reading, running, unless};
 
 #[derive(Default)]
 pub(crate) struct RaftHeard {
-    /// Who spoke as the leader of a term.
-    leaders: BTreeMap<u64, NodeId>,
+    /// Who spoke as the leader of a term. Each cluster counts its own terms.
+    leaders: BTreeMap<(ClusterId, u64), NodeId>,
     /// Who gave its vote to whom, by term.
     votes: BTreeMap<(u64, NodeId), BTreeSet<NodeId>>,
     /// Up to where each node has confirmed that its log agrees with a leader's.
@@ -29,9 +30,10 @@ impl Reading<Server> for RaftHeard {
 
     fn hear(heard: &mut RaftHeard, from: NodeId, to: NodeId, message: &group::Message<Store>) {
         use group::MessageOf as M;
-        match message {
-            M::AppendEntries(append) => drop(heard.leaders.insert(append.term, from)),
-            M::InstallSnapshot(install) => drop(heard.leaders.insert(install.term, from)),
+        let cluster = message.cluster();
+        match message.content() {
+            M::AppendEntries(append) => drop(heard.leaders.insert((cluster, append.term), from)),
+            M::InstallSnapshot(install) => drop(heard.leaders.insert((cluster, install.term), from)),
             M::RequestVoteResponse { term, vote_granted: true } => {
                 heard.votes.entry((*term, to)).or_default().insert(from);
             }
@@ -106,7 +108,11 @@ impl Reading<Server> for RaftHeard {
                 let needed = if is_fixed { majority(node.configuration().voters.len()) } else { 1 };
                 unless(leads(node) && node.term() == *term, "it does not lead in that term")
                     .or(unless(
-                        is_broken || heard.leaders.get(term).is_none_or(|other| other == leader),
+                        is_broken
+                            || heard
+                                .leaders
+                                .get(&(node.cluster(), *term))
+                                .is_none_or(|other| other == leader),
                         "another one spoke as leader",
                     ))
                     .or(unless(node.commit_index() == *commit, "its commitIndex is another"))

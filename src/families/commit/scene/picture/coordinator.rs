@@ -31,7 +31,14 @@ pub(super) fn card<P: Drawn>(moment: &Moment<'_, P>, focus: Option<&Focus<'_>>, 
     };
     let ended =
         focus.and_then(|focus| Some(parts::ended(focus.decision_of(COORDINATOR)?, focus.is_split(), lang)));
-    let tone = ended.map_or(Tone::Plain, |(_, tone)| tone);
+    let (status, tone) = match focus.is_some_and(|focus| focus.guesses.iter().any(|guess| guess.is_reported))
+    {
+        true => (
+            Label::or(word!(lang, "damage reported", "已收到不一致报告"), word!(lang, "damage", "不一致")),
+            Tone::Bad,
+        ),
+        false => (status.into(), ended.map_or(Tone::Plain, |(_, tone)| tone)),
+    };
     Card::new([Address::Node(COORDINATOR)], moment.name(COORDINATOR))
         .status(status, tone)
         .with(phases(moment, focus, is_wide))

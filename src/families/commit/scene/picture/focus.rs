@@ -34,14 +34,16 @@ pub(super) fn latest_aborts<P: Drawn>(cluster: &Cluster<P>) -> Vec<(TransactionI
 }
 
 impl<'a> Focus<'a> {
-    /// A recent transaction with conflicting decisions, or else the oldest open one, or else the newest.
+    /// A recent transaction with conflicting decisions or a wrong guess, or else the oldest open one, or else the newest.
     pub(super) fn of<P: Drawn>(cluster: &'a Cluster<P>) -> Option<Focus<'a>> {
         let accounts = cluster.monitor().accounts();
         let coordinator = cluster.node(COORDINATOR).and_then(P::coordinator);
         let books = || coordinator.into_iter().flat_map(|coordinator| coordinator.transactions());
         let sites = || cluster.nodes().iter().flatten().filter_map(|node| Some((node.id(), node.site()?)));
+        let is_wrong = |(guess, real): &(Guess, Option<Outcome>)| *real == Some(guess.guessed.opposite());
         let candidates = [
             accounts.iter().rev().find(|(_, account)| is_split(account)).map(|(t, _)| *t),
+            cluster.monitor().guesses().filter(is_wrong).map(|(guess, _)| guess.transaction).max(),
             sites().filter_map(|(_, site)| site.heuristics.keys().next().copied()).min(),
             books().next().map(|(t, _)| t),
             sites().filter_map(|(_, site)| Some(site.in_doubt().next()?.0)).min(),

@@ -60,7 +60,12 @@ pub(super) fn verdict(focus: &Focus<'_>, names: &dyn Names) -> Option<Verdict> {
             "That is a guess: {coordinator} may have decided otherwise.",
             "这只是猜测：{coordinator}可能作出了相反的决定。"
         );
-        return Some(Verdict { text, tone: Tone::Contender, detail });
+        let is_another_blocked = !focus.in_doubt.is_empty() && focus.book.is_none();
+        return Some(Verdict {
+            text,
+            tone: if is_another_blocked { Tone::Bad } else { Tone::Contender },
+            detail,
+        });
     }
     let text = match guess.guessed {
         Outcome::Commit => say!(

@@ -5,7 +5,7 @@ use lamplight_scene::key_value::is_quotable;
 use lamplight_scene::moment::Moment;
 use lamplight_scene::picture::Label;
 use lamplight_scene::replicas::command_label;
-use lamplight_scene::word;
+use lamplight_scene::{say, word};
 
 use crate::Server;
 use crate::group::PayloadRef;
@@ -30,6 +30,12 @@ pub(super) fn entry(moment: &Moment<'_, Server>, payload: PayloadRef<'_, Store>)
         PayloadRef::Configuration(configuration) if configuration.is_joint() => {
             word!(lang, "joint", "联合").into()
         }
-        PayloadRef::Configuration(_) => word!(lang, "config", "配置").into(),
+        PayloadRef::Configuration(configuration) => {
+            let voters = match configuration.voters.len() {
+                1 => say!(lang, "1 voter", "1 个成员"),
+                count => say!(lang, "{count} voters", "{count} 个成员"),
+            };
+            Label::or(voters, word!(lang, "config", "配置"))
+        }
     }
 }

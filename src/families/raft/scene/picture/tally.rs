@@ -145,6 +145,8 @@ fn count(now: &Situation<'_>, node: &Server) -> Count {
     }
     if now.moment.shows("votes")
         && !node.is_ready()
+        // After a change of its own, the voters are no longer those that elected it.
+        && node.log().term(node.configuration_index()) != Some(term)
         && holders(node, last).without(NodeSet::of(node.id())).is_empty()
     {
         // A new leader has no response to count yet, so its election stays in view.
