@@ -19,7 +19,8 @@ use super::{
     mostly, patience_us, rules, unfinished, unsettled, workload,
 };
 use crate::protocol::monitor::Member;
-use crate::protocol::server::{HeuristicState, Operation, Server};
+use crate::protocol::server::{Operation, Server};
+use crate::protocol::site::HeuristicState;
 use crate::protocol::two_phase::TwoPhase;
 use crate::protocol::{
     Answer, COORDINATOR, Command, Message, OperatorRequest, Presumption, TwoPhaseCommit, TwoPhaseOptions,

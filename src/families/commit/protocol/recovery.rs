@@ -16,9 +16,8 @@ use super::message::{Checkpoint, Record};
 use super::node::{Context, Duty, Node, Settings, Variant};
 use super::options::{Presumption, Rule};
 use super::reason::Reason;
-use super::server::{Heuristic, HeuristicState};
 use super::session::{Ending, Session};
-use super::site::{Branch, BranchState, Ended, Site};
+use super::site::{Branch, BranchState, Ended, Heuristic, HeuristicState, Site};
 use super::store::Version;
 use super::transaction::{AbortCause, COORDINATOR, Origin, Outcome, TransactionId};
 

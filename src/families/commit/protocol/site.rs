@@ -10,7 +10,6 @@ use serde::Serialize;
 use super::locks::LockTable;
 use super::message::ProcessState;
 use super::options::ResourceOptions;
-use super::server::{Heuristic, HeuristicState};
 use super::session::Sessions;
 use super::store::{Store, Version};
 use super::transaction::{
@@ -179,6 +178,23 @@ impl Ended {
             Ended::DroppedOut => None,
         }
     }
+}
+
+/// A heuristic decision that its participant still remembers.
+#[derive(Clone, Copy, PartialEq, Eq, Hash, Debug, Serialize)]
+pub(crate) struct Heuristic {
+    pub(crate) guessed: Outcome,
+    pub(crate) state: HeuristicState,
+}
+
+#[derive(Clone, Copy, PartialEq, Eq, Hash, Debug, Serialize)]
+pub(crate) enum HeuristicState {
+    /// The locks are held until this many records are durable, because a crash would bring the doubt back.
+    Logging { records: u64 },
+    /// The locks are free, and the real decision is unknown.
+    Applied,
+    /// The real decision is the opposite.
+    Damaged,
 }
 
 /// All that a resource manager knows.

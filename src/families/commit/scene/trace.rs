@@ -4,7 +4,7 @@ use lamplight_scene::scenario::json::value_of;
 use serde_json::{Value, json};
 
 use super::view::View;
-use crate::protocol::server::HeuristicState;
+use crate::protocol::site::HeuristicState;
 use crate::protocol::{BranchState, Duty, Outcome, Phase, Vote, Write};
 
 fn phase_json(phase: Phase) -> &'static str {

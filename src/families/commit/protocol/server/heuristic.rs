@@ -5,34 +5,17 @@
 //! operator tells it to forget.
 
 use lamplight_protocol::{Effects, NodeId};
-use serde::Serialize;
 
 use super::options::AddedRule;
 use super::{Options, Reason, Rejection, Server};
 use crate::protocol::log::Then;
+use crate::protocol::site::{Heuristic, HeuristicState};
 use crate::protocol::{COORDINATOR, Message, Outcome, Record, Timer, TransactionId, Vote};
 
 /// How many heuristic decisions a participant remembers. It rejects further ones.
 const HEURISTICS_MAX: usize = 64;
 /// How many reports the coordinator remembers. Participants repeat theirs, so one that is dropped comes back.
 const REPORTS_MAX: usize = 4_096;
-
-/// A heuristic decision that its participant still remembers.
-#[derive(Clone, Copy, PartialEq, Eq, Hash, Debug, Serialize)]
-pub(crate) struct Heuristic {
-    pub(crate) guessed: Outcome,
-    pub(crate) state: HeuristicState,
-}
-
-#[derive(Clone, Copy, PartialEq, Eq, Hash, Debug, Serialize)]
-pub(crate) enum HeuristicState {
-    /// The locks are held until this many records are durable, because a crash would bring the doubt back.
-    Logging { records: u64 },
-    /// The locks are free, and the real decision is unknown.
-    Applied,
-    /// The real decision is the opposite.
-    Damaged,
-}
 
 impl Server {
     pub(super) fn decide_heuristically(

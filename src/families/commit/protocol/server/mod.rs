@@ -13,7 +13,6 @@ use lamplight_protocol::{
 };
 use serde::{Deserialize, Serialize};
 
-pub(crate) use self::heuristic::{Heuristic, HeuristicState};
 pub use self::options::Options;
 pub use self::reason::{Reason, Rejection};
 use super::monitor::Member;
