@@ -15,7 +15,7 @@ import { unitIcon } from "./unit-icons.mjs";
 
 const say = speaker({
   title: ["Distributed systems in {0} lessons", "分布式系统 {0} 讲"],
-  intro: ["Each lesson runs a real protocol. Labs and electives are optional.", "每一课都运行着真实的协议。实验和选修课可以跳过。"],
+  intro: ["Start with any of the first four units. Labs and electives are optional.", "前四个单元可以任选一个开始。实验和选修课可以跳过。"],
   tally: ["{0} of {1} lessons · {2} of {3} labs", "已学 {0}/{1} 课 · 已通过 {2}/{3} 个实验"],
   start: ["Start", "开始学习"],
   resume: ["Continue", "继续学习"],

@@ -13,6 +13,7 @@ const say = speaker({
   predict: ["Predict:", "先预测："],
   right: ["Right.", "正确。"],
   wrong: ["Wrong.", "不对。"],
+  answer: ["The right answer: ", "正确答案："],
   more: ["The lesson continues after you choose an answer.", "选择一个答案后继续。"],
   skip: ["Skip this question", "跳过此题"],
   skipAll: ["Show the whole lesson", "显示全文"],
@@ -28,8 +29,10 @@ const say = speaker({
  */
 export function predictionHtml({ question, options, history }, id, lang, render) {
   const t = (/** @type {Parameters<typeof say>[1]} */ key) => escape(say(lang, key));
+  const right = options.filter(({ isRight }) => isRight).map(({ answer }) => render.renderInline(answer));
+  const correction = ` <span class="correction">${t("answer")}${right.join(" / ")}</span>`;
   const answers = options.map(({ answer, reply, isRight }) => {
-    const verdict = `<strong class="mark">${t(isRight ? "right" : "wrong")}</strong> ${render.renderInline(reply)}`;
+    const verdict = `<strong class="mark">${t(isRight ? "right" : "wrong")}</strong> ${render.renderInline(reply)}${isRight ? "" : correction}`;
     return `    <li><details name="${id}" data-right="${isRight}"><summary>${render.renderInline(answer)}</summary><p>${verdict}</p></details></li>`;
   });
   return `<div class="predict" id="${id}" tabindex="-1">

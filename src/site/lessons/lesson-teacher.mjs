@@ -85,7 +85,9 @@ function syllabus(map, courses, lang) {
     return `<li><details><summary>${escape(title)} <small>${say(lang, "minutes", minutesOf(lessons, lang))}</small></summary>${lines.map((links) => `<ul><li>${links.join("</li><li>")}</li></ul>`).join("")}</details></li>\n`;
   };
   const all = courses.flatMap(({ lessons }) => lessons);
-  const core = map.units.map((unit) => week(unit.label[lang], unit.core.flatMap(({ id }) => all.filter((lesson) => idOf(lesson) === id))));
+  // A class has time for the foundations, so it takes them first.
+  const rank = (/** @type {CourseMap["units"][number]} */ unit) => Number(!unit.core[0].id.startsWith("foundations/"));
+  const core = map.units.toSorted((a, b) => rank(a) - rank(b)).map((unit) => week(unit.label[lang], unit.core.flatMap(({ id }) => all.filter((lesson) => idOf(lesson) === id))));
   const electives = courses.flatMap((course) => {
     const lessons = course.lessons.filter((lesson) => !corePath(map).some(({ id }) => id === idOf(lesson)));
     const weeks = Math.max(1, Math.round(minutesOf(lessons, "en") / WEEK_MINUTES));

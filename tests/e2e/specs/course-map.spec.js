@@ -14,7 +14,7 @@ async function openWith(page, entries, path = MAP) {
 test("the map fits a laptop, and Continue follows the lesson that was begun last", { tag: "@journey" }, async ({ page }) => {
   await page.setViewportSize({ width: 1366, height: 650 });
   await openPage(page, MAP);
-  await expect(page.getByRole("link", { name: /^Start Messages and timeouts/ })).toBeVisible();
+  await expect(page.getByRole("link", { name: /^Start Leader election/ })).toBeVisible();
   await openWith(page, { lessons: { "cache/5-invalidation": { read: true }, "raft/2-a-write": { read: true, "missed-1": true }, "raft/7-a-read": { read: true } } });
   await expect(page.getByRole("link", { name: /^Continue/ })).toHaveAttribute("href", /raft\/3-two-leaders.html$/);
   await expect(page.locator(".tally")).toContainText("2 of");
@@ -30,7 +30,7 @@ test("a phone opens only the current unit", async ({ page }) => {
   await expect(page.locator(".unit[open] h2")).toHaveText(["Raft"]);
   expect(await page.evaluate(() => document.documentElement.scrollHeight)).toBeLessThan(1_600);
   expect(await page.evaluate(() => document.documentElement.scrollWidth)).toBe(375);
-  await page.locator(".unit summary").first().press("Enter");
+  await page.locator("#unit-time summary").press("Enter");
   await expect(page.locator('.path [data-lab="lab/echo"]')).toBeVisible();
   await expectNoAxeViolations(page);
 });

@@ -87,7 +87,7 @@ test("a wrong prediction is marked and announced, and is asked again until it is
 
 test("on a phone, Next shows both runs of a comparison before it goes on", async ({ page }) => {
   await page.setViewportSize({ width: 375, height: 667 });
-  await openPage(page, "./learn/raft/3-two-leaders.html");
+  await openPage(page, "./learn/raft/19-check-quorum-and-pre-vote.html");
   const id = await page.locator(".place[data-beside]").first().evaluate((place) => (location.hash = place.id));
   await expect(page.locator("aside.comparing:not([data-moving])")).toBeVisible();
   const shown = () => page.locator("lamplight-cluster:visible").last().getAttribute("class");
