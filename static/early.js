@@ -37,7 +37,7 @@ function remembered(name) {
 function firstRun() {
   const engineOf = (protocol) => document.getElementById(`engine-${protocol}`);
   const tour = new URLSearchParams(location.search).get("tour");
-  if (tour) return { place: engineOf(tour) };
+  if (tour) return { place: engineOf(tour.split("/")[0]) };
   if (location.hash.length > 1) {
     const [, scenario, protocol] = /^#(([a-z0-9-]+)\/[a-z0-9-]*)/.exec(location.hash) ?? [];
     return { place: engineOf(protocol), scenario };

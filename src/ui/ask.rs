@@ -23,7 +23,7 @@ pub enum Ask {
     /// Opens a link in the current history entry.
     #[doc(hidden)]
     Replace(String),
-    /// Opens the tour of this protocol.
+    /// Opens the tour of this protocol or scenario.
     #[doc(hidden)]
     Tour(String),
     /// Leaves the reader's fork.

@@ -174,8 +174,8 @@ pub(crate) fn stopped(again: Wanted, is_given_up: bool, lang: Lang) -> Failure {
 
 /// The first run of a visit: the tour or the link in the URL, else the last one, else the first of the catalogue.
 pub(crate) async fn first(cards: &[Card], lang: Lang) -> First {
-    let tour = match dom::query_parameter(tours::PARAMETER) {
-        Some(protocol) => tours::fetch(&protocol).await,
+    let tour = match tours::requested() {
+        Some(name) => tours::fetch(&name).await,
         None => None,
     };
     let fragment = tour.unwrap_or_else(dom::fragment);

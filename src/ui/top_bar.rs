@@ -26,8 +26,8 @@ pub(crate) struct TopBarProps {
     pub protocol: AttrValue,
     /// The scenario that is open.
     pub scenario: AttrValue,
-    /// Whether that is the protocol's tour.
-    pub shows_tour: bool,
+    /// The site's tour that is open.
+    pub tour: Option<String>,
     /// Whether the page is shown to a room.
     pub presents: bool,
     /// Watch or Inspect.
@@ -51,7 +51,7 @@ pub(crate) fn TopBar(props: &TopBarProps) -> Html {
         }
     }
     let choose_protocol = {
-        let (ui, cards) = (ui.clone(), props.cards.clone());
+        let (ui, cards, mode) = (ui.clone(), props.cards.clone(), props.mode);
         Callback::from(move |event: Event| {
             let select = event.target().and_then(|target| target.dyn_into::<HtmlSelectElement>().ok());
             let first = select.and_then(|select| {
@@ -59,13 +59,13 @@ pub(crate) fn TopBar(props: &TopBarProps) -> Html {
                 cards.iter().find(|card| card.protocol == value.as_str()).map(|card| card.id.to_string())
             });
             if let Some(id) = first {
-                ui.ask(Ask::Open(id));
+                ui.ask(opening(id, mode));
             }
         })
     };
     let list = use_node_ref();
     dom::use_choice(&list, &props.protocol);
-    let lesson = lesson_of(&props.scenario, lang);
+    let lesson = lesson_of(props.tour.as_deref().unwrap_or(&props.scenario), lang);
     let search = dom::window().location().search().unwrap_or_default();
     let has_goal =
         search.split(['?', '&']).any(|pair| pair.starts_with("challenge=") || pair.starts_with("goal="));
@@ -92,7 +92,7 @@ pub(crate) fn TopBar(props: &TopBarProps) -> Html {
                 </select>
             </label>
             <ScenarioPicker ui={ui.clone()} cards={props.cards.clone()} protocol={props.protocol.clone()} scenario={props.scenario.clone()}
-                lists_all={props.has_one_picker} shows_tour={props.shows_tour} />
+                lists_all={props.has_one_picker} tour={props.tour.clone()} mode={props.mode} />
             <span class="spacer"></span>
             { mode_switch(props) }
             <button type="button" class="boxed break-rule" aria-haspopup="dialog" onclick={ui.on(Ask::Dialog(Dialog::Rules))}>
@@ -149,8 +149,14 @@ fn mode_switch(props: &TopBarProps) -> Html {
     }
 }
 
-/// The lesson step that first shows a scenario. The site build writes these links into the document.
-fn lesson_of(scenario: &str, lang: Lang) -> Option<String> {
+/// A scenario's story plays only in Watch. A name without a slash is that of a protocol's tour.
+fn opening(name: String, mode: Mode) -> Ask {
+    let is_tour = tours::exists(&name) && (mode == Mode::Watch || !name.contains('/'));
+    if is_tour { Ask::Tour(name) } else { Ask::Open(name) }
+}
+
+/// The page that explains a scenario or a tour. The site build writes these links into the document.
+pub(crate) fn lesson_of(scenario: &str, lang: Lang) -> Option<String> {
     let selector = format!("link[rel=help][data-scenario={scenario:?}]");
     let href = dom::document().query_selector(&selector).ok()??.get_attribute("href")?;
     Some(href.replacen(".html", word!(lang, ".html", ".zh.html"), 1))
@@ -173,28 +179,28 @@ struct PickerProps {
     protocol: AttrValue,
     scenario: AttrValue,
     lists_all: bool,
-    shows_tour: bool,
+    tour: Option<String>,
+    mode: Mode,
 }
 
 #[component]
 fn ScenarioPicker(props: &PickerProps) -> Html {
     let lang = props.ui.lang;
     let onchange = {
-        let ui = props.ui.clone();
+        let (ui, mode) = (props.ui.clone(), props.mode);
         Callback::from(move |event: Event| {
             let select = event.target().and_then(|target| target.dyn_into::<HtmlSelectElement>().ok());
             if let Some(select) = select
                 && !select.value().is_empty()
             {
-                // A scenario's ID has a slash, and a tour goes by the name of its protocol.
-                let value = select.value();
-                ui.ask(if tours::exists(&value) { Ask::Tour(value) } else { Ask::Open(value) });
+                ui.ask(opening(select.value(), mode));
             }
         })
     };
-    let cards: Vec<&Card> = props.cards.iter().filter(|card| card.protocol == props.protocol).collect();
-    let chosen = if props.shows_tour { &props.protocol } else { &props.scenario };
-    let known = props.shows_tour || cards.iter().any(|card| card.id == *chosen);
+    let cards: Vec<Card> =
+        props.cards.iter().filter(|card| card.protocol == props.protocol).cloned().collect();
+    let chosen = props.tour.as_deref().unwrap_or(&props.scenario);
+    let known = props.tour.is_some() || cards.iter().any(|card| card.id == chosen);
     let list = use_node_ref();
     dom::use_choice(&list, if known { chosen } else { "" });
     let unlisted = match props.protocol == super::lab::PROTOCOL {
@@ -203,18 +209,26 @@ fn ScenarioPicker(props: &PickerProps) -> Html {
     };
     let option = |card: &Card| {
         html! {
-            <option key={card.id.to_string()} value={card.id.clone()} selected={card.id == props.scenario}>
+            <option key={card.id.to_string()} value={card.id.clone()} selected={card.id == chosen}>
                 { card.title.clone() }
             </option>
         }
     };
-    let tour = |card: Option<&Card>| {
-        let protocol = card.map(|card| card.protocol.clone()).filter(|protocol| tours::exists(protocol))?;
-        Some(html! {
-            <option key={protocol.to_string()} selected={protocol == *chosen} value={protocol.clone()}>
-                { word!(lang, "Five-minute tour", "五分钟导览") }
-            </option>
-        })
+    // Where authors have told a protocol's stories, Watch lists only those, after the first scenario.
+    let options = |cards: &[Card]| -> Vec<Html> {
+        let Some(first) = cards.first() else { return Vec::new() };
+        let lists_every_one = props.mode != Mode::Watch || !tours::has_stories(&first.protocol);
+        let is_listed = |card: &&Card| {
+            lists_every_one || card.id == first.id || card.id == chosen || tours::exists(&card.id)
+        };
+        let tour = tours::exists(&first.protocol).then(|| {
+            html! {
+                <option key={first.protocol.to_string()} selected={first.protocol == chosen} value={first.protocol.clone()}>
+                    { word!(lang, "Five-minute tour", "五分钟导览") }
+                </option>
+            }
+        });
+        tour.into_iter().chain(cards.iter().filter(is_listed).map(option)).collect()
     };
     html! {
         <label class="scenario">
@@ -228,10 +242,10 @@ fn ScenarioPicker(props: &PickerProps) -> Html {
                 }
                 if props.lists_all {
                     for group in props.cards.chunk_by(|a, b| a.protocol == b.protocol) {
-                        <optgroup label={group.first().map(|card| card.protocol_title.clone())}>{ for tour(group.first()).into_iter().chain(group.iter().map(option)) }</optgroup>
+                        <optgroup label={group.first().map(|card| card.protocol_title.clone())}>{ for options(group) }</optgroup>
                     }
                 } else {
-                    { for tour(cards.first().copied()).into_iter().chain(cards.iter().copied().map(option)) }
+                    { for options(&cards) }
                 }
             </select>
         </label>

@@ -98,7 +98,7 @@ pub struct Page {
     pub(super) shot: Snapshot,
     pub(super) layout: Layout,
     pub(super) mode: Mode,
-    /// The protocol whose tour is open, if the run is one of the site's tours.
+    /// The tour's name, if the run is one of the site's tours.
     pub(super) tour: Option<String>,
     /// The story that covers Watch or Inspect.
     pub(super) telling: Option<Telling>,

@@ -16,13 +16,13 @@ const WHAT_IF_PARAMETER: &str = "whatif";
 
 /// A tour of the site, and a place in it.
 pub(super) struct TourRequest {
-    protocol: String,
+    name: String,
     place: TourPlace,
 }
 
 /// The tour that the URL asks for.
 pub(super) fn requested_tour() -> Option<TourRequest> {
-    let protocol = dom::query_parameter(tours::PARAMETER).filter(|protocol| tours::exists(protocol))?;
+    let name = tours::requested().filter(|name| tours::exists(name))?;
     let number = |name| dom::query_parameter(name)?.parse::<u32>().ok();
     let stop = number(STOP_PARAMETER).unwrap_or(1).saturating_sub(1) as usize;
     let place = match (number(WHAT_IF_PARAMETER), number(FORK_PARAMETER)) {
@@ -30,7 +30,7 @@ pub(super) fn requested_tour() -> Option<TourRequest> {
         (None, Some(step)) => TourPlace::Fork { stop, step, link: dom::fragment() },
         (None, None) => TourPlace::Stop(stop),
     };
-    Some(TourRequest { protocol, place })
+    Some(TourRequest { name, place })
 }
 
 impl Page {
@@ -41,17 +41,17 @@ impl Page {
 
     /// Tells the reader if the URL asks for a tour that the site does not have.
     pub(super) fn report_unknown_tour(&mut self) {
-        if let Some(name) = dom::query_parameter(tours::PARAMETER).filter(|name| !tours::exists(name)) {
+        if let Some(name) = tours::requested().filter(|name| !tours::exists(name)) {
             self.toast(say!(self.ui.lang, "There is no tour of “{name}”.", "没有“{name}”的导览。"));
         }
     }
 
-    pub(super) async fn start_tour(&mut self, protocol: String) -> bool {
-        self.open_tour(TourRequest { protocol, place: TourPlace::Stop(0) }, Entry::New).await
+    pub(super) async fn start_tour(&mut self, name: String) -> bool {
+        self.open_tour(TourRequest { name, place: TourPlace::Stop(0) }, Entry::New).await
     }
 
     pub(super) async fn open_tour(&mut self, request: TourRequest, entry: Entry) -> bool {
-        let Some(script) = tours::fetch(&request.protocol).await else {
+        let Some(script) = tours::fetch(&request.name).await else {
             let text =
                 word!(self.ui.lang, "The tour could not be loaded. Try again.", "无法加载导览，请重试。");
             self.toast(text.to_owned());
@@ -62,7 +62,7 @@ impl Page {
 
     /// Goes to a place in the tour whose script has just been opened.
     pub(super) async fn enter_tour(&mut self, request: &TourRequest) {
-        self.tour = Some(request.protocol.clone());
+        self.tour = Some(request.name.clone());
         self.set_mode(Mode::Watch).await;
         self.resume_tour(request.place.clone()).await;
         let has_fork = self.shown_tour().is_some_and(|tour| tour.fork.is_some());

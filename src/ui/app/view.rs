@@ -45,6 +45,7 @@ use crate::ui::tables::TableView;
 use crate::ui::toasts::Toasts;
 use crate::ui::top_bar::TopBar;
 use crate::ui::transport::Transport;
+use crate::ui::watch::onward::Onward;
 use crate::ui::watch::tour_bar::TourBar;
 use crate::word;
 
@@ -83,7 +84,7 @@ impl Page {
         html! {
             <div {class}>
                 <TopBar ui={ui.clone()} cards={self.cards.clone()} {protocol} scenario={facts.scenario.clone()}
-                    shows_tour={self.tour.is_some()} presents={self.presents} mode={self.shown_mode()}
+                    tour={self.tour.clone()} presents={self.presents} mode={self.shown_mode()}
                     has_failure={self.has_violation()} shows_story={self.telling.is_some()}
                     has_one_picker={self.layout == Layout::Narrow} />
                 { self.failure() }
@@ -114,7 +115,8 @@ impl Page {
                 </main>
                 if self.telling.is_none() {
                     if let Some(tour) = self.shown_tour() {
-                        <TourBar ui={ui.clone()} tour={tour.clone()} is_playing={self.shot.figures.playing} />
+                        <TourBar ui={ui.clone()} tour={tour.clone()} is_playing={self.shot.figures.playing}
+                            onward={self.tour.clone().map(|tour| html! { <Onward ui={ui.clone()} {tour} cards={self.cards.clone()} /> })} />
                     } else {
                         { transport }
                     }

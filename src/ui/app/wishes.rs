@@ -68,7 +68,7 @@ impl Page {
             }
             Ask::Player(command) => self.command(command).await,
             Ask::Open(source) => self.open(Wanted::text(source), Entry::New).await,
-            Ask::Tour(protocol) => self.start_tour(protocol).await,
+            Ask::Tour(name) => self.start_tour(name).await,
             Ask::WhatIf(cell) => self.try_what_if(cell).await,
             Ask::Adjust(adjustment) => self.adjust(adjustment).await,
             Ask::BackToTour => self.back_to_tour().await,

@@ -2,5 +2,6 @@
 
 pub(crate) mod caption;
 pub(crate) mod fault_buttons;
+pub(crate) mod onward;
 pub(crate) mod tour_bar;
 mod what_if;

@@ -23,11 +23,13 @@ pub(crate) struct TourBarProps {
     pub tour: TourView,
     /// Whether the run plays.
     pub is_playing: bool,
+    /// What replaces the count at the last stop.
+    pub onward: Option<Html>,
 }
 
 /// The bar.
 #[component]
-pub(crate) fn TourBar(TourBarProps { ui, tour, is_playing }: &TourBarProps) -> Html {
+pub(crate) fn TourBar(TourBarProps { ui, tour, is_playing, onward }: &TourBarProps) -> Html {
     let lang = ui.lang;
     let (play, play_label) = if *is_playing {
         (Icon::Pause, word!(lang, "Pause", "暂停"))
@@ -68,6 +70,8 @@ pub(crate) fn TourBar(TourBarProps { ui, tour, is_playing }: &TourBarProps) -> H
             <div class="tour-place">
                 if tour.fork.is_some() {
                     <button type="button" class="strong" onclick={back_to_tour}>{ word!(lang, "Back to the tour", "回到导览") }</button>
+                } else if let Some(onward) = onward.clone().filter(|_| tour.is_at_end()) {
+                    { onward }
                 } else {
                     <span>{ count(tour, ui) }</span>
                 }

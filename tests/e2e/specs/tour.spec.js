@@ -41,8 +41,33 @@ test("the tour opens from the picker, and the keyboard follows it to its end", {
   await send(page);
   await expect(track).toHaveAttribute("aria-valuetext", "Write 6 of 26");
   await track.press("End");
-  await expect(place(page)).toHaveText("26 of 26");
+  await expect(track).toHaveAttribute("aria-valuetext", /26 of 26$/);
   await expect(button(page, "Next")).toHaveAttribute("aria-disabled", "true");
+
+  await button(page, "What next?").press("Enter");
+  await expect(page.getByRole("link", { name: "Go deeper in a lesson" })).toHaveAttribute("href", "./learn/raft/1-an-election.html");
+  await expectNoAxeViolations(page);
+  await page.getByRole("button", { name: /^Next tour/ }).press("Enter");
+  await expect(page).toHaveURL(/tour=paxos/);
+  await expect(place(page)).toContainText("1 of");
+});
+
+test("Watch lists the scenarios that have a story, and the others keep their URLs", { tag: "@journey" }, async ({ page }) => {
+  const picker = page.locator(".scenario select");
+  const option = (id) => picker.locator(`option[value="${id}"]`);
+  await openPage(page, "./#raft/slow-disk");
+  await expect(picker).toHaveValue("raft/slow-disk");
+  await picker.selectOption("raft/leader-crash");
+  await expect(place(page)).toContainText("1 of");
+  await expect(option("raft/slow-disk")).toHaveCount(0);
+  await expect(page.getByRole("link", { name: "Lesson", exact: true })).toHaveAttribute("href", /raft\/1-an-election/);
+  await button(page, "Next").click();
+  await expect(page).toHaveURL(/tour=raft\/leader-crash&stop=2/);
+  await page.reload();
+  await expect(place(page)).toContainText("2 of");
+  await expect(picker).toHaveValue("raft/leader-crash");
+  await button(page, "Inspect").click();
+  await expect(option("raft/slow-disk")).toHaveCount(1);
 });
 
 test("a reader's own value survives a crash of the leader, and a link keeps that fork", { tag: "@journey" }, async ({ page }) => {
