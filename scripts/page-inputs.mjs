@@ -20,5 +20,5 @@ function add(folder) {
 }
 
 add(".");
-hash.update(process.env.RUSTFLAGS ?? "");
+hash.update(process.env.RUSTFLAGS ?? "").update(process.env.SITE_URL ?? "");
 console.log(hash.digest("hex"));

@@ -17,6 +17,8 @@ concurrency:
 env:
   # The only place that holds the repository's address.
   REPOSITORY_URL: ${{ github.server_url }}/${{ github.repository }}
+  # Link previews need the full URL of their image.
+  SITE_URL: ${{ vars.SITE_URL || format('https://{0}.github.io/{1}/', github.repository_owner, github.event.repository.name) }}
 
 jobs:
   checks:

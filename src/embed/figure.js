@@ -752,9 +752,6 @@ export class Figure {
     const { shot, skips } = this.#beats;
     const sentence = shot && !this.#obstacle ? undefined : JSON.parse(await this.cluster.draw({ picture: "caption" }));
     if (this.#obstacle) return [html("strong", {}, say(this.#lang, this.#obstacle)), " ", sentence?.text ?? ""];
-    // The site's first page has words of its own for the time between beats.
-    const own = shot && !skips ? undefined : await this.#host[Symbol.for("lamplight.caption")]?.(this.cluster);
-    if (own) return [own];
     if (shot) return [skips ? "» " : "", shot.caption.action, " ", html("strong", { textContent: shot.caption.outcome })];
     const source = sentence?.source ? [" ", html("span", { className: "source", part: "source", textContent: sentence.source })] : [];
     return [sentence?.text ?? say(this.#lang, "start"), ...source];

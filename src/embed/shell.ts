@@ -204,6 +204,7 @@ export class Shell {
   showProgress(lang: string): () => void {
     const label = say(lang, "loading");
     const indicator = html("div", { className: "loading", role: "progressbar", ariaLabel: label }, label);
+    indicator.part.add("loading");
     this.#host.setAttribute("aria-busy", "true");
     this.parts.stage.before(indicator);
     return () => {

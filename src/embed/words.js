@@ -13,7 +13,7 @@ const WORDS = {
   next: ["Next", "继续"],
   previous: ["Previous", "上一个讲解点"],
   stop_of: ["Stop {0} of {1}", "第 {0} 个讲解点，共 {1} 个"],
-  left: ["You have left the story. The rest of its script will not run.", "你已离开讲解，脚本的后续内容不再执行。"],
+  left: ["You have left the story, and this run is yours.", "你已离开讲解，现在这次运行由你掌控。"],
   return: ["Back to the story", "回到讲解"],
   assumptions: ["Assumptions", "假设条件"],
   command: ["Your command", "你的命令"],

@@ -2,21 +2,24 @@
 
 import { workOffline } from "../offline/page.ts";
 import { keepDroppedFile } from "./dropped-file.ts";
-import { caption } from "./first-caption.ts";
+import { connectTabs } from "./first-tabs.ts";
 import { languages } from "./languages.js";
 
-const figure = document.querySelector("lamplight-cluster");
+const openFigure = connectTabs();
 const door = document.querySelector("#break");
-let isTouched = false;
+const touched = new Set();
 
-figure[Symbol.for("lamplight.caption")] = caption;
 languages();
 workOffline();
 
-figure.addEventListener("intervention", () => {
-  isTouched = true;
-  figure.play();
-});
+for (const figure of document.querySelectorAll("lamplight-cluster")) figure.addEventListener("intervention", () => touched.add(figure));
+
+// A first visit to the workbench opens a tour, and a later one the last run.
+try {
+  if (localStorage.getItem("lamplight.protocol")) document.querySelector("#workbench").href = "./";
+} catch {
+  // Without storage, every visit is the first.
+}
 
 document.addEventListener("dragover", (event) => event.dataTransfer.types.includes("Files") && event.preventDefault());
 document.addEventListener("drop", async (event) => {
@@ -36,6 +39,6 @@ document.addEventListener("drop", async (event) => {
 // The run that somebody has begun to break goes with them; it is asked for when they are about to leave.
 for (const event of ["pointerenter", "focus", "pointerdown"]) {
   door.addEventListener(event, async () => {
-    if (isTouched) door.href = `./#${await figure.link()}`;
+    if (touched.has(openFigure())) door.href = `./#${await openFigure().link()}`;
   });
 }

@@ -4,6 +4,7 @@ import { workOffline } from "../offline/page.ts";
 import { assignments } from "./assignments.ts";
 import { challenges } from "./challenges.js";
 import { Comparison } from "./comparison.ts";
+import { offerCopy } from "./copy-script.ts";
 import { languages } from "./languages.js";
 import { list, sheet } from "./list.js";
 import { outage } from "./outage.ts";
@@ -25,6 +26,7 @@ workOffline();
 offerReview();
 if (document.querySelector("main.lesson")) lesson();
 else if (document.querySelector("main.outage")) outage(document.querySelector("main"));
+else if (document.querySelector("main.question")) offerCopy(document.querySelector(".script"));
 else if (document.querySelector("main.review")) review(document.querySelector("main"));
 else if (document.querySelector("main.sheet")) sheet();
 else if (document.querySelector("main.teacher")) assignments(document.querySelector(".assign"));
@@ -156,6 +158,7 @@ function lesson() {
     await (await figure.ready()).restrict(offers);
     shown = run;
     setTouched(isChallenge);
+    aside.classList.toggle("is-at-start", isChallenge);
   }
 
   /** The figure's own controls replace the lesson's while the run is the reader's, so there is one set at a time. */
@@ -179,6 +182,7 @@ function lesson() {
   figure.addEventListener("step", async () => {
     if (isTouched) aside.classList.toggle("changed-run", (await figure.ready()).isChanged);
   });
+  for (const type of ["step", "play", "intervention"]) figure.addEventListener(type, () => aside.classList.remove("is-at-start"));
   toLesson.addEventListener("click", () => show(Math.max(0, current)));
   explore.addEventListener("click", () =>
     move(async () => {

@@ -1,9 +1,9 @@
-// Ranks lessons, labs, scenarios, terms and the manual's sections. It is a bundle of its own, which `search.ts` loads on demand.
+// Ranks questions, lessons, labs, scenarios, terms and the manual's sections. It is a bundle of its own, which `search.ts` loads on demand.
 
 import MiniSearch from "minisearch";
 
 export interface SearchDocument {
-  kind: "lesson" | "elective" | "lab" | "scenario" | "term" | "manual";
+  kind: "question" | "lesson" | "elective" | "lab" | "scenario" | "term" | "manual";
   /** Relative to `learn/`. */
   href: string;
   title: string;
@@ -25,9 +25,15 @@ export interface Hit extends SearchDocument {
 
 const EXCERPT_LEAD = 24;
 const EXCERPT_LENGTH = 200;
-const KIND_BOOSTS = { lesson: 2, elective: 1.1, term: 1, lab: 1, scenario: 0.6, manual: 0.5 };
+const KIND_BOOSTS = { question: 1.5, lesson: 2, elective: 1.1, term: 1, lab: 1, scenario: 0.6, manual: 0.5 };
 /** So many of the manual's sections may appear among results from the course. */
 const MANUAL_HITS_MAX = 3;
+const QUESTION_HITS_MAX = 3;
+/** The words of a whole question that say nothing about its subject. */
+const FILLER = new Set(
+  `a an and any are as at be but by can could did do does for from get gets happen happens has have how i if in is it its just
+  me my need not of on or should so still t s that the their them then there they this to ve was we what when where which while who why will with would you your`.split(/\s+/),
+);
 const HAN = /\p{sc=Han}/u;
 
 /**
@@ -41,6 +47,9 @@ function tokenize(text: string): string[] {
 
 /** The last character of a Chinese word is already in the pair before it. */
 const tokenizeQuery = (query: string) => tokenize(query).filter((term, at, all) => !(HAN.test(term) && all[at - 1]?.slice(1) === term));
+
+/** Terms match as prefixes, so "crashed" finds "crash" and "crashes" without its ending. */
+const stemOf = (term: string) => term.replace(/(?<=[a-z]{4})(ing|ed|es|s)$/, "");
 
 function excerptOf({ text = "", summary }: SearchDocument, phrases: string[]): string {
   const at = phrases.map((phrase) => text.toLowerCase().indexOf(phrase)).find((found) => found >= 0);
@@ -66,12 +75,28 @@ export async function indexOf(documents: SearchDocument[]): Promise<(query: stri
   const keyOf = (text: string) => tokenize(text).join(" ");
   const termKeys = documents.map(({ kind, names }) => (kind === "term" ? names.map(keyOf) : []));
 
+  // People ask in their own words, so a question's page needs only some of them.
+  const questionsFor = (query: string) => {
+    const terms = [...new Set(tokenizeQuery(query).filter((term) => !FILLER.has(term)).map(stemOf))];
+    // Many Chinese pairs span two words.
+    const needed = Math.max(2, terms.length / (HAN.test(query) ? 4 : 2));
+    return index.search(terms.join(" "), {
+      tokenize: (text) => text.split(" "),
+      combineWith: "OR",
+      filter: ({ id, queryTerms }) => documents[id].kind === "question" && queryTerms.length >= needed,
+    }).slice(0, QUESTION_HITS_MAX);
+  };
+
   return (query, limit) => {
     let results = index.search(query);
     if (!results.length) results = index.search(query, { fuzzy: (term) => term.length > 4 && 0.2 });
     // A longer query often has one word that the right section lacks.
     const count = new Set(tokenizeQuery(query)).size;
     if (!results.length && count > 2) results = index.search(query, { combineWith: "OR", filter: ({ queryTerms }) => queryTerms.length >= count - 1 });
+    if (count > 2) {
+      const asked = questionsFor(query);
+      results = [...asked, ...results.filter(({ id }) => !asked.some((question) => question.id === id))];
+    }
     const key = keyOf(query);
     // A term that is asked for by name comes first.
     results.sort((a, b) => Number(termKeys[b.id].includes(key)) - Number(termKeys[a.id].includes(key)));

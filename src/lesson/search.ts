@@ -14,6 +14,7 @@ const isManual = Boolean(document.querySelector(".manual"));
 const SOURCES = isManual ? ["../manual/search"] : ["search", "../manual/outline"];
 
 const KINDS = {
+  question: say("Question", "问题"),
   lesson: say("Lesson", "主线"),
   elective: say("Elective", "选修"),
   lab: say("Lab", "实验"),

@@ -20,6 +20,8 @@ import { writeManual } from "./manual/manual.mjs";
 import { placeModule } from "./modules.mjs";
 import { addOfflineSupport } from "./offline.mjs";
 import { writePosters } from "./posters.mjs";
+import { questionLinks } from "./questions/question-pages.mjs";
+import { readQuestions } from "./questions/questions.mjs";
 import { addTours } from "./tours.mjs";
 
 const { values, positionals: chosen } = parseArgs({
@@ -94,7 +96,7 @@ const courses = await buildLessons(staging, { families, cached, isQuick: !isRele
   console.error(error instanceof LessonError ? error.message : error);
   process.exit(1);
 });
-const links = lessonLinks(courses) + (await addTours(staging, families));
+const links = lessonLinks(courses) + questionLinks(readQuestions()) + (await addTours(staging, families, cached));
 writeFileSync(page, readFileSync(page, "utf8").replace("</head>", () => `${links}</head>`));
 
 // Without a service worker, no browser stores a partial site. The packager recognizes one by this file.

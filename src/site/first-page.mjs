@@ -1,28 +1,59 @@
-// The first page: asks somebody who comes for the first time, and by no link, what they have come for, beside a cluster
-// that lives. `static/early.js` leads there.
+// @ts-check
+// The first page: four tabs over one live figure, then the questions and everything else. `static/early.js` leads a first visit here.
 
+import { readFileSync } from "node:fs";
 import { catalogueSection } from "./catalogue-section.mjs";
+import { unitIcon } from "./course/unit-icons.mjs";
+import { withChecked } from "./guided.mjs";
 import { LAMP, escape, frame, languageLink, otherOf, speaker, suffix, tag } from "./html.mjs";
+import { MAIN_PROTOCOLS } from "./main-protocols.mjs";
+import { questionHref, topicOf } from "./questions/question-pages.mjs";
 
-/** What is shown: a leader that dies, and the election that follows. */
-export const RUN = { scenario: "raft/leader-crash", settings: { nodes: 3, clients: 0, "options.pre_vote": false }, start: "time >= 470ms", end: "time >= 660ms" };
+/** @import { Lang } from "./course/map.mjs" */
+/** @import { Engine } from "./guided.mjs" */
+/** @import { Question } from "./questions/questions.mjs" */
+/**
+ * @typedef {object} Site
+ * @property {Lang} lang
+ * @property {string[]} built The protocols that the site has.
+ * @property {{ core: number, lessons: number, terms: number, runs: number }} counts
+ * @property {Question[]} questions
+ * @property {Engine} Cluster
+ * @property {import("./cache.mjs").RunCache} cached
+ * @property {(name: string, text: string) => void} write Into `learn/`.
+ */
+/** @typedef {(typeof MAIN_PROTOCOLS)[number] & { script: string, posters: string[], description: string }} Tab */
+
+/** The stage of a laptop and of a phone. */
+const POSTER_SIZES = [{ width: 1100, height: 340 }, { width: 340, height: 340 }];
 
 const say = speaker({
-  title: ["Distributed systems, one message at a time", "看清分布式系统的每一条消息"],
+  title: ["See how servers agree. Then break them.", "看服务器如何达成一致，再亲手破坏它们。"],
+  lead: ["Real protocols, running in your browser.", "真实的协议，就在你的浏览器中运行。"],
   summary: [
-    "Raft, Paxos, two-phase commit, consistent hashing, locks, queues, file systems and more, running in your browser. Step, rewind and inject faults.",
-    "Raft、Paxos、两阶段提交、一致性哈希、分布式锁、消息队列、文件系统等，直接在浏览器中运行。可以单步执行、回退和注入故障。",
+    "Raft, Paxos, two-phase commit and consistent hashing, running in your browser. Send your own commands, crash servers, and see why each step happens.",
+    "Raft、Paxos、两阶段提交和一致性哈希，直接在浏览器中运行。发送自己的命令，让服务器崩溃，看清每一步的原因。",
   ],
-  // True at any time, whatever the cluster is doing and whoever has touched it.
-  lead: [
-    "These three servers are running Raft in your browser. If their leader crashes, the other two elect a new one. Click a server to try it yourself.",
-    "这三台服务器正在你的浏览器中运行 Raft。领导者崩溃后，另外两台会选出新的领导者。点击一台服务器，自己试一试。",
-  ],
+  protocols: ["Protocols", "协议"],
+  toQuestions: ["Questions", "常见问题"],
+  toCourse: ["Course", "课程"],
+  toWorkbench: ["Workbench", "工作台"],
+  toEmbed: ["Embed", "嵌入"],
   manual: ["Manual", "手册"],
+  play: ["Play", "播放"],
+  pause: ["Pause", "暂停"],
+  raft: ["Crash the leader", "让领导者崩溃"],
+  "two-phase-commit": ["Crash the coordinator", "让协调者崩溃"],
+  tour: ["Take the five-minute tour", "开始五分钟导览"],
+  questions: ["Questions that people ask", "常见问题"],
+  allQuestions: ["All {0} questions", "全部 {0} 个问题"],
+  course: ["Take the course", "学习课程"],
+  courseText: ["{0} short lessons, and {1} electives. Start with any of these.", "{0} 节主线短课，另有 {1} 节选修。可以从任何一个开始。"],
+  map: ["See the map", "查看课程地图"],
+  embed: ["Put a live figure in your docs", "在文档中嵌入可交互的图"],
+  embedText: ["Your machines, your regions, your words.", "用你自己的机器、区域和术语。"],
+  gallery: ["See examples", "查看示例"],
   ask: ["Or explore on your own", "也可以自己探索"],
-  tour: ["Five-minute tour", "五分钟导览"],
-  learn: ["Start learning", "开始学习"],
-  learnText: ["{0} short lessons, and {1} electives", "{0} 节主线短课，另有 {1} 节选修"],
   find: ["Look something up", "查阅"],
   findText: ["A glossary of {0} terms, and {1} scenarios that you can run.", "{0} 个术语的解释，{1} 个可以直接运行的场景。"],
   break: ["Break something", "动手破坏"],
@@ -32,52 +63,136 @@ const say = speaker({
   ],
   code: ["Write your own node", "编写你自己的节点"],
   codeText: ["Implement a protocol in JavaScript, and watch it fail.", "用 JavaScript 实现一个协议，看它如何出错。"],
-  embed: ["Embed it in your page", "嵌入你的页面"],
-  embedText: ["One line of HTML adds a live cluster to your docs.", "只需一行 HTML，就能在文档中嵌入可交互的集群。"],
   drop: ["Drop a Jepsen history or a program's tape here to open it.", "把 Jepsen 历史记录或程序的录制文件拖到这里即可打开。"],
   dropFailure: ["The browser could not store the file. Choose “Break something”, and drop it there.", "浏览器无法暂存该文件。请先进入“动手破坏”，再把文件拖进去。"],
   noscript: [
-    "The lessons and the glossary work without JavaScript. To run the cluster, enable JavaScript and WebAssembly.",
-    "课程和术语表无需 JavaScript 即可阅读。要运行集群，请启用 JavaScript 和 WebAssembly。",
+    "The questions, lessons and glossary work without JavaScript. To run the cluster, enable JavaScript and WebAssembly.",
+    "常见问题、课程和术语表无需 JavaScript 即可阅读。要运行集群，请启用 JavaScript 和 WebAssembly。",
   ],
 });
 
-/** The poster that is shown until the engine is ready (`src/site/posters.mjs`). */
-function poster(lang) {
-  const file = (size) => `./embed/posters/welcome.${lang}${size}.svg`;
-  const sources = `<source media="(max-width: 35rem)" srcset="${file(".narrow")}"><source media="(max-width: 75rem), (max-height: 48rem)" srcset="${file(".medium")}">`;
-  return `<picture>${sources}<img src="${file("")}" alt=""></picture>`;
+/** @type {(lang: Lang) => (key: string, ...gaps: unknown[]) => string} */
+const escapedIn = (lang) => (key, ...gaps) => escape(say(lang, key, ...gaps));
+
+/** The protocols that have one machine whose crash is the obvious thing to try. */
+const CRASHES = ["raft", "two-phase-commit"];
+
+const PLAY_ICON = '<svg viewBox="0 0 20 20" aria-hidden="true"><path class="to-play" d="M6 3.5v13l11-6.5z"/><path class="to-pause" d="M5 4h3.5v12H5zm6.5 0H15v12h-3.5z"/></svg>';
+
+/**
+ * Only the open tab's figure is in view, so only its poster and engine are downloaded. Without a script, a tab leads to its tour.
+ * @type {(tabs: Tab[], lang: Lang) => string}
+ */
+function tabsHtml(tabs, lang) {
+  const t = escapedIn(lang);
+  const heads = tabs.map(({ protocol, title, purpose, icon }, at) => {
+    const content = `${unitIcon(icon)}<strong>${escape(title[lang])}</strong> <span>${escape(purpose[lang])}</span>`;
+    return `<a role="tab" id="tab-${protocol}" aria-controls="panel-${protocol}" aria-selected="${at === 0}" href="./?tour=${protocol}">${content}</a>\n`;
+  });
+  const panels = tabs.map(({ protocol, script, posters: [wide, narrow], description }, at) => {
+    const image = `<img src="./learn/${wide}" alt="${escape(description)}" ${at ? 'loading="lazy"' : 'fetchpriority="high"'}>`;
+    const crash = CRASHES.includes(protocol) ? `<button type="button" class="crash" aria-disabled="true">${t(protocol)}</button> ` : "";
+    return `<div role="tabpanel" id="panel-${protocol}" aria-labelledby="tab-${protocol}" data-protocol="${protocol}"${at ? " hidden" : ""}>
+<lamplight-cluster drawing="picture" controls="faults" autoplay loop lang="${tag(lang)}" site="./"><script type="text/lamplight">${script}</script>
+<picture><source media="(max-width: 48rem)" srcset="./learn/${narrow}">${image}</picture></lamplight-cluster>
+<button type="button" class="toggle" data-play="${t("play")}" data-pause="${t("pause")}" aria-label="${t("play")}" hidden>${PLAY_ICON}</button>
+<p class="actions">${crash}<a class="tour" href="./?tour=${protocol}">${t("tour")}</a></p>
+</div>\n`;
+  });
+  return `<article class="tabs">\n<div role="tablist" aria-label="${t("protocols")}">\n${heads.join("")}</div>\n${panels.join("")}</article>`;
 }
 
-/** The page in one language, for the folder that holds `learn/`. */
-export function firstPage({ lang, built, core, lessons, terms, runs }) {
-  const t = (key, ...gaps) => escape(say(lang, key, ...gaps));
+/** @type {(site: Site) => string} */
+function questionsHtml({ lang, questions }) {
+  const t = escapedIn(lang);
+  const items = questions.filter(({ isFeatured }) => isFeatured).map((question) => {
+    const { icon, title } = topicOf(question);
+    return `<li><a href="./learn/${questionHref(question, lang)}">${unitIcon(icon)}${escape(question.texts[lang].title)} <small>${escape(title[lang])}</small></a></li>\n`;
+  });
+  return `<section class="asked" aria-labelledby="questions">
+<h2 id="questions">${t("questions")}</h2>
+<ul>\n${items.join("")}</ul>
+<a class="more" href="./learn/questions/index${suffix(lang)}">${t("allQuestions", questions.length)}</a>
+</section>`;
+}
+
+/** @type {(site: Site) => string} */
+function usesHtml({ lang, counts: { core, lessons } }) {
+  const t = escapedIn(lang);
+  const starts = MAIN_PROTOCOLS.map(({ lesson, title, icon }) => `<li><a href="./learn/${lesson}${suffix(lang)}">${unitIcon(icon)}${escape(title[lang])}</a></li>\n`);
+  const snippet = '<script src="lamplight-raft.js"></script>\n<lamplight-cluster scenario="raft/leader-crash">\n</lamplight-cluster>';
+  return `<div class="uses">
+<section aria-labelledby="course">
+<h2 id="course">${t("course")}</h2> <a class="more" id="learn" href="./learn/index${suffix(lang)}">${t("map")}</a>
+<p>${t("courseText", core, lessons - core)}</p>
+<ul>\n${starts.join("")}</ul>
+</section>
+<section aria-labelledby="docs">
+<h2 id="docs">${t("embed")}</h2> <a class="more" id="embed" href="./gallery.html?lang=${lang}">${t("gallery")}</a>
+<p>${t("embedText")}</p>
+<pre>${escape(snippet)}</pre>
+</section>
+</div>`;
+}
+
+/** @type {(tabs: Tab[], site: Site) => string} */
+function firstPage(tabs, site) {
+  const { lang, built, counts } = site;
+  const t = escapedIn(lang);
+  /** @type {(key: string, href: string, ...gaps: unknown[]) => string} */
   const door = (key, href, ...gaps) => `<li><a id="${key}" href="${href}"><strong>${t(key)}</strong><span>${t(`${key}Text`, ...gaps)}</span></a></li>`;
   const body = `<header>
   <p class="sign">${LAMP}Lamplight</p>
-  <a href="./manual/index${suffix(lang)}">${t("manual")}</a>
+  <a href="./learn/questions/index${suffix(lang)}">${t("toQuestions")}</a>
+  <a href="./learn/index${suffix(lang)}">${t("toCourse")}</a>
+  <a class="is-wide" id="workbench" href="./?tour=raft">${t("toWorkbench")}</a>
+  <a class="is-wide" href="./gallery.html?lang=${lang}">${t("toEmbed")}</a>
+  <a class="is-wide" href="./manual/index${suffix(lang)}">${t("manual")}</a>
   ${languageLink(lang, `./welcome${suffix(otherOf(lang))}`)}
 </header>
 <main>
-<div class="hero">
-<h1>${t("title")}</h1>
-<p class="lead">${t("lead")}</p>
-<p class="begin"><a id="learn" href="./learn/index${suffix(lang)}">${t("learn")}</a> <a id="tour" href="./?tour=raft">${t("tour")}</a> <span>${t("learnText", core, lessons - core)}</span></p>
-<lamplight-cluster scenario="${RUN.scenario}" start="${escape(RUN.start)}" end="${escape(RUN.end)}" settings="${escape(JSON.stringify(RUN.settings))}" controls="faults" autoplay loop loading="eager" lang="${tag(lang)}" site="./">${poster(lang)}</lamplight-cluster>
+<div class="title"><h1>${t("title")}</h1> <p>${t("lead")}</p></div>
+${tabsHtml(tabs, lang)}
+<noscript><p>${t("noscript")}</p></noscript>
+${questionsHtml(site)}
+${usesHtml(site)}
 <nav aria-labelledby="ask">
 <h2 id="ask">${t("ask")}</h2>
 <ul>
-${door("find", `./learn/glossary${suffix(lang)}`, terms, runs)}
-${door("break", `./#${RUN.scenario}`)}
+${door("find", `./learn/glossary${suffix(lang)}`, counts.terms, counts.runs)}
+${door("break", "./#raft/leader-crash")}
 ${door("code", "#labs")}
-${door("embed", `./gallery.html?lang=${lang}`)}
 </ul>
 <p id="drop" aria-live="polite" data-failure="${t("dropFailure")}">${t("drop")}</p>
-<noscript><p>${t("noscript")}</p></noscript>
 </nav>
-</div>
 ${catalogueSection(lang, built)}
-</main>`;
+</main>
+<footer><a href="./manual/index${suffix(lang)}">${t("manual")}</a></footer>`;
   const scripts = ["embed/lamplight.js", "learn/first.js"];
   return frame({ lang, title: `Lamplight: ${say(lang, "title")}`, summary: say(lang, "summary"), root: "./", style: "learn/first.css", scripts, body });
+}
+
+/**
+ * Writes the page in one language, and the animated posters that play until an engine has arrived.
+ * @param {Site} site
+ */
+export async function writeFirstPage(site) {
+  const { lang, built, Cluster, cached, write } = site;
+  /** @type {Tab[]} */
+  const tabs = [];
+  for (const main of MAIN_PROTOCOLS.filter(({ protocol }) => built.includes(protocol))) {
+    const file = `static/first-page/${main.protocol}.lamp`;
+    const script = readFileSync(file, "utf8");
+    /** @type {{ svg: string, width: number, description: string }[]} */
+    const drawn = await cached({ name: `first-page/${main.protocol}.${lang}`, family: main.family, inputs: script }, () =>
+      withChecked({ file, line: 0, text: script }, Cluster, async (run) => {
+        await run.speak(lang);
+        return Promise.all(POSTER_SIZES.map(async (size) => JSON.parse(await run.draw({ picture: "animation", ...size }))));
+      }),
+    );
+    const posters = drawn.map(({ width }) => `posters/first-page/${main.protocol}.${lang}.${width}.svg`);
+    for (const [at, path] of posters.entries()) write(path, drawn[at].svg);
+    tabs.push({ ...main, script, posters, description: drawn[0].description });
+  }
+  write(`../welcome${suffix(lang)}`, firstPage(tabs, site));
 }

@@ -30,8 +30,15 @@ export function languageLink(lang, href) {
   return `<a lang="${tag(other)}" data-lang="${tag(other)}" href="${href}">${other === "zh" ? "中文" : "English"}</a>`;
 }
 
-/** A whole page. `root` leads from it to the folder of the site; `scripts` are modules. */
-export function frame({ lang, title, summary, root, style, scripts, body }) {
+/** What a chat program shows for a link. Most need the image's full URL, so a site that is published sets `SITE_URL`. */
+function preview({ title, summary, root, image }) {
+  const site = process.env.SITE_URL?.replace(/\/*$/, "/") || root;
+  const tags = Object.entries({ title, description: summary, image: site + image });
+  return `${tags.map(([name, content]) => `  <meta property="og:${name}" content="${escape(content)}">\n`).join("")}  <meta name="twitter:card" content="summary_large_image">\n`;
+}
+
+/** A whole page. `root` leads from it to the folder of the site, which `image` is relative to; `scripts` are modules. */
+export function frame({ lang, title, summary, root, style, scripts, body, image = "" }) {
   return `<!DOCTYPE html>
 <html lang="${tag(lang)}">
 <head>
@@ -41,7 +48,7 @@ export function frame({ lang, title, summary, root, style, scripts, body }) {
   <meta name="color-scheme" content="light dark">
   <meta name="referrer" content="no-referrer">
   <meta name="description" content="${escape(summary)}">
-  <title>${escape(title)}</title>
+${image && preview({ title, summary, root, image })}  <title>${escape(title)}</title>
   <script src="${root}early.js"></script>
   <link rel="icon" type="image/svg+xml" href="${root}favicon.svg">
   <link rel="stylesheet" href="${root}${style}">

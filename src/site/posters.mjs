@@ -6,8 +6,10 @@ import { pathToFileURL } from "node:url";
 import { POSTER_SIZES } from "../embed/poster-sizes.js";
 import { findEngines } from "../../scripts/families.mjs";
 import { THUMBNAIL, topics } from "./catalogue-section.mjs";
-import { RUN } from "./first-page.mjs";
 import { minified, withFallbackColours, withoutKey } from "./poster-svg.mjs";
+
+/** The package has had posters of this moment since release ebd6c69, as `posters/welcome.*`. */
+const RUN = { scenario: "raft/leader-crash", settings: { nodes: 3, clients: 0, "options.pre_vote": false }, start: "time >= 470ms" };
 
 /** Adds the current stage of `cluster` to `files` under each of `paths`, in both languages and every size, after `edit` has changed it. */
 async function add(files, cluster, paths, sizes = POSTER_SIZES, edit = (svg) => svg) {

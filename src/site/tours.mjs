@@ -1,33 +1,72 @@
 // @ts-check
-// Copies the families' tours into the site, and checks their claims in the engines that the site serves.
+// Copies the families' tours and stories into the site, and checks their claims in the engines that the site serves.
+// `tours/raft.lamp` is a protocol's five-minute tour, and `tours/raft/leader-crash.lamp` tells the story of a built-in scenario.
 
-import { copyFileSync, existsSync, mkdirSync, readFileSync, readdirSync } from "node:fs";
-import { basename, join, resolve } from "node:path";
+import { existsSync, mkdirSync, readFileSync, writeFileSync } from "node:fs";
+import { dirname, join, resolve } from "node:path";
 import { pathToFileURL } from "node:url";
+import { findEngines } from "../../scripts/families.mjs";
+import { stopsOf, withChecked } from "./guided.mjs";
+import { LessonError } from "./lessons/lesson-text.mjs";
+import { MAIN_PROTOCOLS } from "./main-protocols.mjs";
+
+/** @import { RunCache } from "./cache.mjs" */
+/** @import { Engine, Run, Script } from "./guided.mjs" */
+
+const [STOPS_MIN, STOPS_MAX] = [4, 7];
 
 /**
- * Returns the links by which the workbench finds them. A tour's file is named after its protocol.
+ * The tour of a protocol, or the story of a scenario, if it has one.
+ * @param {string} name
+ * @returns {(Script & { name: string, family: string }) | undefined}
+ */
+export function readTour(name) {
+  const family = findEngines().find(({ protocol }) => protocol === name.split("/")[0])?.family ?? "";
+  const file = `src/families/${family}/tours/${name}.lamp`;
+  return existsSync(file) ? { name, family, file, line: 0, text: readFileSync(file, "utf8") } : undefined;
+}
+
+/**
+ * A story only adds stops, so that it shows the run that the scenario's own URL opens.
+ * @type {(story: Script & { name: string }, run: Run, Cluster: Engine) => Promise<void>}
+ */
+export async function checkStory({ name, file }, run, Cluster) {
+  const stops = await stopsOf(run);
+  if (stops.length < STOPS_MIN || stops.length > STOPS_MAX) throw new LessonError(file, 1, `A story has ${STOPS_MIN} to ${STOPS_MAX} stops, not ${stops.length}`);
+  const scenario = await Cluster.open({ scenario: name, carrier: "thread" });
+  try {
+    for (const one of [run, scenario]) await one.seek(stops.at(-1)?.step ?? 0);
+    if ((await run.digest()) !== (await scenario.digest())) throw new LessonError(file, 1, `The story's run differs from that of ${name}`);
+  } finally {
+    scenario.close();
+  }
+}
+
+/**
+ * Returns the links by which the workbench finds them. Each tour leads to the next protocol's, and each story to the next story.
  * @param {string} site
  * @param {string[]} families
- * @returns {Promise<string>}
+ * @param {RunCache} cached
  */
-export async function addTours(site, families) {
-  /** @type {typeof import("../embed/lamplight.d.ts")} */
+export async function addTours(site, families, cached) {
+  /** @type {{ Cluster: Engine }} */
   const { Cluster } = await import(pathToFileURL(resolve(site, "embed/cluster.js")).href);
-  const folders = families.map((family) => `src/families/${family}/tours`).filter((folder) => existsSync(folder));
-  const paths = folders.flatMap((folder) => readdirSync(folder).sort().map((name) => join(folder, name)));
-  let links = "";
-  for (const path of paths) {
-    const cluster = await Cluster.open({ file: readFileSync(path, "utf8"), carrier: "thread" }).catch((error) => {
-      throw new Error(`${path}: ${error.message}`);
-    });
-    // An expectation that fails is a notice.
-    const notices = await cluster.notices();
-    cluster.close();
-    if (notices.length) throw new Error(`${path}: ${notices.join(" ")}`);
-    mkdirSync(join(site, "tours"), { recursive: true });
-    copyFileSync(path, join(site, "tours", basename(path)));
-    links += `<link rel="tour" data-protocol="${basename(path, ".lamp")}" href="./tours/${basename(path)}">\n`;
+  /** @type {{ protocols: { name: string, scenarios: { id: string }[] }[] }} */
+  const { protocols } = JSON.parse(readFileSync("static/catalogue.json", "utf8"));
+  const series = [MAIN_PROTOCOLS.map(({ protocol }) => protocol), ...protocols.map(({ scenarios }) => scenarios.map(({ id }) => id))];
+  let links = MAIN_PROTOCOLS.map(({ protocol, lesson }) => `<link rel="help" data-scenario="${protocol}" href="./learn/${lesson}.html">\n`).join("");
+  for (const names of series) {
+    const tours = names.flatMap((name) => readTour(name) ?? []).filter(({ family }) => families.includes(family));
+    for (const [at, tour] of tours.entries()) {
+      const { name, family, text } = tour;
+      const check = () => withChecked(tour, Cluster, async (run) => (name.includes("/") ? checkStory(tour, run, Cluster) : undefined)).then(() => true);
+      await cached({ name: `tours/${name}.lamp`, family, inputs: text }, check);
+      const path = `tours/${name}.lamp`;
+      mkdirSync(dirname(join(site, path)), { recursive: true });
+      writeFileSync(join(site, path), text);
+      const next = tours[at + 1] ? ` data-next="${tours[at + 1].name}"` : "";
+      links += `<link rel="tour" data-name="${name}"${next} href="./${path}">\n`;
+    }
   }
   return links;
 }

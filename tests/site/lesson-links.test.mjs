@@ -7,7 +7,7 @@ import { test } from "node:test";
 const learn = new URL(`../../${process.env.PAGE || "dist"}/learn/`, import.meta.url);
 // A sub-path, so that a link that assumes the root of the host fails.
 const site = new URL("https://example.org/some/sub-path/");
-const MANUAL = ["index.html", "index.zh.html"].map((name) => `${site.pathname}manual/${name}`);
+const MANUAL = ["index.html", "index.zh.html", "guides/embedding.html", "guides/embedding.zh.html"].map((name) => `${site.pathname}manual/${name}`);
 const isPartial = existsSync(new URL("../partial.json", learn));
 const names = readdirSync(learn, { recursive: true }).filter((name) => name.endsWith(".html"));
 const pages = new Map(names.map((name) => [`${site.pathname}learn/${name}`, readFileSync(new URL(name, learn), "utf8")]));

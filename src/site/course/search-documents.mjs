@@ -3,26 +3,33 @@
 
 import { otherOf, suffix } from "../html.mjs";
 import { labScenarios, labTask } from "../labs/content.mjs";
+import { questionHref } from "../questions/question-pages.mjs";
+import { readTour } from "../tours.mjs";
 import { corePath, lessonHref, lessonsById } from "./map.mjs";
 
 /** @import { SearchDocument } from "../../lesson/search-index.ts" */
+/** @import { Question } from "../questions/questions.mjs" */
 /** @import { Course, CourseMap, Glossary, Lang, Protocol } from "./map.mjs" */
 
 /** @type {(markdown: string) => string} */
 const plain = (markdown) => markdown.replace(/!?\[([^\]]*)\]\([^)]*\)/g, "$1").replace(/^(#+|-) |[*`|]/gm, "").replace(/\s+/g, " ").trim();
 
 /**
- * @param {{ map: CourseMap, courses: Course[], glossaries: Record<Lang, Glossary>, protocols: Protocol[], lang: Lang }} site
+ * @param {{ map: CourseMap, courses: Course[], glossaries: Record<Lang, Glossary>, protocols: Protocol[], questions: Question[], lang: Lang }} site
  * @returns {SearchDocument[]}
  */
-export function searchDocuments({ map, courses, glossaries, protocols, lang }) {
+export function searchDocuments({ map, courses, glossaries, protocols, questions, lang }) {
   const other = otherOf(lang);
   /** @type {(course?: string) => string | undefined} */
   const topicOf = (course) => courses.find(({ id }) => id === course)?.[lang].title;
   /** @type {(term: string) => string[]} */
   const spellings = (term) => Object.values(glossaries).flatMap((glossary) => glossary.get(term) ?? []).flatMap(({ name, aliases }) => [name, ...aliases]);
   /** @type {SearchDocument[]} */
-  const documents = [];
+  const documents = questions.map((question) => {
+    const { title, answer, words } = question.texts[lang];
+    const names = [...words, question.texts[other].title];
+    return { kind: "question", href: questionHref(question, lang), title, names, topic: topicOf(question.family), summary: plain(answer) };
+  });
   for (const [id, { course, texts }] of lessonsById(courses)) {
     const { head, parts } = texts[lang];
     const terms = parts.flatMap((part) => (part.is === "term" && part.id ? spellings(part.id) : []));
@@ -41,7 +48,7 @@ export function searchDocuments({ map, courses, glossaries, protocols, lang }) {
   }
   for (const protocol of protocols) {
     for (const { id, title, look_for: summary } of protocol.scenarios) {
-      documents.push({ kind: "scenario", href: `../#${id}`, title: title[lang], names: [title[other], id], topic: protocol.title[lang], summary: summary[lang] });
+      documents.push({ kind: "scenario", href: readTour(id) ? `../?tour=${id}` : `../#${id}`, title: title[lang], names: [title[other], id], topic: protocol.title[lang], summary: summary[lang] });
     }
   }
   return documents;

@@ -1,5 +1,5 @@
 // @ts-check
-// A small picture for each unit of the map. `styles/course.css` has the colors.
+// A small picture for each unit of the map. `styles/unit-icons.css` has the colors.
 
 /** @type {(tone: string, x: number, y: number, radius?: number) => string} */
 const node = (tone, x, y, radius = 4) => `<circle class="${tone}" cx="${x}" cy="${y}" r="${radius}"/>`;

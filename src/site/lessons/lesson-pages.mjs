@@ -9,6 +9,7 @@ import { LessonError } from "./lesson-text.mjs";
 
 export const say = speaker({
   lessons: ["Lessons", "课程"],
+  questions: ["Questions", "常见问题"],
   glossary: ["Glossary", "术语表"],
   manual: ["Manual", "手册"],
   lamplight: ["Lamplight", "Lamplight"],
@@ -54,14 +55,11 @@ export const say = speaker({
   solvedBefore: ["You have solved this challenge before.", "你以前完成过这项挑战。"],
   elsewhere: ["The figure shows a different run. Start the challenge first.", "图中显示的是另一次运行。请先按“开始挑战”。"],
   copy: ["Copy the link to my run", "复制解答链接"],
-  hand: [
-    "To submit your solution, send this link. It contains the scenario, the seed and your interventions, and replays exactly the same run.",
-    "提交时发送这个链接即可。链接里有场景、种子和你的全部干预，打开后会重放完全相同的运行。",
-  ],
+  hand: ["This link replays your solution exactly, so you can keep it or share it.", "这个链接会原样重放你的解答，可以保存，也可以分享。"],
   link: ["Link to your run", "解答链接"],
   copied: ["Copied.", "已复制。"],
   select: ["The browser blocked copying. The link is selected, so you can copy it with the keyboard.", "浏览器不允许页面复制。链接已选中，请用键盘复制。"],
-  search: ["Search lessons, labs, scenarios and terms", "搜索课程、实验、场景和术语"],
+  search: ["Search questions, lessons, labs and terms", "搜索问题、课程、实验和术语"],
   searchManual: ["Search the manual", "搜索手册"],
   noscript: [
     "You can read the text as it is. The figure needs JavaScript and WebAssembly.",
@@ -82,18 +80,20 @@ export function searchButton(lang, key = "search") {
 }
 
 /** A page of the course or the manual. `up` leads from it to `learn/`, and `root` to the site's folder. */
-export function page({ lang, title, summary, up, root = `${up}../`, other, body, isManual = false, hasFigure = false, skipLink = "" }) {
+export function page({ lang, title, summary, up, root = `${up}../`, other, body, isManual = false, hasFigure = false, skipLink = "", image = "" }) {
   const t = (key) => escape(say(lang, key));
   return frame({
     lang,
     title: `${title} – Lamplight`,
     summary,
     root,
+    image,
     style: isManual ? "manual/manual.css" : "learn/lesson.css",
     scripts: [...(hasFigure ? ["embed/lamplight.js"] : []), "learn/lesson.js", "learn/search.js"],
     body: `${skipLink}<header class="top">
   <nav aria-label="Lamplight">
     <a class="sign" href="${root}">${LAMP}<span>${t("lamplight")}</span></a>
+    <a class="to-questions" href="${up}questions/index${suffix(lang)}">${t("questions")}</a>
     <a href="${up}index${suffix(lang)}">${t("lessons")}</a>
     <a href="${up}glossary${suffix(lang)}">${t("glossary")}</a>
     <a href="${root}manual/index${suffix(lang)}">${t("manual")}</a>

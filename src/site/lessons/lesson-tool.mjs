@@ -5,6 +5,7 @@
 //   scripts/lesson core
 //   scripts/lesson story SCENARIO FROM TO [seed=7 nodes=3 …] ['until n1 leads | crash n1' …] [--panels]
 //   scripts/lesson shots COURSE/LESSON [--phone] [--zh] [--dark]
+//   scripts/lesson stops FILE [--phone] [--steps]
 
 import { cpSync, mkdirSync, readdirSync } from "node:fs";
 import { join, resolve } from "node:path";
@@ -16,6 +17,7 @@ import { sourceOf } from "./lesson-play.mjs";
 import { contactSheets } from "./lesson-shots.mjs";
 import { readMove, readScenario } from "./lesson-text.mjs";
 import { buildLessons, checkCore, readAll } from "./lessons.mjs";
+import { stopSheet } from "./stop-sheet.mjs";
 
 /** @import { Drawable } from "./lesson-panels.mjs" */
 /** @import { Table } from "../../embed/lamplight.d.ts" */
@@ -39,9 +41,11 @@ async function build(langs) {
   return { folder, lessons: course.lessons };
 }
 
+const engine = async () => (await import(pathToFileURL(resolve(site, "embed/cluster.js")).href)).Cluster;
+
 async function story() {
   const [from, to, ...words] = rest;
-  const { Cluster } = await import(pathToFileURL(resolve(site, "embed/cluster.js")).href);
+  const Cluster = await engine();
   /** @type {Drawable} */
   const cluster = await Cluster.open(sourceOf(readScenario("story", 1, [subject, ...words.filter((word) => !word.includes("|"))].join(" ")), {}));
   console.log(`The run opens at step ${cluster.state().place.step}.`);
@@ -78,12 +82,13 @@ try {
     checkCore(readAll({ langs: ["en"], checksCourses: false }));
     console.log("The core path stands alone.");
   } else if (command === "story" && rest.length >= 2) await story();
+  else if (command === "stops" && subject) await stopSheet(subject, await engine(), { isPhone: flags.includes("--phone"), printsSteps: flags.includes("--steps") });
   else if (command === "shots" && subject) {
     const isChinese = flags.includes("--zh");
     const { folder, lessons } = await build(isChinese ? ["en", "zh"] : ["en"]);
     const pages = lessons.map((/** @type {{ course: string, slug: string }} */ { course, slug }) => `${course}/${slug}${isChinese ? ".zh" : ""}`);
     await contactSheets(folder, pages, { isPhone: flags.includes("--phone"), isDark: flags.includes("--dark") });
-  } else throw new Error("Usage: scripts/lesson check|core|story|shots …; see docs/guides/LESSONS.md.");
+  } else throw new Error("Usage: scripts/lesson check|core|story|shots|stops …; see docs/guides/LESSONS.md.");
 } catch (error) {
   console.error(error instanceof Error ? error.message : error);
   process.exit(1);

@@ -23,8 +23,10 @@ import { writeOutages } from "../course/outage-pages.mjs";
 import { readOutages } from "../course/outages.mjs";
 import { searchDocuments } from "../course/search-documents.mjs";
 import { labScenarios } from "../labs/content.mjs";
-import { firstPage } from "../first-page.mjs";
+import { writeFirstPage } from "../first-page.mjs";
 import { suffix } from "../html.mjs";
+import { writeQuestions } from "../questions/question-pages.mjs";
+import { readQuestions } from "../questions/questions.mjs";
 import { lessonPage } from "./lesson-pages.mjs";
 import { reviewPage } from "./lesson-review.mjs";
 import { placeholderPage } from "./lesson-placeholder.mjs";
@@ -190,6 +192,8 @@ export async function buildLessons(folder, { writesChallenges = false, only = ""
   }
   const outages = readOutages();
   if (!only) await writeOutages({ map, courses, outages, families, langs, Cluster, cached, render, write });
+  const questions = only ? [] : readQuestions();
+  await writeQuestions({ questions, courses, families, langs, Cluster, cached, render, write });
   const { protocols } = JSON.parse(readFileSync("static/catalogue.json", "utf8"));
   const known = new Set(protocols.flatMap(({ scenarios }) => scenarios.map(({ id }) => id)));
   for (const { file, head } of courses.flatMap((course) => course.lessons.map(({ texts }) => texts[LANGS[0]]))) {
@@ -200,9 +204,12 @@ export async function buildLessons(folder, { writesChallenges = false, only = ""
   const lessons = sum(courses, (course) => course.lessons.length);
   const runs = sum(protocols, ({ scenarios }) => scenarios.length);
   for (const lang of langs) {
-    if (!only && builtProtocols().includes("raft")) write(`../welcome${suffix(lang)}`, firstPage({ lang, built: builtProtocols(), core: corePath(map).length, lessons, terms: glossaries[lang].size, runs }));
+    if (!only && builtProtocols().includes("raft")) {
+      const counts = { core: corePath(map).length, lessons, terms: glossaries[lang].size, runs };
+      await writeFirstPage({ lang, built: builtProtocols(), counts, questions, Cluster, cached, write });
+    }
     write(`index${suffix(lang)}`, mapPage({ map, courses, outages, built, lang }));
-    write(`search.${lang}.json`, JSON.stringify(searchDocuments({ map, courses: [...courses, outages], glossaries, protocols, lang })));
+    write(`search.${lang}.json`, JSON.stringify(searchDocuments({ map, courses: [...courses, outages], glossaries, protocols, questions, lang })));
     write(`glossary${suffix(lang)}`, glossaryPage({ glossary: glossaries[lang], english: glossaries[LANGS[0]], courses, protocols, lang, render }));
     write(`sheet${suffix(lang)}`, sheetPage({ courses: built, lang, render }));
     write(`review${suffix(lang)}`, reviewPage({ courses: built, lang, render }));

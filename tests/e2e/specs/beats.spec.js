@@ -30,7 +30,7 @@ test("a click pauses and opens a menu, and the fault plays at once", { tag: "@jo
   await expect(page.locator(".caption .beat")).toBeAttached();
   await node(page, "n2").click();
   await expect(page.locator(".play")).toHaveAccessibleName("Play");
-  await expect(page.getByRole("menuitem")).toHaveText(["Crash", "Isolate from other nodes", "Transfer leadership here", "Remove from the cluster", "Details"]);
+  await expect(page.getByRole("menuitem")).toHaveText(["Crash", "Isolate from other nodes", "Transfer leadership here", "Remove from the cluster", "Operator command …", "Details"]);
   await chooseItem(page, "Crash", "key");
   await expect(page.locator(".stage [data-key=n2]")).toHaveClass(/is-down/);
   await expect(page.locator(".play")).toHaveAccessibleName("Pause");
@@ -38,24 +38,27 @@ test("a click pauses and opens a menu, and the fault plays at once", { tag: "@jo
 
 test("a click on a widget opens a menu there, and the fault plays at once", async ({ page }) => {
   await page.goto("./welcome.html");
-  const figure = page.locator("lamplight-cluster");
+  const figure = page.locator("lamplight-cluster").first();
+  const toggle = page.getByRole("tabpanel").locator(".toggle");
   await figure.getByRole("button", { name: /^n2,/ }).click();
   await expect(figure.getByRole("menuitem")).toHaveText(["Crash n2", "Pause n2", "Isolate n2"]);
-  await expect(figure.locator(".play")).toHaveAccessibleName("Play");
+  await expect(toggle).toHaveAccessibleName("Play");
   await expectNoAxeViolations(page, "lamplight-cluster");
   await chooseItem(page, "Crash n2");
   await expect(figure.locator("[data-key=n2]")).toHaveClass(/is-down/);
-  await expect(figure.locator(".play")).toHaveAccessibleName("Pause");
+  await expect(toggle).toHaveAccessibleName("Pause");
   await expect(figure.getByRole("menu")).toHaveCount(0);
 });
 
 test("Watch and Inspect have the same top bar", async ({ page }) => {
   await openPage(page, "./#raft/calm");
   const controls = page.locator(".top-bar :is(a, button, select):visible");
-  const inWatch = await controls.allTextContents();
+  // Inspect lists more scenarios, so a list counts by what it shows.
+  const shown = () => controls.evaluateAll((all) => all.map((control) => (control.selectedOptions?.[0] ?? control).textContent));
+  const inWatch = await shown();
   await page.getByRole("button", { name: "Inspect", exact: true }).click();
   await expect(page.locator(".diagram")).toBeVisible();
-  expect(await controls.allTextContents()).toEqual(inWatch);
+  expect(await shown()).toEqual(inWatch);
 });
 
 test("Break a rule finds a failing run, whose script opens in Analyze", async ({ page }) => {

@@ -315,7 +315,7 @@ test("a lesson shows a legible poster and a loading indicator until its engine i
 test("the welcome page shows a poster until its engine is ready", async ({ page }) => {
   const release = await holdEngines(page);
   await page.goto("./welcome.html");
-  const poster = page.locator("lamplight-cluster img");
+  const poster = page.getByRole("tabpanel").locator("lamplight-cluster img");
   await expect(page.getByRole("progressbar")).toBeVisible();
   await expect(poster).toBeVisible();
   expect(await poster.evaluate((image) => image.naturalWidth)).toBeGreaterThan(0);

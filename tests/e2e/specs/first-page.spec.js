@@ -1,12 +1,14 @@
-// The first page: who comes for the first time and by no link is asked what for, beside a cluster that lives.
+// The first page: four tabs over one live figure, for a first visit without a link.
 
 import { readFileSync } from "node:fs";
 import { drop } from "../support/drop.js";
 import { openInFirefox, startFirefox } from "../support/firefox.js";
-import { axeFor, expect, expectContrast, frames, openPage, sample, test } from "../support/lamplight.js";
+import { addressWritten, axeFor, expect, expectContrast, frames, openPage, sample, test } from "../support/lamplight.js";
 
-const figure = (page) => page.locator("lamplight-cluster");
-const step = (page) => figure(page).evaluate((one) => one.state()?.place.step ?? 0);
+const TABS = ["raft", "paxos", "two-phase-commit", "consistent-hashing"];
+
+const figure = (page) => page.getByRole("tabpanel").locator("lamplight-cluster");
+const step = (page) => figure(page).evaluate((one) => one.state?.()?.place.step ?? 0);
 
 test.describe("for the first time", () => {
   test.use({ isNew: true });
@@ -27,48 +29,75 @@ test.describe("for the first time", () => {
     await expect(page.locator("#drop")).toContainText("could not store the file");
   });
 
-  for (const [name, size, locale, colorScheme, ask, names] of sample([
-    ["phone", [375, 667], "en-GB", "light", "Or explore on your own", [/^Look something up/, /^Break something/, /^Write your own node/, /^Embed it in your page/]],
-    ["desk", [1280, 800], "zh-CN", "dark", "也可以自己探索", [/^查阅/, /^动手破坏/, /^编写你自己的节点/, /^嵌入你的页面/]],
-    ["projector", [1920, 1080], "en-GB", "dark", "Or explore on your own", [/^Look something up/, /^Break something/, /^Write your own node/, /^Embed it in your page/]],
+  for (const [name, size, locale, colorScheme] of sample([
+    ["phone", [375, 667], "en-GB", "light"],
+    ["laptop", [1366, 650], "zh-CN", "dark"],
+    ["projector", [1920, 1080], "en-GB", "dark"],
   ], ([name]) => name !== "projector")) {
     test.describe(`on a ${name}, ${locale}, ${colorScheme}`, () => {
       test.use({ viewport: { width: size[0], height: size[1] }, locale, colorScheme });
 
-      test("the picture plays, the way to begin is in view, and the other links are beside it or, on a phone, below it", { tag: "@journey" }, async ({ page }) => {
+      test("each tab plays its figure on the first screen, says why, and leads to its tour", { tag: "@journey" }, async ({ page }) => {
         await page.goto("./");
         await expect(page).toHaveURL(/welcome(\.zh)?\.html$/);
-        await expect(page.getByRole("navigation").getByRole("heading", { level: 2 })).toHaveText(ask);
-        const links = page.getByRole("navigation").getByRole("link");
-        await expect(page.locator("#learn")).toBeInViewport({ ratio: 1 });
-        await expect(links).toHaveCount(4);
-        for (const [at, said] of names.entries()) {
-          await expect(links.nth(at)).toHaveAccessibleName(said);
-          if (name !== "phone") await expect(links.nth(at)).toBeInViewport({ ratio: 0.9 });
+        await expect(page.getByRole("tab")).toHaveCount(TABS.length);
+        for (const [at, protocol] of TABS.entries()) {
+          await page.getByRole("tab").nth(at).click();
+          await expect(figure(page).locator("[part=sentence] strong")).toBeInViewport({ ratio: 1 });
+          expect(await figure(page).evaluate((one) => one.state().place.protocol)).toBe(protocol);
+          await expect(page.getByRole("tabpanel").locator(".toggle")).toHaveClass(/is-playing/);
+          const tour = page.getByRole("tabpanel").getByRole("link");
+          await expect(tour).toBeInViewport({ ratio: 1 });
+          await expect(tour).toHaveAttribute("href", `./?tour=${protocol}`);
+          await expect(figure(page).locator(".command-box").first()).toBeInViewport({ ratio: 1 });
         }
-        await expect(figure(page)).toBeInViewport({ ratio: 0.9 });
-        await expect(figure(page).locator(".key .entry").last()).toBeInViewport();
-        await expect.poll(() => step(page)).toBeGreaterThan(0);
         const begun = await step(page);
         await expect.poll(() => step(page)).not.toBe(begun);
         expect(await page.evaluate(() => document.documentElement.scrollWidth - innerWidth)).toBeLessThanOrEqual(0);
-        await figure(page).evaluate((one) => one.pause());
+        await page.getByRole("tabpanel").locator(".toggle").click();
         const results = await (await axeFor(page)).analyze();
         expect(results.violations.map(({ id, nodes }) => `${id}: ${nodes.map(({ target }) => target)}`)).toEqual([]);
         await expectContrast(page);
-        await page.getByRole("navigation").scrollIntoViewIfNeeded();
-        for (const link of await links.all()) await expect(link).toBeInViewport({ ratio: 0.9 });
       });
     });
   }
 
-  test("the captions tell the election in plain words", { tag: "@journey" }, async ({ page }) => {
+  test("only the open tab's engine is downloaded, and the arrow keys change the tab", async ({ page, context }) => {
+    const engines = new Set();
+    context.on("request", (request) => engines.add(/engine-([a-z-]+)-[0-9a-f]{16}_bg/.exec(request.url())?.[1]));
+    const downloaded = () => [...engines].filter(Boolean);
     await page.goto("./welcome.html");
-    await figure(page).evaluate((one) => one.reset());
-    for (const [condition, text] of [["n1 is down", /^n1 has crashed/], ["any node.role = candidate", /asks for votes/], ["any node leads", /carries on without n1/]]) {
-      await figure(page).evaluate((one, where) => one.seek(where), condition);
-      await expect(figure(page).locator("[part=sentence]")).toHaveText(text);
-    }
+    await expect.poll(() => step(page)).toBeGreaterThan(0);
+    expect(downloaded()).toEqual(["raft"]);
+    await page.getByRole("tab", { selected: true }).press("ArrowLeft");
+    await expect(page.getByRole("tab", { name: /^Consistent hashing/, selected: true })).toBeFocused();
+    await expect.poll(() => step(page)).toBeGreaterThan(0);
+    expect(downloaded()).toEqual(["raft", "consistent-hashing"]);
+  });
+
+  test("a visitor stores their own value, crashes the leader, and returns to the story", { tag: "@journey" }, async ({ page }) => {
+    await page.goto("./welcome.html");
+    const box = figure(page).getByRole("textbox");
+    await box.fill("put cat tom");
+    await box.press("Enter");
+    await expect(figure(page).getByRole("alert")).toBeVisible();
+    await figure(page).evaluate((one) => one.seek("c1 was answered"));
+    await expect(figure(page).locator("[part=stage]")).toContainText("cat=tom");
+    const crash = page.getByRole("button", { name: "Crash the leader" });
+    await crash.click();
+    await expect(figure(page).locator("[data-key=n1]")).toHaveClass(/is-down/);
+    await expect(crash).toBeDisabled();
+    await figure(page).getByRole("button", { name: "Back to the story" }).click();
+    await expect(crash).toBeEnabled();
+  });
+
+  test("the first visit to the workbench opens a tour, and a later one the last run", async ({ page }) => {
+    await page.goto("./welcome.html");
+    await page.getByRole("link", { name: "Workbench" }).click();
+    await expect(page.locator(".tour-place")).toContainText("1 of");
+    await addressWritten(page);
+    await page.goto("./welcome.html");
+    await expect(page.getByRole("link", { name: "Workbench" })).toHaveAttribute("href", "./");
   });
 
   test("whoever breaks something there takes it along to the workbench, by keyboard", { tag: "@journey" }, async ({ page }) => {
@@ -121,7 +150,7 @@ test.describe("for the first time", () => {
 
     test("nothing plays by itself", async ({ page }) => {
       await page.goto("./");
-      await expect(figure(page).getByRole("button", { name: "Play", exact: true })).toBeVisible();
+      await expect(page.getByRole("button", { name: "Play", exact: true })).toBeVisible();
       // The buttons appear before the figure has a state, and autoplay is decided only after that.
       await figure(page).evaluate(async (one) => void (await one.ready()));
       const stands = await step(page);

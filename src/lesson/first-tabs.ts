@@ -1,0 +1,72 @@
+// The first page's tabs, and the buttons that lie over each figure.
+
+import type { LamplightCluster } from "../embed/lamplight.d.ts";
+
+const KEY_STEPS: Record<string, number | undefined> = { ArrowLeft: -1, ArrowRight: 1 };
+
+/** The node that leads or coordinates, unless it is down. Of two leaders, either will do. */
+function leaderOf(figure: LamplightCluster): number | undefined {
+  const leader = figure.state()?.stage.parties.find(({ tone, up }) => up && tone === "leader");
+  return leader && "node" in leader.address ? leader.address.node : undefined;
+}
+
+function connectButtons(panel: HTMLElement, figure: LamplightCluster): void {
+  const toggle = panel.querySelector(".toggle") as HTMLButtonElement;
+  const crash = panel.querySelector(".crash");
+  const showState = (isPlaying: boolean) => {
+    toggle.classList.toggle("is-playing", isPlaying);
+    toggle.ariaLabel = toggle.dataset[isPlaying ? "pause" : "play"] ?? "";
+  };
+  figure.addEventListener("ready", () => (toggle.hidden = false));
+  figure.addEventListener("play", () => showState(true));
+  figure.addEventListener("pause", () => showState(false));
+  toggle.addEventListener("click", () => void (toggle.matches(".is-playing") ? figure.pause() : figure.play()));
+  // The story would replace the command that the reader is about to change.
+  figure.addEventListener("focusin", (event) => event.composedPath()[0] instanceof HTMLInputElement && void figure.pause());
+
+  if (!crash) return;
+  for (const type of ["ready", "step"] as const) figure.addEventListener(type, () => (crash.ariaDisabled = String(leaderOf(figure) === undefined)));
+  crash.addEventListener("click", async () => {
+    const node = leaderOf(figure);
+    if (node === undefined) return;
+    await figure.intervene({ crash: { node } });
+    await figure.play();
+  });
+}
+
+/** Returns a function that gives the figure of the open tab. */
+export function connectTabs(): () => LamplightCluster {
+  const tabs = [...document.querySelectorAll<HTMLElement>("[role=tab]")];
+  const panels = [...document.querySelectorAll<HTMLElement>("[role=tabpanel]")];
+  const figures = panels.map((panel) => panel.querySelector("lamplight-cluster") as LamplightCluster);
+  let open = 0;
+
+  const select = (index: number) => {
+    open = index;
+    for (const [at, tab] of tabs.entries()) {
+      tab.ariaSelected = String(at === index);
+      tab.tabIndex = at === index ? 0 : -1;
+      panels[at].hidden = at !== index;
+    }
+    // `src/offline/page.ts` stores the engines that this attribute names.
+    panels[index].dataset.scenario = panels[index].dataset.protocol;
+    dispatchEvent(new Event("change"));
+  };
+  for (const [at, tab] of tabs.entries()) {
+    connectButtons(panels[at], figures[at]);
+    tab.addEventListener("click", (event) => {
+      // With a modifier, the link opens the tour in another tab of the browser.
+      if (event.ctrlKey || event.metaKey || event.shiftKey) return;
+      event.preventDefault();
+      select(at);
+    });
+    tab.addEventListener("keydown", (event) => {
+      const step = KEY_STEPS[event.key];
+      if (!step) return;
+      select((at + step + tabs.length) % tabs.length);
+      tabs[open].focus();
+    });
+  }
+  select(0);
+  return () => figures[open];
+}

@@ -1,0 +1,40 @@
+// @ts-check
+// The four protocols that the first page, the tours and the questions lead with.
+
+/** @import { Words } from "./course/map.mjs" */
+
+/** @type {{ protocol: string, family: string, title: Words, purpose: Words, icon: string, lesson: string }[]} */
+export const MAIN_PROTOCOLS = [
+  {
+    protocol: "raft",
+    family: "raft",
+    title: { en: "Raft", zh: "Raft" },
+    purpose: { en: "Keep copies in step", zh: "让副本保持一致" },
+    icon: "consensus",
+    lesson: "raft/1-an-election",
+  },
+  {
+    protocol: "paxos",
+    family: "paxos",
+    title: { en: "Paxos", zh: "Paxos" },
+    purpose: { en: "Agree on one value", zh: "就一个值达成共识" },
+    icon: "coordination",
+    lesson: "paxos/1-one-value",
+  },
+  {
+    protocol: "two-phase-commit",
+    family: "commit",
+    title: { en: "Two-phase commit", zh: "两阶段提交" },
+    purpose: { en: "All or nothing", zh: "要么全做，要么全不做" },
+    icon: "atomicity",
+    lesson: "commit/1-the-promise",
+  },
+  {
+    protocol: "consistent-hashing",
+    family: "hashing",
+    title: { en: "Consistent hashing", zh: "一致性哈希" },
+    purpose: { en: "Give every key a home", zh: "为每个键找到服务器" },
+    icon: "ring",
+    lesson: "hashing/1-modulo-and-the-ring",
+  },
+];

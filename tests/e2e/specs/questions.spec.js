@@ -1,0 +1,64 @@
+// The pages that each answer one question.
+
+import { expect, expectNoAxeViolations, openPage, test } from "../support/lamplight.js";
+
+const PAGE = "./learn/questions/majority-of-all.html";
+
+test.use({ viewport: { width: 1366, height: 650 }, reducedMotion: "reduce" });
+
+test("the first page leads to an answer, whose figure plays and takes the reader's own fault", { tag: "@journey" }, async ({ page }) => {
+  await page.goto("./welcome.html");
+  await page.getByRole("link", { name: /^Is it a majority of the live nodes/ }).click();
+  await expect(page.getByText("It is a majority of all configured nodes")).toBeInViewport({ ratio: 1 });
+  const figure = page.locator("lamplight-cluster");
+  const next = figure.getByRole("button", { name: "Next", exact: true });
+  await expect(next).toBeInViewport({ ratio: 1 });
+  for (const text of ["still commits", "A third server crashes", "does not commit"]) {
+    await next.click();
+    await expect(figure.locator("[part=sentence]")).toContainText(text);
+  }
+  await expectNoAxeViolations(page);
+  await figure.getByRole("button", { name: /^n3,/ }).click();
+  await figure.getByRole("menuitem", { name: "Restart n3" }).click();
+  await expect(figure.locator("[data-key=n3]")).not.toHaveClass(/is-down/);
+  expect(await figure.evaluate((one) => one.comesTrue("c1.answered = 2"))).toBeGreaterThan(0);
+});
+
+test("without a script, a page has its answer, its still and its preview", async ({ browser, site }) => {
+  const context = await browser.newContext({ javaScriptEnabled: false });
+  const page = await context.newPage();
+  await page.goto(new URL(PAGE.replace(".html", ".zh.html"), site.url).href);
+  await expect(page).toHaveTitle(/^多数派是指/);
+  await expect(page.locator("meta[name=description]")).toHaveAttribute("content", /^是配置中全部节点的多数/);
+  await expect(page.getByRole("img", { name: /无法提交/ })).toBeVisible();
+  const image = new URL(await page.locator('meta[property="og:image"]').getAttribute("content"), page.url());
+  const response = await context.request.get(new URL(image.pathname.replace(/.*\/learn\//, "learn/"), site.url).href);
+  expect((await response.body()).subarray(1, 4).toString()).toBe("PNG");
+  await context.close();
+});
+
+test("the snippet is a whole figure", async ({ page }) => {
+  await openPage(page, PAGE);
+  const snippet = await page.locator(".script pre").textContent();
+  const stops = await page.evaluate(async (text) => {
+    const figure = document.importNode(new DOMParser().parseFromString(text, "text/html").querySelector("lamplight-cluster"), true);
+    document.body.append(figure);
+    await figure.ready();
+    return figure.stop.count;
+  }, snippet);
+  expect(stops).toBe(4);
+});
+
+test("the search finds a question by a newcomer's words, in both languages", async ({ page }) => {
+  for (const [index, queries] of [
+    ["index.html", [["do crashed servers count toward the quorum?", "majority-of-all"], ["why 3 or 5 servers and not 4", "odd-number-of-nodes"]]],
+    ["index.zh.html", [["宕机的节点还算在多数派里吗", "majority-of-all"], ["虚拟节点设多少合适", "how-many-virtual-nodes"]]],
+  ]) {
+    await openPage(page, `./learn/questions/${index}`);
+    await page.locator(".to-search").click();
+    for (const [query, slug] of queries) {
+      await page.getByRole("searchbox").fill(query);
+      await expect(page.getByRole("dialog").getByRole("link").first()).toHaveAttribute("href", new RegExp(`questions/${slug}\\.`));
+    }
+  }
+});
