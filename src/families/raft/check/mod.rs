@@ -222,7 +222,7 @@ impl Checkable for Server {
 
     fn unsettled(cluster: &Cluster<Self>) -> Option<String> {
         // When to take a snapshot is a model rule, which the step checkers cover.
-        unsettled(cluster, 0)
+        unsettled(cluster, 0).filter(|_| !Self::is_crippled(cluster))
     }
 }
 

@@ -97,7 +97,9 @@ impl Served {
         if has_answered {
             return Some(operation.clone());
         }
-        let unheard = self.replies.get(&call).into_iter().flatten().find(|reply| reply.cluster == cluster);
+        // A late copy is rejected as stale whether or not an earlier one took effect, so that reply tells nothing.
+        let is_telling = |reply: &&Reply| reply.cluster == cluster && reply.outcome != Outcome::Stale;
+        let unheard = self.replies.get(&call).into_iter().flatten().find(is_telling);
         let answered = unheard.map(|reply| (reply.step, Answer::Done(reply.outcome.clone())));
         let is_here = answered.is_some() || self.received.contains(&(cluster, call));
         is_here.then(|| OperationOf::<Server> { answered, ..operation.clone() })
