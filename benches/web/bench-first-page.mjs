@@ -1,5 +1,5 @@
 // @ts-check
-/* global document, requestAnimationFrame */
+/* global document, requestAnimationFrame -- `observe` runs in the page. */
 // Measures a first visit on a throttled connection: until the first page's poster moves, until its engine is ready, and the layout shift.
 
 import { createRequire } from "node:module";

@@ -50,7 +50,7 @@ export function connectTabs(): () => LamplightCluster {
     }
     // `src/offline/page.ts` stores the engines that this attribute names.
     panels[index].dataset.scenario = panels[index].dataset.protocol;
-    dispatchEvent(new Event("change"));
+    panels[index].dispatchEvent(new Event("change", { bubbles: true }));
   };
   for (const [at, tab] of tabs.entries()) {
     connectButtons(panels[at], figures[at]);

@@ -31,8 +31,8 @@ const MANUAL_HITS_MAX = 3;
 const QUESTION_HITS_MAX = 3;
 /** The words of a whole question that say nothing about its subject. */
 const FILLER = new Set(
-  `a an and any are as at be but by can could did do does for from get gets happen happens has have how i if in is it its just
-  me my need not of on or should so still t s that the their them then there they this to ve was we what when where which while who why will with would you your`.split(/\s+/),
+  `a after an and any are as at be but by can could did do does for from get gets happen happens has good have how i if in is it its just
+  me my need not of on or should so still t s than that the their them then there they this to ve was we what when where which while who why will with would you your`.split(/\s+/),
 );
 const HAN = /\p{sc=Han}/u;
 
@@ -76,10 +76,10 @@ export async function indexOf(documents: SearchDocument[]): Promise<(query: stri
   const termKeys = documents.map(({ kind, names }) => (kind === "term" ? names.map(keyOf) : []));
 
   // People ask in their own words, so a question's page needs only some of them.
-  const questionsFor = (query: string) => {
+  const questionsFor = (query: string, isLastResort: boolean) => {
     const terms = [...new Set(tokenizeQuery(query).filter((term) => !FILLER.has(term)).map(stemOf))];
-    // Many Chinese pairs span two words.
-    const needed = Math.max(2, terms.length / (HAN.test(query) ? 4 : 2));
+    // Many Chinese pairs span two words. Where nothing else matches, one word is enough.
+    const needed = isLastResort ? 1 : Math.max(2, terms.length / (HAN.test(query) ? 4 : 2));
     return index.search(terms.join(" "), {
       tokenize: (text) => text.split(" "),
       combineWith: "OR",
@@ -94,7 +94,7 @@ export async function indexOf(documents: SearchDocument[]): Promise<(query: stri
     const count = new Set(tokenizeQuery(query)).size;
     if (!results.length && count > 2) results = index.search(query, { combineWith: "OR", filter: ({ queryTerms }) => queryTerms.length >= count - 1 });
     if (count > 2) {
-      const asked = questionsFor(query);
+      const asked = questionsFor(query, !results.length);
       results = [...asked, ...results.filter(({ id }) => !asked.some((question) => question.id === id))];
     }
     const key = keyOf(query);

@@ -142,7 +142,7 @@ for (const [protocol, stops, headline] of [["paxos", 18, "“coffee” is chosen
     await openPage(page, `./?tour=${protocol}`);
     for (let stop = 2; stop <= stops; stop += 1) {
       await button(page, "Next").click();
-      await expect(place(page)).toHaveText(`${stop} of ${stops}`);
+      await expect(place(page)).toContainText(stop < stops ? `${stop} of ${stops}` : "What next?");
     }
     await expect(page.locator(".headline")).toContainText(headline);
     await expect(page.locator(".toast")).toHaveCount(0);
