@@ -29,6 +29,8 @@ const DYNAMO_CHANGES = [
  * @type {Record<string, string>}
  */
 export const ACCEPTED = {
+  "lamplight_commit::protocol::CommitMonitor: impl Monitor<Node<T0>> for CommitMonitor is missing":
+    "A blanket impl covers every `Node<V>`. The compiler proves it, because `CommitMonitor` is the `Participant::Monitor` of `Node<V>`.",
   ...Object.fromEntries(DYNAMO_CHANGES.map((line) => [`lamplight_hashing::${line}`, STORE_ALIAS])),
   "lamplight_sim::Cluster: impl Clone for Cluster<T0> now requires `<T0 as Participant>::Answer: Clone`":
     BOUND_OF_PARTICIPANT,
