@@ -124,7 +124,7 @@ impl Checkable for Server {
     fn promises_progress(setup: &ClusterSetup<Self>) -> bool {
         let Options { election_timeout_us_min, election_timeout_us_max, .. } = setup.options;
         let spread_us = election_timeout_us_max.saturating_sub(election_timeout_us_min);
-        // The old cluster's leader can be left without a majority for good. Only CheckQuorum makes it send clients on.
+        // The old cluster's leader can permanently lose its majority. Only CheckQuorum makes it send clients on.
         if !setup.options.check_quorum && membership::forces_recovery(setup) {
             return false;
         }

@@ -82,7 +82,7 @@ pub enum Operation {
         voters: Vec<NodeId>,
     },
     /// Makes this node the only voter of a new cluster, with the log that it has, like etcd's `--force-new-cluster`. It is
-    /// for a cluster whose majority is gone for good: committed writes that this node lacks are lost, and old members that
+    /// for a cluster whose majority is permanently gone: committed writes that this node lacks are lost, and old members that
     /// return form a separate cluster.
     ForceNewCluster,
 }

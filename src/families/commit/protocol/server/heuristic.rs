@@ -66,7 +66,7 @@ impl Server {
             return;
         };
         match (message, state) {
-            // The participant will ask again.
+            // Its decision timer makes the participant retry once the guess is durable.
             (Message::Decision { .. }, HeuristicState::Logging { .. }) => {}
             (Message::Decision { outcome, .. }, _) if *outcome == guessed => {
                 self.resolve(

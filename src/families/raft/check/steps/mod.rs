@@ -176,7 +176,7 @@ impl NodeModel<Server> for Process {
                 replies.check_none_left(&turn).under(rule::CLIENTS),
                 timers::check(&turn).under(rule::ELECTIONS),
             ];
-            // Everything volatile starts anew, as after a restart.
+            // All volatile state is reset, as in a restart.
             known.follower_reads.restart();
             self.state = turn.after;
             self.elections = Elections::default();
