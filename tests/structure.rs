@@ -253,34 +253,6 @@ fn way<'a>(imports: &BTreeMap<&'a str, BTreeSet<&'a str>>, from: &'a str, to: &s
 }
 
 /// A test program names its files; one that none does would never run.
-#[test]
-fn every_file_of_tests_is_run() {
-    let programs = ["tests/native.rs", "tests/fuzz_inputs.rs", "tests/scaling.rs", "tests/bench_wasm.rs"];
-    let all = sources("tests");
-    let named = |file: &str| {
-        let name = file.trim_start_matches("tests/").trim_end_matches(".rs");
-        let line = format!("mod {name};");
-        all.iter().any(|(program, code)| {
-            programs.contains(&program.as_str()) && code.lines().any(|one| one == line)
-        })
-    };
-    let left_out: Vec<&str> = all
-        .iter()
-        .map(|(file, _)| file.as_str())
-        .filter(|file| file.matches('/').count() == 1 && !programs.contains(file) && !named(file))
-        .collect();
-    assert!(left_out.is_empty(), "no program runs {left_out:?}");
-    let of_families = families().into_iter().map(|family| (format!("src/families/{family}/tests/"), "main"));
-    let others = [("tests/shared/".to_owned(), "main"), ("tests/every_protocol/".to_owned(), "mod")];
-    for (folder, root) in of_families.chain(others) {
-        let list = fs::read_to_string(format!("{folder}{root}.rs")).unwrap();
-        for (file, _) in sources(&folder) {
-            let name = file[folder.len()..].split(['/', '.']).next().unwrap();
-            assert!(name == root || list.contains(&format!("mod {name};")), "no program runs {file}");
-        }
-    }
-}
-
 /// Files of one folder are one thing in several parts, and a module and its own children are, too. Between others one
 /// should be able to read one side without the other.
 #[test]

@@ -4,4 +4,5 @@
 
 pub mod highlight;
 pub mod pacing;
+pub mod reorder;
 pub mod sparkline;
