@@ -2,6 +2,7 @@
 
 use lamplight_commit::{PaxosCommit, ThreePhaseCommit, TwoPhaseServer};
 use lamplight_scene::{Lang, Portray};
+use lamplight_testkit::field::passes;
 use lamplight_testkit::open;
 
 fn picture_at_point<P: Portray>(id: &str) -> String {
@@ -100,4 +101,22 @@ fn a_received_vote_stays_after_the_timeout() {
     bench.seek(step);
     let picture = format!("{:?}", bench.frame(Lang::En).annotations.picture);
     assert!(picture.contains("text: \"yes\""), "{picture}");
+}
+
+/// Under presumed abort, the participant never forces the record of its abort.
+#[test]
+fn an_unforced_abort_contradicts_a_commit() {
+    let bench = passes::<TwoPhaseServer>(
+        "protocol two-phase-commit
+        nodes 3
+        set options.presumption = abort
+        break abort_alone_while_in_doubt
+        wait 20ms
+        c1 transfer 30 from alice to bob
+        wait until n1.yes_votes = 2
+        partition n3
+        expect n2 committed and n3 aborted",
+    );
+    let picture = format!("{:?}", bench.frame(Lang::En).annotations.picture);
+    assert!(picture.contains("both committed and aborted"), "{picture}");
 }

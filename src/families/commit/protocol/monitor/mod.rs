@@ -36,6 +36,7 @@ use super::locks::LockMode;
 use super::log::Write;
 use super::message::{Message, Record};
 use super::node::{Duty, Node, Variant};
+use super::options::Presumption;
 use super::site::{Ended, HeuristicState, Site};
 use super::store::Version;
 use super::transaction::{Answer, COORDINATOR, Key, Outcome, TransactionId};
@@ -269,6 +270,20 @@ impl CommitMonitor {
         ready.into_iter().find_map(|entry| self.decided(node, entry.transaction, entry.outcome))
     }
 
+    /// Under presumed abort, a participant rolls back without forcing its abort record, which may never become durable.
+    /// So that record contradicts a commit as soon as it is written.
+    fn unforced_abort(&mut self) -> Option<CommitViolation> {
+        let (node, transaction) = self.on_their_way.iter().find_map(|(node, entries)| {
+            let contradicts = |entry: &&OnItsWay| {
+                entry.outcome == Outcome::Abort
+                    && self.decisions.outcome(entry.transaction) == Some(Outcome::Commit)
+                    && !self.decisions.knows(*node, entry.transaction, Outcome::Abort)
+            };
+            Some((*node, entries.iter().find(contradicts)?.transaction))
+        })?;
+        self.decided(node, transaction, Outcome::Abort)
+    }
+
     fn locks_in_doubt<P: Member>(&mut self, node: &P) -> Option<CommitViolation> {
         let site = node.site()?;
         let id = node.id();
@@ -426,6 +441,10 @@ impl<P: Member> Monitor<P> for CommitMonitor {
             violation = violation.or(self.effect(step, &effect.body, &mut number));
         }
         violation = violation.or(self.became_durable(id, node.log().durable_written()));
+        let settings = P::settings(step.options);
+        if !settings.asks_outcomes && settings.presumption == Presumption::Abort {
+            violation = violation.or(self.unforced_abort());
+        }
         violation = violation.or(self.locks_in_doubt(node));
         violation
     }
