@@ -100,7 +100,7 @@ fn chart(sheet: &mut Sheet<'_>, bars: &Bars, mut rect: Rect) {
             .extend(name.map(|name| line((x, rect.center().1 + 1.0), name, font, Anchor::Middle).fill(ink)));
         let count = (bar.kept + bar.moved).to_string();
         if (bar.is_member || bar.kept + bar.moved > 0) && widest + 3.0 <= pitch {
-            let height = (unit * f64::from(bar.kept + bar.moved + bar.awaited)).min(plot.height);
+            let height = (unit * f64::from(bar.kept + bar.moved)).min(plot.height);
             let center = (x, plot.bottom() - height - NUMBER_HEIGHT / 2.0);
             let ground = if sheet.is_inside || plot.height > 90.0 { Paint::Raised } else { Paint::Paper };
             // The line of the mean passes behind it.

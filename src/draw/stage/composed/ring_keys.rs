@@ -98,10 +98,10 @@ fn beads(sheet: &mut Sheet<'_>, ring: &KeyRing, geometry: Geometry, taken: &mut 
         let is_followed = ring.walk.as_ref().is_some_and(|walk| walk.name == key.name);
         let spots =
             SHIFTS.map(|shift| beside(geometry, key.position, shift, (font.width(&text), NAME_HEIGHT)));
-        let is_free = |spot: &Rect| {
-            geometry.bounds.inset(-8.0, -6.0).contains(*spot)
-                && taken.iter().all(|it| it.gap(spot.area(0.0)) >= 0.5)
-        };
+        // The stage has a margin above the ring, but may end right below it.
+        let room = Rect { height: geometry.bounds.height + 8.0, ..geometry.bounds.inset(-8.0, -6.0) };
+        let is_free =
+            |spot: &Rect| room.contains(*spot) && taken.iter().all(|it| it.gap(spot.area(0.0)) >= 0.5);
         if let Some(spot) = spots.into_iter().find(is_free).filter(|_| !is_followed) {
             items.push(line(spot.center(), text, font, Anchor::Middle).class("value").fill(ink));
             taken.push(spot.area(0.0));

@@ -263,3 +263,18 @@ fn the_tours_own_join_follows_it_and_the_slider_leaves_it() {
     adjust(&mut player, "virtual-nodes", Value::Number(8), true).unwrap();
     assert!(place(&player).fork.is_some());
 }
+
+#[test]
+fn the_old_replicas_keep_their_copies_until_a_join_is_complete() {
+    let mut player = Player::new(registry::open_among(PROTOCOLS, "consistent-hashing/join", None).unwrap());
+    let mut counts_when = |condition: &str| {
+        let bench = player.bench_mut();
+        let condition = bench.condition(condition).unwrap();
+        let step = bench.until(&condition, 1, 20_000).unwrap();
+        bench.seek(step);
+        counts(&shown(&player).panels[0])
+    };
+    let (early, late) = (counts_when("n5.keys >= 1"), counts_when("n5.keys >= 60"));
+    assert!(late[4] > early[4], "{early:?} {late:?}");
+    assert_eq!(early[..4], late[..4]);
+}

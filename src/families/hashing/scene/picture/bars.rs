@@ -52,8 +52,9 @@ fn panel(
     let (moment, members) = (spread.moment, spread.own.change.after);
     let bar = |node: NodeId| Bar { is_member: members.contains(node), ..Bar::default() };
     let mut bars = Vec::from_iter(moment.node_ids().map(bar));
+    // An old replica keeps serving its copies until the whole change is complete.
+    let is_leaving = !spread.has_arrived();
     for (key, holders) in contents.into_iter().flat_map(|(it, holders)| it.keys.iter().zip(holders)) {
-        let is_leaving = !key.new_ones().without(*holders).is_empty();
         for node in key.before.union(key.after).iter() {
             let Some(bar) = bars.get_mut(node.index()) else { continue };
             match (key.before.contains(node), key.after.contains(node), holders.contains(node)) {

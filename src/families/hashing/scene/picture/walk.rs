@@ -82,6 +82,9 @@ pub(super) fn picture(moment: &Moment<'_, Server>, keys: &[Place]) -> Picture {
         .headline(text, tone, headline::freshness(&walk))
         .explain(Symbol::Tile(Fill::Filled, Tone::Member), word!(lang, "latest", "最新"))
         .explain(Symbol::Tile(Fill::Filled, Tone::Bad), word!(lang, "stale", "过时"));
+    if walk.shows_load {
+        picture = picture.explain(Symbol::Tile(Fill::Solid, Tone::Bad), word!(lang, "hot spot", "热点"));
+    }
     if options.sloppy_quorum {
         picture = picture.explain(Symbol::Tile(Fill::Filled, Tone::Contender), word!(lang, "hint", "待移交"));
     }
@@ -232,10 +235,12 @@ impl Walk<'_> {
         let requests = self.requests(node);
         if self.shows_load && requests > 0 && tiles.len() < 2 {
             let total = self.moment.node_ids().map(|node| self.requests(node)).sum();
-            let tone =
-                if shares::is_hot(requests, total, self.members.len()) { Tone::Bad } else { Tone::Plain };
+            let (fill, tone) = match shares::is_hot(requests, total, self.members.len()) {
+                true => (Fill::Solid, Tone::Bad),
+                false => (Fill::Bare, Tone::Plain),
+            };
             let text = say!(lang, "{requests} request{}", "{requests} 个请求{:.0}", plural(requests));
-            tiles.push(Tile::new(text, Fill::Bare, tone));
+            tiles.push(Tile::new(text, fill, tone));
         }
         ServerStatus { caption, tone, tiles }
     }
