@@ -211,7 +211,13 @@ impl<P: Portray> Moment<'_, P> {
             let status = if is_waiting {
                 Label::or(word!(lang, "waiting", "等待中"), word!(lang, "waits", "等待"))
             } else if clients.iter().all(|client| client.done > 0 && client.answered() == client.done) {
-                Label::or(word!(lang, "answered", "已收到响应"), word!(lang, "done", "完成"))
+                let response = match clients {
+                    [one] if !self.has_workload() => self.response(one.id),
+                    _ => None,
+                };
+                let quoted = response.map(|answer| format!("“{}”", self.response_text(answer)));
+                let usual = [word!(lang, "answered", "已收到响应"), word!(lang, "done", "完成")];
+                Label::of_forms(quoted.into_iter().chain(usual.map(str::to_owned)).collect())
             } else {
                 Label::default()
             };

@@ -225,7 +225,7 @@ impl<P: Portray> Moment<'_, P> {
         Some(recording.at(recording.steps_at(at_us.saturating_sub(1)).max(step + 1)))
     }
 
-    fn response_text(&self, answer: &P::Answer) -> String {
+    pub(crate) fn response_text(&self, answer: &P::Answer) -> String {
         names::phrase(&self.picture_names(), &|names| narration::answer::<P>(answer, names))
     }
 

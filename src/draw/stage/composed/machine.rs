@@ -173,11 +173,14 @@ pub(super) fn target(view: &View, party: &Party, description: String, items: Vec
     group.target(selection, label, is_selected).tooltip(description)
 }
 
-/// The machine's side of a partition. It leaves its usual place only where it would cover text.
+/// The machine's side of a partition. It leaves its usual place only where it would cover text or a crown.
 pub(super) fn side_tag(text: &str, side: usize, area: Area, contents: &[Item], around: &[Item]) -> Item {
     let mut texts = Vec::new();
     contents.iter().chain(around).for_each(|item| collect_texts(item, &mut texts));
-    let places = tag_places(area, BOLD.width(text) + 8.0);
+    let mut places = tag_places(area, BOLD.width(text) + 8.0);
+    if area.corner != CORNER && contents.iter().any(|item| item.class == "crown") {
+        places.retain(|place| place.y > area.centre.1);
+    }
     // The box of a text includes some space above and below its letters.
     let free =
         places.iter().find(|place| texts.iter().all(|text| text.gap(place.inset(0.0, 3.0).area(0.0)) >= 0.0));

@@ -119,3 +119,14 @@ fn the_guarantees_alone_find_each_broken_rule() {
         assert!(findings(rule).any(|finding| format!("{finding:?}").contains(evidence)), "{rule}");
     }
 }
+
+/// In the first run, a client misses the rejection of a stale request. In the second, a lost voter and an uncommitted promotion
+/// leave no node that can be elected.
+#[test]
+fn a_missed_rejection_and_an_unelectable_cluster_raise_no_false_alarm() {
+    for (nodes, seed) in [(3, 91_003_889), (5, 91_005_274)] {
+        let subject = Subject::<Server>::Protocol { nodes, adjust: |_| {}, broken: None };
+        let (run, _) = run_audited(&subject, seed, Plan::of::<Server>(), Scope::default());
+        assert_eq!(run.failure.map(|failure| failure.finding), None, "{nodes} nodes, seed {seed}");
+    }
+}

@@ -127,3 +127,20 @@ fn a_lesson_without_logs_counts_the_votes_of_every_candidate() {
     assert!((2..=5).all(|node| picture.contains(&format!("n{node}: votes"))), "{picture}");
     assert!(!picture.contains("committed, by term"), "{picture}");
 }
+
+#[test]
+fn a_deposed_leader_counts_the_acknowledgments_of_its_read() {
+    let mut bench = registry::open_among(PROTOCOLS, "raft/stale-read", None).ok().unwrap();
+    let condition = bench.condition("c1.answered = 2 and c2.waiting and sends Heartbeat from n1").unwrap();
+    let step = bench.until(&condition, 1, 6_000).unwrap();
+    bench.seek(step);
+    let parts: Parts = serde_json::from_str(r#"{"shown": ["reads", "log"]}"#).unwrap();
+    let picture = format!("{:?}", bench.frame_with(&parts, Lang::En).annotations.picture);
+    assert!(picture.contains("n1: still leader?"), "{picture}");
+}
+
+#[test]
+fn a_client_shows_the_value_that_it_read() {
+    let picture = picture_when(PROTOCOLS, "scenario raft/stale-read", "c2.answered = 1");
+    assert!(picture.contains("“old”"), "{picture}");
+}

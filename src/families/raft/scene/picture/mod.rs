@@ -28,6 +28,8 @@ const LANES_MAX: u16 = 7;
 /// The same on a narrow stage.
 const NARROW_LANES_MAX: u16 = 5;
 const CLIENT_WIDTH: u16 = 96;
+/// A short value fits on the card.
+const ROOMY_CLIENT_WIDTH: u16 = 64;
 const READER_WIDTH: u16 = 204;
 const TALLIES_WIDTH: u16 = 520;
 
@@ -71,9 +73,10 @@ pub(super) fn of(moment: &Moment<'_, Server>) -> Picture {
     };
     let mut narrow =
         Block::wrap(NARROW_COLUMN_WIDTH, vec![ring(clients(now).width(48)), table(false)]).gaps(16, 4);
-    if has_lanes(NARROW_LANES_MAX) {
+    if has_lanes(LANES_MAX) {
         let servers = Block::column(vec![tallies(), logs::lanes(now, true)]).gaps(0, 2);
-        narrow = Block::row(vec![clients(now).width(48), servers]).gaps(8, 8).roomy_or(narrow);
+        narrow =
+            Block::row(vec![clients(now).width(ROOMY_CLIENT_WIDTH), servers]).gaps(8, 8).roomy_or(narrow);
     }
     let mut root = Block::either(wide(clients(now).width(CLIENT_WIDTH)), narrow);
     if let Some(reader) = replicas::reader_card(moment).filter(|_| moment.shows("clients")) {

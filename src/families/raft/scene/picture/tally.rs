@@ -13,6 +13,8 @@ use crate::group::{MessageOf, Role};
 
 const VOTE_WIDTH: u16 = 42;
 const NAMED_VOTE_WIDTH: u16 = 64;
+/// With three voters, the title must fit above two slots, or it leaves no place for the threshold's label.
+const FEW_VOTES_WIDTH: u16 = 70;
 /// The room for a node's own tally, with its title beside the threshold's.
 const TALLY_WIDTH: u16 = 165;
 const PARTS: [&str; 3] = ["votes", "copies", "reads"];
@@ -165,8 +167,9 @@ fn count(now: &Situation<'_>, node: &Server) -> Count {
             return of("votes", votes_title, Tone::Contender, yes);
         }
     }
+    let counts_copies = node.commit_index() != last && now.moment.shows("copies");
     if let Some(acknowledged) =
-        node.read_acknowledgements().filter(|_| node.commit_index() == last && now.moment.shows("reads"))
+        node.read_acknowledgements().filter(|_| !counts_copies && now.moment.shows("reads"))
     {
         return of("reads", word!(lang, "still leader?", "仍是领导者？"), Tone::Good, acknowledged);
     }
@@ -203,8 +206,13 @@ fn slots(now: &Situation<'_>, count: &Count, voters: NodeSet) -> Slots {
         Some(Tile::new(text, Fill::Outlined, Tone::Bad).hint(hint))
     });
     let tiles = granted.chain(silent).chain(refused).map(|tile| Content::from(tile).into());
+    let width = match voters.len() {
+        ..=3 => FEW_VOTES_WIDTH,
+        _ if now.moment.has_named_nodes() => NAMED_VOTE_WIDTH,
+        _ => VOTE_WIDTH,
+    };
     Slots {
         threshold: Some((majority(voters.len()) as u16, word!(lang, "majority", "多数派").into())),
-        ..Slots::new(if now.moment.has_named_nodes() { NAMED_VOTE_WIDTH } else { VOTE_WIDTH }, tiles)
+        ..Slots::new(width, tiles)
     }
 }
