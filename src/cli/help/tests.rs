@@ -2,7 +2,7 @@ use std::collections::BTreeSet;
 use std::fmt::Write;
 use std::path::Path;
 
-use clap::{Arg, Command};
+use clap::Command;
 use lamplight_testkit::generated::assert_current;
 
 use super::{Entry, GROUPS, summary_of};
@@ -41,36 +41,13 @@ fn no_help_names_a_path_in_the_repository() {
     }
 }
 
-fn row(flag: &Arg) -> String {
-    let takes_value = flag.get_action().takes_values();
-    let value = flag.get_value_names().and_then(<[_]>::first).map(ToString::to_string).unwrap_or_default();
-    let usage = match flag.get_long() {
-        None => value,
-        Some(long) if !takes_value => format!("--{long}"),
-        Some(long) if flag.is_require_equals_set() => format!("--{long}[={value}]"),
-        Some(long) => format!("--{long} {value}"),
-    };
-    let mut meaning = flag.get_help().map(ToString::to_string).unwrap_or_default();
-    if takes_value {
-        let values =
-            Vec::from_iter(flag.get_possible_values().iter().map(|it| format!("`{}`", it.get_name())));
-        if !values.is_empty() {
-            write!(meaning, ": {}", values.join(", ")).unwrap();
-        }
-        if let [default] = flag.get_default_values() {
-            write!(meaning, " [default: {}]", default.display()).unwrap();
-        }
-    }
-    format!("| `{}` | {} |\n", usage.replace('|', "\\|"), meaning.replace('|', "\\|"))
-}
-
 #[test]
 fn generated_reference() {
     let mut parser = parser();
     parser.build();
-    let mut text = "# Commands and flags\n\n<!-- `make generate` writes this page from src/cli/. -->\n\n\
-        This page lists what `lamplight COMMAND --help` prints. [The command line](CLI.md) covers installation, shared flags,\n\
-        output and exit statuses.\n"
+    let mut text = "# Commands\n\n<!-- `make generate` writes this page from src/cli/. -->\n\n\
+        This page lists the commands, and `lamplight COMMAND --help` lists a command's flags. [The command line](CLI.md) covers\n\
+        installation, shared flags, output and exit statuses.\n"
         .to_owned();
     for group in GROUPS {
         writeln!(text, "\n## {}", group.task).unwrap();
@@ -78,11 +55,6 @@ fn generated_reference() {
             let summary = summary_of(&parser, name);
             let more = format!("[More](../{})", source_of(page));
             writeln!(text, "\n### {name}\n\n{summary}, as in `lamplight {name} {example}`. {more}.").unwrap();
-            let flags = parser.find_subcommand(name).unwrap().get_arguments();
-            let rows = String::from_iter(flags.filter(|flag| flag.get_id() != "help").map(row));
-            if !rows.is_empty() {
-                write!(text, "\n| Argument | Meaning |\n|---|---|\n{rows}").unwrap();
-            }
         }
     }
     assert_current("docs/reference/FLAGS.md", &text);
