@@ -80,6 +80,7 @@ pub(super) fn run(args: &RenderArgs, output: &mut dyn Write) -> Result<Ending, C
             height: args.height,
             steps,
             lang,
+            has_controls: false,
         };
         let length = args.seconds.map_or(animation::Length::Brief, animation::Length::Seconds);
         report.animate(bench.as_mut(), &request, length).map_err(CliError::Input)?.svg

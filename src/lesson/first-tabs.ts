@@ -12,12 +12,17 @@ function leaderOf(figure: LamplightCluster): number | undefined {
 
 function connectButtons(panel: HTMLElement, figure: LamplightCluster): void {
   const toggle = panel.querySelector(".toggle") as HTMLButtonElement;
+  const back = panel.querySelector(".back") as HTMLButtonElement;
   const crash = panel.querySelector(".crash");
   const showState = (isPlaying: boolean) => {
     toggle.classList.toggle("is-playing", isPlaying);
     toggle.ariaLabel = toggle.dataset[isPlaying ? "pause" : "play"] ?? "";
   };
-  figure.addEventListener("ready", () => (toggle.hidden = false));
+  figure.addEventListener("ready", () => (toggle.hidden = back.hidden = false));
+  back.addEventListener("click", async () => {
+    await figure.pause();
+    await figure.previous();
+  });
   figure.addEventListener("play", () => showState(true));
   figure.addEventListener("pause", () => showState(false));
   toggle.addEventListener("click", () => void (toggle.matches(".is-playing") ? figure.pause() : figure.play()));

@@ -105,7 +105,8 @@ export async function indexOf(documents: SearchDocument[]): Promise<(query: stri
     return results.filter((result) => !surplus.has(result)).slice(0, limit).map(({ id, terms, match }) => {
       const document = documents[id];
       const unseen = terms.filter((term) => !match[term].some((field) => field === "title" || field === "summary"));
-      return { ...document, terms, excerpt: unseen.length === terms.length ? excerptOf(document, [query.trim().toLowerCase(), ...unseen]) : document.summary };
+      const telling = terms.filter((term) => !FILLER.has(term));
+      return { ...document, terms: telling.length ? telling : terms, excerpt: unseen.length === terms.length ? excerptOf(document, [query.trim().toLowerCase(), ...unseen]) : document.summary };
     });
   };
 }

@@ -1,4 +1,4 @@
-// The search dialog of every page below `learn/` and `manual/`. The library and the documents load when it first opens.
+// The search dialog of the first page, and of every page below `learn/` and `manual/`. The library and the documents load when it first opens.
 
 import { html } from "../embed/dom.ts";
 import type * as Index from "./search-index.ts";
@@ -27,7 +27,8 @@ const field = html("input", { type: "search", maxLength: QUERY_LENGTH_MAX, autoc
 const close = html("button", { type: "button" }, say("Close", "关闭"));
 const status = html("p", { role: "status" });
 const list = html("ul");
-const dialog = html("dialog", { className: "search", ariaLabel: field.ariaLabel }, html("div", {}, field, close), status, list);
+const wayOut = html("a", { href: urlOf(say("questions/index.html", "questions/index.zh.html")), hidden: true }, say("Browse the common questions", "浏览常见问题"));
+const dialog = html("dialog", { className: "search", ariaLabel: field.ariaLabel }, html("div", {}, field, close), status, list, wayOut);
 let loading: ReturnType<typeof load> | undefined;
 
 async function load() {
@@ -62,6 +63,7 @@ async function update() {
   const hits = find?.(field.value, HITS_MAX) ?? [];
   list.replaceChildren(...hits.map(row));
   list.scrollTop = 0;
+  wayOut.hidden = isManual || hits.length > 0 || !field.value.trim();
   status.textContent = find ? summaryOf(hits.length) : say("The search could not be loaded. Check your connection and reload the page.", "搜索加载失败。请检查网络后刷新页面。");
 }
 
@@ -81,7 +83,7 @@ dialog.addEventListener("keydown", (event) => {
   // The projector view uses these keys too, and so does an input method. Safari marks the latter only by the key code.
   event.stopPropagation();
   if (event.isComposing || event.keyCode === 229) return;
-  const stops = [field, ...list.querySelectorAll("a")];
+  const stops = [field, ...dialog.querySelectorAll<HTMLElement>("a:not([hidden])")];
   const at = stops.findIndex((stop) => stop === event.target);
   if (event.key === "ArrowDown") stops[at + 1]?.focus();
   else if (event.key === "ArrowUp") stops[at - 1]?.focus();

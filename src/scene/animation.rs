@@ -60,6 +60,8 @@ pub struct Request {
     /// The steps of a run without stops.
     pub steps: Range<u32>,
     pub lang: Lang,
+    /// Whether it stands in for a live figure with controls, and so needs that figure's layout.
+    pub has_controls: bool,
 }
 
 /// A self-contained SVG that plays in a loop.
@@ -107,6 +109,7 @@ pub fn animate(
     let mut view = View::new(width.into(), height.into(), lang);
     view.composed = true;
     view.draws_headline = true;
+    view.has_controls = request.has_controls;
     view.keeps_machines_clear = tour.is_some();
     let cursors = Vec::from_iter(runs.iter().map(|run| run.cursor()));
     let speed = tour.map_or(1.0, |tour| speed(runs, tour.clone(), length, lang));

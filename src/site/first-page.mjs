@@ -6,6 +6,7 @@ import { catalogueSection } from "./catalogue-section.mjs";
 import { unitIcon } from "./course/unit-icons.mjs";
 import { withChecked } from "./guided.mjs";
 import { LAMP, escape, frame, languageLink, otherOf, speaker, suffix, tag } from "./html.mjs";
+import { searchButton } from "./lessons/lesson-pages.mjs";
 import { MAIN_PROTOCOLS } from "./main-protocols.mjs";
 import { questionHref, topicOf } from "./questions/question-pages.mjs";
 
@@ -25,7 +26,7 @@ import { questionHref, topicOf } from "./questions/question-pages.mjs";
 /** @typedef {(typeof MAIN_PROTOCOLS)[number] & { script: string, posters: string[], description: string }} Tab */
 
 /** The stage of a laptop and of a phone. */
-const POSTER_SIZES = [{ width: 1100, height: 340 }, { width: 340, height: 340 }];
+const POSTER_SIZES = [{ width: 1180, height: 350 }, { width: 356, height: 380 }];
 
 const say = speaker({
   title: ["See how servers agree. Then break them.", "看服务器如何达成一致，再亲手破坏它们。"],
@@ -42,9 +43,11 @@ const say = speaker({
   manual: ["Manual", "手册"],
   play: ["Play", "播放"],
   pause: ["Pause", "暂停"],
+  back: ["Previous sentence", "上一句"],
   raft: ["Crash the leader", "让领导者崩溃"],
   "two-phase-commit": ["Crash the coordinator", "让协调者崩溃"],
   tour: ["Take the five-minute tour", "开始五分钟导览"],
+  shortTour: ["Tour", "导览"],
   questions: ["Questions that people ask", "常见问题"],
   allQuestions: ["All {0} questions", "全部 {0} 个问题"],
   course: ["Take the course", "学习课程"],
@@ -78,6 +81,7 @@ const escapedIn = (lang) => (key, ...gaps) => escape(say(lang, key, ...gaps));
 const CRASHES = ["raft", "two-phase-commit"];
 
 const PLAY_ICON = '<svg viewBox="0 0 20 20" aria-hidden="true"><path class="to-play" d="M6 3.5v13l11-6.5z"/><path class="to-pause" d="M5 4h3.5v12H5zm6.5 0H15v12h-3.5z"/></svg>';
+const BACK_ICON = '<svg viewBox="0 0 20 20" aria-hidden="true"><path d="M4 4h2.5v12H4zm12 0v12l-9-6z"/></svg>';
 
 /**
  * Only the open tab's figure is in view, so only its poster and engine are downloaded. Without a script, a tab leads to its tour.
@@ -95,8 +99,9 @@ function tabsHtml(tabs, lang) {
     return `<div role="tabpanel" id="panel-${protocol}" aria-labelledby="tab-${protocol}" data-protocol="${protocol}"${at ? " hidden" : ""}>
 <lamplight-cluster drawing="picture" controls="faults" autoplay loop lang="${tag(lang)}" site="./"><script type="text/lamplight">${script}</script>
 <picture><source media="(max-width: 48rem)" srcset="./learn/${narrow}">${image}</picture></lamplight-cluster>
+<button type="button" class="back" aria-label="${t("back")}" hidden>${BACK_ICON}</button>
 <button type="button" class="toggle" data-play="${t("play")}" data-pause="${t("pause")}" aria-label="${t("play")}" hidden>${PLAY_ICON}</button>
-<p class="actions">${crash}<a class="tour" href="./?tour=${protocol}">${t("tour")}</a></p>
+<p class="actions">${crash}<a class="tour" href="./?tour=${protocol}"><span>${t("tour")}</span><span class="is-short">${t("shortTour")}</span></a></p>
 </div>\n`;
   });
   return `<article class="tabs">\n<div role="tablist" aria-label="${t("protocols")}">\n${heads.join("")}</div>\n${panels.join("")}</article>`;
@@ -110,7 +115,7 @@ function questionsHtml({ lang, questions }) {
     return `<li><a href="./learn/${questionHref(question, lang)}">${unitIcon(icon)}${escape(question.texts[lang].title)} <small>${escape(title[lang])}</small></a></li>\n`;
   });
   return `<section class="asked" aria-labelledby="questions">
-<h2 id="questions">${t("questions")}</h2>
+<div><h2 id="questions">${t("questions")}</h2> ${searchButton(lang)}</div>
 <ul>\n${items.join("")}</ul>
 <a class="more" href="./learn/questions/index${suffix(lang)}">${t("allQuestions", questions.length)}</a>
 </section>`;
@@ -168,7 +173,7 @@ ${door("code", "#labs")}
 ${catalogueSection(lang, built)}
 </main>
 <footer><a href="./manual/index${suffix(lang)}">${t("manual")}</a></footer>`;
-  const scripts = ["embed/lamplight.js", "learn/first.js"];
+  const scripts = ["embed/lamplight.js", "learn/first.js", "learn/search.js"];
   return frame({ lang, title: `Lamplight: ${say(lang, "title")}`, summary: say(lang, "summary"), root: "./", style: "learn/first.css", scripts, body });
 }
 
@@ -187,7 +192,7 @@ export async function writeFirstPage(site) {
     const drawn = await cached({ name: `first-page/${main.protocol}.${lang}`, family: main.family, inputs: script }, () =>
       withChecked({ file, line: 0, text: script }, Cluster, async (run) => {
         await run.speak(lang);
-        return Promise.all(POSTER_SIZES.map(async (size) => JSON.parse(await run.draw({ picture: "animation", ...size }))));
+        return Promise.all(POSTER_SIZES.map(async (size) => JSON.parse(await run.draw({ picture: "animation", has_controls: true, ...size }))));
       }),
     );
     const posters = drawn.map(({ width }) => `posters/first-page/${main.protocol}.${lang}.${width}.svg`);

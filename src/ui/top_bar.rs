@@ -183,17 +183,21 @@ struct PickerProps {
     mode: Mode,
 }
 
+/// The value of the option that opens the story of the scenario that is open without it.
+const OWN_STORY: &str = "story";
+
 #[component]
 fn ScenarioPicker(props: &PickerProps) -> Html {
     let lang = props.ui.lang;
     let onchange = {
         let (ui, mode) = (props.ui.clone(), props.mode);
+        let scenario = props.scenario.clone();
         Callback::from(move |event: Event| {
             let select = event.target().and_then(|target| target.dyn_into::<HtmlSelectElement>().ok());
-            if let Some(select) = select
-                && !select.value().is_empty()
-            {
-                ui.ask(opening(select.value(), mode));
+            match select.map(|select| select.value()).as_deref() {
+                None | Some("") => {}
+                Some(OWN_STORY) => ui.ask(Ask::Tour(scenario.to_string())),
+                Some(name) => ui.ask(opening(name.to_owned(), mode)),
             }
         })
     };
@@ -239,6 +243,8 @@ fn ScenarioPicker(props: &PickerProps) -> Html {
             <select ref={list} {onchange}>
                 if !known {
                     <option value="" selected={true}>{ unlisted }</option>
+                } else if props.tour.is_none() && props.mode == Mode::Watch && tours::exists(chosen) {
+                    <option value={OWN_STORY}>{ word!(lang, "Explain this scenario", "讲解这个场景") }</option>
                 }
                 if props.lists_all {
                     for group in props.cards.chunk_by(|a, b| a.protocol == b.protocol) {

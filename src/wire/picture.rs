@@ -201,7 +201,8 @@ impl Host {
                     Some(0) => animation::Length::Brief,
                     Some(seconds) => animation::Length::Seconds(seconds),
                 };
-                let request = animation::Request { width: request.width, height, steps, lang };
+                let Request { width, has_controls, .. } = request;
+                let request = animation::Request { width, height, steps, lang, has_controls };
                 json(&animation::animate(&mut player.runs_mut(), self.tour.as_ref(), &request, length)?)
             }
             Picture::Stills => {

@@ -13,7 +13,8 @@ pub use self::captions::Caption;
 use self::markup::Styles;
 use self::tracks::Tracks;
 use crate::ink::escape;
-use crate::list::{DisplayList, Item};
+use crate::kit::control::Control;
+use crate::list::{Anchor, DisplayList, Font, Item};
 use crate::palette::Paint;
 use crate::path::Number;
 
@@ -82,7 +83,8 @@ impl Animator {
         self.scale = list.scale;
         self.width = (list.width * list.scale).round();
         self.height = self.height.max((list.height * list.scale).ceil());
-        self.stage.push(self.styles.sprites(&mut list.items(), clock), &times);
+        let boxes = Vec::from_iter(list.controls.iter().map(disabled_box));
+        self.stage.push(self.styles.sprites(&mut list.items().chain(&boxes), clock), &times);
         match self.captions.last_mut() {
             Some((shown, last)) if *last == caption => shown.end = times.end,
             _ => self.captions.push((times, caption)),
@@ -124,6 +126,17 @@ impl Animator {
     }
 }
 
+/// An image has no native input to lay over a command box.
+fn disabled_box(Control { at: (x, y), size: (width, height), suggestion, .. }: &Control) -> Item {
+    let (font, padding) = (Font::regular(16.0), 10.0);
+    let text = font.fit(suggestion, width - 2.0 * padding);
+    let baseline = (x + padding, y + height / 2.0 + 0.35 * font.size);
+    Item::group(vec![
+        Item::rect((*x, *y), *width, *height, 9.0).fill(Paint::Soft).stroke(Paint::Edge, 1.5),
+        Item::text(baseline, text, font, Anchor::Start).fill(Paint::Muted),
+    ])
+}
+
 fn ms(us: u64) -> i64 {
     (us / 1_000) as i64
 }
@@ -142,7 +155,7 @@ impl Numbered {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::list::{Anchor, Font, Layer};
+    use crate::list::Layer;
 
     fn image(frames: &[&[&str]]) -> String {
         let mut animator = Animator::default();

@@ -29,6 +29,15 @@ async function start(page, number) {
   return challenge;
 }
 
+test("a challenge opens with its own sentence, and narrates once the run moves", { tag: "@raft" }, async ({ page }) => {
+  await openPage(page, "./learn/raft/1-an-election.html");
+  await start(page, 1);
+  const cover = () => figure(page).locator("[part=sentence]").evaluate((one) => getComputedStyle(one, "::before").content);
+  await expect.poll(cover).toContain("The challenge starts here.");
+  await figure(page).evaluate((one) => one.step());
+  await expect.poll(cover).toBe("none");
+});
+
 /** Performs an action of a solution with the figure's own controls. */
 async function click(page, text) {
   const [verb, ...names] = text.split(" ");

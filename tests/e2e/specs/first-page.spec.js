@@ -91,6 +91,26 @@ test.describe("for the first time", () => {
     await expect(crash).toBeEnabled();
   });
 
+  test("on a phone, a visitor goes back a sentence, crashes the coordinator and searches", async ({ page }) => {
+    await page.setViewportSize({ width: 375, height: 667 });
+    await page.goto("./welcome.html");
+    await page.getByRole("tab", { name: "Two-phase commit" }).click();
+    const stop = () => figure(page).evaluate((one) => one.stop?.index);
+    const back = page.getByRole("button", { name: "Previous sentence" });
+    await expect(back).toBeVisible();
+    await figure(page).evaluate((one) => one.pause().then(() => one.next()));
+    const before = await stop();
+    await back.click();
+    await expect.poll(stop).toBe(before - 1);
+    await expect(page.getByRole("link", { name: "Tour", exact: true })).toBeInViewport({ ratio: 1 });
+    await page.getByRole("button", { name: "Crash the coordinator" }).click();
+    await expect(figure(page).locator("[data-key=n1]")).toHaveClass(/is-down/);
+    await page.getByRole("button", { name: /^Search/ }).click();
+    await page.getByRole("searchbox").fill("xylophone");
+    await page.getByRole("link", { name: "Browse the common questions" }).click();
+    await expect(page).toHaveURL(/learn\/questions\/index.html$/);
+  });
+
   test("the first visit to the workbench opens a tour, and a later one the last run", async ({ page }) => {
     await page.goto("./welcome.html");
     await page.getByRole("link", { name: "Workbench" }).click();

@@ -72,6 +72,8 @@ test("a wrong prediction is marked and announced, and is asked again until it is
   await openPage(page, `${LESSON}#predict-1`);
   await answer(false);
   await expect(announced).toHaveText(/^Wrong\. ./);
+  const right = await page.locator('details[data-right="true"] summary:visible').first().textContent();
+  await expect(page.locator(".correction:visible")).toHaveText(`The right answer: ${right}`);
   await answer(true);
   await expect(announced).toHaveText(/^Right\. ./);
   await page.goto("./learn/raft/18-across-the-world.html");

@@ -68,6 +68,10 @@ test("Watch lists the scenarios that have a story, and the others keep their URL
   await expect(picker).toHaveValue("raft/leader-crash");
   await button(page, "Inspect").click();
   await expect(option("raft/slow-disk")).toHaveCount(1);
+  await button(page, "Watch").click();
+  await openPage(page, "./#raft/minority");
+  await picker.selectOption({ label: "Explain this scenario" });
+  await expect(page).toHaveURL(/tour=raft\/minority/);
 });
 
 test("a reader's own value survives a crash of the leader, and a link keeps that fork", { tag: "@journey" }, async ({ page }) => {
