@@ -9,7 +9,7 @@ use lamplight_sim::Address;
 
 use super::focus::Focus;
 use super::{log, parts};
-use crate::protocol::{AbortCause, COORDINATOR, Duty, Ended, Phase, Vote};
+use crate::protocol::{AbortCause, COORDINATOR, Duty, Ended, Outcome, Phase, Vote};
 use crate::scene::beats::transaction_tag;
 use crate::scene::phase_text;
 use crate::scene::view::Drawn;
@@ -78,7 +78,7 @@ fn phases<P: Drawn>(moment: &Moment<'_, P>, focus: Option<&Focus<'_>>, is_wide: 
         let pre_commit = panel(word!(lang, "pre-commit", "预提交"), is_current, acks.block());
         panels.push(moment.part("votes", pre_commit.weight(5)));
     }
-    let records = if is_wide || moment.is_chosen("end-records") { 2 } else { 1 };
+    let records = if (is_wide && !has_pre_commit(moment)) || moment.is_chosen("end-records") { 2 } else { 1 };
     let is_deciding = matches!(phase, Some(Phase::Deciding(_) | Phase::Completing(_)));
     let deciding = panel(
         word!(lang, "decide", "决定"),
@@ -100,6 +100,16 @@ fn acknowledgments<P: Drawn>(moment: &Moment<'_, P>, focus: Option<&Focus<'_>>) 
             Tone::Member,
         )
     });
+    // The coordinator forgets the acknowledgments when it decides, and a timeout can end the phase without all of them.
+    let is_over = |focus: &Focus<'_>| {
+        let node = moment.cluster.node(COORDINATOR);
+        let has_decided = focus.committed.contains(COORDINATOR)
+            || focus.book.is_some_and(|book| book.phase == Phase::Deciding(Outcome::Commit));
+        let has_sent = focus.account.participants.iter().any(|site| focus.agreed(*site) == Some(true));
+        has_decided && has_sent && node.is_some_and(|node| node.incarnation() == focus.t.incarnation)
+    };
+    let done = || Tile::new(word!(moment.lang, "done", "完成"), Fill::Solid, Tone::Good);
+    let tile = tile.or_else(|| focus.is_some_and(is_over).then(done));
     Slots::new(120, [Content::from(tile).into()])
 }
 

@@ -53,7 +53,10 @@ pub(super) fn tail<P: Drawn>(
         // A crashed node is shown as it would restart, so leave out what recovery would append.
         let entries = (first..).zip(log.entries_from(first));
         let entries = entries.filter(|(_, entry)| !is_down || entry.write == Write::Recovered);
+        // In 3PC, every transaction has this record, which would appear under the last phase while the first one runs.
+        let omits_begin = P::settings(moment.options()).asks_outcomes && !moment.is_chosen("log");
         let shown: Vec<_> = entries
+            .filter(|(_, entry)| !(omits_begin && matches!(entry.record, Record::Initiation { .. })))
             .filter_map(|(at, entry)| Some((at, entry, kind(&entry.record, shows_ends, lang)?)))
             .collect();
         for (at, entry, kind) in shown.iter().skip(shown.len().saturating_sub(most)) {
