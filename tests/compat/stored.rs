@@ -5,6 +5,7 @@ use std::fs;
 use lamplight::lang::Lang;
 use lamplight::scenario::link;
 use lamplight::scene::{Workbench, open};
+use lamplight_scenario::attachment::Attachment;
 use serde_json::Value;
 
 /// The folders of `stored/`. `link-3` has the first links of version 3, which freeze its dictionary and fingerprint.
@@ -145,4 +146,17 @@ fn links_of_version_3_match_their_fingerprints() {
         assert_eq!((run.cursor().to_string(), run.notices(Lang::En)), (steps, vec![]), "{name}");
         assert!(run.json().contains("fingerprint"), "{name}");
     }
+}
+
+/// Since 0.4.0, a link can carry its script after the run.
+#[test]
+fn a_link_with_a_script_keeps_its_run_and_its_script() {
+    let link = include_str!("stored/script-link-1.txt").trim();
+    let run = open(link).unwrap_or_else(|error| panic!("{}", error.cause));
+    assert_eq!((run.cursor(), run.notices(Lang::En)), (20, Vec::new()));
+    let Attachment { script, .. } = Attachment::of(link).unwrap().unwrap();
+    assert!(
+        script.contains("name n1 \"db-east\"") && script.ends_with("say \"The west is down.\""),
+        "{script}"
+    );
 }

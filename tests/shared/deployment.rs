@@ -27,7 +27,7 @@ fn passing(script: &str) -> Report {
 fn animation(script: &str, length: Length) -> Animation {
     let mut report = passing(script);
     let mut bench = report.run.take().unwrap();
-    let request = Request { width: 720, height: None, steps: 0..0, lang: Lang::En };
+    let request = Request { width: 720, height: None, steps: 0..0, lang: Lang::En, has_controls: false };
     report.animate(bench.as_mut(), &request, length).unwrap()
 }
 

@@ -80,7 +80,7 @@ fn an_animation_has_the_names_and_captions_as_text() {
     let mut report = run(STORY);
     let mut bench = report.run.take().unwrap();
     bench.seek(5);
-    let request = Request { width: 720, height: None, steps: 0..0, lang: Lang::En };
+    let request = Request { width: 720, height: None, steps: 0..0, lang: Lang::En, has_controls: false };
     let animation = report.animate(bench.as_mut(), &request, Length::Natural).unwrap();
     assert!(animation.svg.contains(">db-east<") && !animation.svg.contains("n1"));
     assert!(animation.svg.contains("&lt;b&gt;") && !animation.svg.contains("<b>"));
@@ -93,7 +93,7 @@ fn an_animation_plays_every_run_of_a_script() {
     let mut report =
         run("protocol raft\nnodes 3\n---\nsay \"First run.\"\n---\ncrash n3\nsay \"Second run.\"");
     let mut first = report.run.take().unwrap();
-    let request = Request { width: 720, height: None, steps: 0..0, lang: Lang::En };
+    let request = Request { width: 720, height: None, steps: 0..0, lang: Lang::En, has_controls: false };
     let animation = report.animate(first.as_mut(), &request, Length::Natural).unwrap();
     assert_eq!(animation.description, "First run. Second run.");
     assert!(animation.svg.contains("crashed"));
@@ -112,4 +112,16 @@ fn the_author_is_told_of_steps_after_which_no_outcome_holds() {
         |condition| run(&script(condition)).all_hints(Lang::En).into_iter().find(|it| it.contains("whatif"));
     assert_eq!(hint("n1 is down"), None);
     assert!(hint("n2 is down").unwrap().starts_with("Line 10: no `outcome` holds after "));
+}
+
+#[test]
+fn an_animation_that_stands_in_for_a_live_figure_draws_its_command_box() {
+    let svg = |has_controls| {
+        let mut report = run("protocol raft\nnodes 3\nclients 1\nsay \"Before.\"\nc1 put cat tom");
+        let mut bench = report.run.take().unwrap();
+        let request = Request { width: 1_100, height: None, steps: 0..0, lang: Lang::En, has_controls };
+        report.animate(bench.as_mut(), &request, Length::Natural).unwrap().svg
+    };
+    assert!(svg(true).contains(">put cat tom<"));
+    assert!(!svg(false).contains("You (c1)"));
 }

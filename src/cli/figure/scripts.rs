@@ -105,7 +105,7 @@ impl Figure {
         if let Some(failed) = report.expectations.iter().find(|expectation| is_strict && !expectation.holds) {
             return Err(failed.message.clone());
         }
-        let request = Request { width: WIDTH, height: None, steps: 0..0, lang };
+        let request = Request { width: WIDTH, height: None, steps: 0..0, lang, has_controls: false };
         let animation = report
             .run
             .take()

@@ -266,7 +266,8 @@ fn the_tours_own_join_follows_it_and_the_slider_leaves_it() {
 
 #[test]
 fn the_old_replicas_keep_their_copies_until_a_join_is_complete() {
-    let mut player = Player::new(registry::open_among(PROTOCOLS, "consistent-hashing/join", None).unwrap());
+    let mut player =
+        Player::new(registry::open_among(PROTOCOLS, "consistent-hashing/join", None).ok().unwrap());
     let mut counts_when = |condition: &str| {
         let bench = player.bench_mut();
         let condition = bench.condition(condition).unwrap();
