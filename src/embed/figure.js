@@ -243,7 +243,8 @@ export class Figure {
     } finally {
       await this.#guide.follow();
       this.#build();
-      await this.#writeNotices();
+      // The notices are about the run as it was opened, not about what the reader has done to it since.
+      if (isAnotherRun || this.#notices.lang !== this.#lang) await this.#writeNotices();
       await this.#show();
       await this.#settleDrawing();
     }
@@ -434,6 +435,7 @@ export class Figure {
     await this.cluster.load(this.#asked.run);
     await this.#place();
     if (this.#guide.isScript) this.#build();
+    await this.#writeNotices();
   }
 
   /** Acts at the cursor, and shows the step that this is. */

@@ -76,7 +76,10 @@ export function challenges({ id, figure, site, begin, opened, isShown }) {
       isQueued = false;
       const challenge = active;
       const verdict = challenge && isActive(challenge) ? await review(challenge, 0) : undefined;
-      if (verdict?.solvedAt !== undefined && verdict.text !== told) await solve(challenge, (told = verdict.text));
+      if (verdict?.solvedAt === undefined || verdict.text === told) return;
+      // Playback would leave the winning moment behind.
+      await figure.pause();
+      await solve(challenge, (told = verdict.text));
     };
     reviews = reviews.then(next).catch(() => {});
   });

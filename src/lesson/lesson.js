@@ -117,9 +117,17 @@ function lesson() {
   /** What Next does here. */
   function nextAction() {
     const { kind, last } = stops[stop];
-    if (teacher.isOn()) return "next";
+    if (teacher.isOn() || scroller.hasRest(stops[stop])) return "next";
+    if (kind === "predict" && last.matches(".open") && stop < stops.length - 1) return "pass";
     if (kind === "challenge" && !begun.has(last.dataset.number) && !last.matches(".solved")) return "start";
     return stop === stops.length - 1 && onward ? "onward" : "next";
+  }
+
+  function writeNext() {
+    const { at, of } = teacher.isOn() ? teacher.where() : { at: stop, of: stops.length };
+    const action = nextAction();
+    next.disabled = at >= of - 1 && action === "next" && (teacher.isOn() || !scroller.hasRest(stops[stop]));
+    if (next.textContent !== next.dataset[action]) next.textContent = next.dataset[action];
   }
 
   function writeWalk() {
@@ -128,8 +136,7 @@ function lesson() {
     if (teacher.isOn()) where.textContent = `${at + 1} / ${of}`;
     else where.textContent = stop < stopOf(places[0]) ? where.dataset.introduction : `${current + 1} / ${places.length}`;
     back.disabled = at <= 0;
-    next.disabled = at >= of - 1 && nextAction() === "next";
-    next.textContent = next.dataset[nextAction()];
+    writeNext();
     // The narration of a step often says what follows from it.
     aside.classList.toggle("predicting", Boolean(questions.before(places[current + 1] ?? article.querySelector(".source"))));
   }
@@ -233,6 +240,8 @@ function lesson() {
     // A prediction that has been answered is not worth a stop.
     else go(stops[by > 0 ? "findIndex" : "findLastIndex"](({ kind, last }, at) => (at - stop) * by > 0 && (kind !== "predict" || last.matches(".open") || at === stops.length - 1)));
   }
+  // What Next does depends on how much of the stop is in view.
+  addEventListener("scroll", writeNext, { passive: true });
   replay.addEventListener("click", () => show(current, true));
   back.addEventListener("click", () => walkBy(-1));
   next.addEventListener("click", () => walkBy(1));

@@ -47,12 +47,25 @@ export class TextScroller {
     this.#scroll(isIntroduction ? 0 : scrollY + top - this.#covered - Math.max(MARGIN, spare / 2));
   }
 
+  /** Where the window's top is, or will be once a smooth scroll ends. */
+  get #top(): number {
+    return (this.#isHeld ? this.#target : undefined) ?? scrollY;
+  }
+
+  #heightBelowWindow({ last }: Stop): number {
+    return scrollY + last.getBoundingClientRect().bottom - (this.#top + innerHeight);
+  }
+
+  /** Whether a stop continues below the window. */
+  hasRest(stop: Stop): boolean {
+    return this.#heightBelowWindow(stop) > MARGIN;
+  }
+
   /** Turns a page if a stop continues below the window, so that Next skips no text. Returns whether it does. */
-  showRest({ last }: Stop): boolean {
-    const from = (this.#isHeld ? this.#target : undefined) ?? scrollY;
-    const hidden = scrollY + last.getBoundingClientRect().bottom - (from + innerHeight);
-    if (hidden <= MARGIN) return false;
-    this.#scroll(from + Math.min(hidden + MARGIN, Math.max(OVERLAP, innerHeight - this.#covered - OVERLAP)));
+  showRest(stop: Stop): boolean {
+    if (!this.hasRest(stop)) return false;
+    const page = Math.max(OVERLAP, innerHeight - this.#covered - OVERLAP);
+    this.#scroll(this.#top + Math.min(this.#heightBelowWindow(stop) + MARGIN, page));
     return true;
   }
 

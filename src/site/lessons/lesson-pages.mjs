@@ -36,6 +36,7 @@ export const say = speaker({
   controls: ["Explore", "自由操作"],
   replay: ["Replay this step", "重放这一步"],
   start: ["Start", "开始"],
+  pass: ["Skip", "跳过"],
   onward: ["Continue", "继续学习"],
   introduction: ["Intro", "引言"],
   review: ["Try your missed predictions again", "重做答错的预测题"],
@@ -304,7 +305,7 @@ ${text}<p class="source">${escape(say(lang, "source", head.source))}</p>
 <div class="walk" role="group" aria-label="${escape(say(lang, "places"))}" hidden>
 <button type="button" data-walk="back">${escape(say(lang, "back"))}</button>
 <button type="button" data-walk="replay" title="${escape(say(lang, "replay"))}" aria-label="${escape(say(lang, "replay"))}">↺</button>
-<button type="button" data-walk="next" ${words("next", "start", "onward")}>${escape(say(lang, "next"))}</button>
+<button type="button" data-walk="next" ${words("next", "pass", "start", "onward")}>${escape(say(lang, "next"))}</button>
 <span class="progress" aria-live="polite" ${words("introduction")}></span>
 <button type="button" data-walk="controls">${escape(say(lang, "controls"))}</button>
 <button type="button" data-walk="notes" aria-pressed="false"${hasNotes ? "" : " hidden"}>${escape(say(lang, "notes"))}</button>

@@ -87,6 +87,27 @@ test("a wrong prediction is marked and announced, and is asked again until it is
   await expect(page.getByText("You have no missed predictions.")).toBeVisible();
 });
 
+test("Next says when it would skip a prediction", async ({ page }) => {
+  await openPage(page, `${LESSON}#predict-1`);
+  const next = page.locator('[data-walk="next"]');
+  await expect(next).toHaveText("Skip");
+  await page.locator("#predict-1 summary").first().click();
+  await expect(next).toHaveText("Next");
+});
+
+test("a lesson shows no notice about its script after the reader's own command", { tag: "@hashing" }, async ({ page }) => {
+  await openPage(page, "./learn/hashing/1-modulo-and-the-ring.html#p5");
+  await settled(page);
+  const figure = page.locator("lamplight-cluster").first();
+  await figure.getByRole("textbox").fill("mine");
+  await figure.getByRole("textbox").press("Enter");
+  await expect(button(page, "Return to the lesson")).toBeVisible();
+  await page.locator("#p5 .node").first().hover();
+  await button(page, "Return to the lesson").click();
+  await settled(page);
+  await expect(figure.locator("[part~=notices]")).toHaveCount(0);
+});
+
 test("on a phone, Next shows both runs of a comparison before it goes on", async ({ page }) => {
   await page.setViewportSize({ width: 375, height: 667 });
   await openPage(page, "./learn/raft/19-check-quorum-and-pre-vote.html");

@@ -25,7 +25,7 @@ async function settled(page) {
     .toBe(true);
 }
 
-const next = (page) => page.getByRole("button", { name: "Next", exact: true });
+const next = (page) => page.getByRole("button", { name: /^(Next|Skip)$/ });
 const showAll = (page) => page.getByRole("button", { name: "Show the whole lesson" }).first().dispatchEvent("click");
 
 test("a lesson is walked to its end and back, and ends at the byte at which it began", { tag: "@journey" }, async ({ page }) => {
