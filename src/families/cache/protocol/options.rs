@@ -121,8 +121,8 @@ pub struct Options {
     /// Whether the keys of arrivals follow Zipf's law instead of being uniform: key k is drawn in proportion to 1 / k.
     #[serde(skip_serializing_if = "std::ops::Not::not")]
     pub zipf_keys: bool,
-    /// Open-loop arrivals per second at each application server. While one is down or paused, `success_percent` counts them as
-    /// failed.
+    /// Open-loop arrivals per second at each application server. Requests that arrive while the server is down or paused
+    /// count as failures.
     #[cfg_attr(feature = "schema", schemars(range(min = 0, max = RATE_MAX)))]
     pub rate: u16,
     /// The percentage of arrivals that are writes. They write the value 0.

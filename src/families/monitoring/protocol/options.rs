@@ -68,7 +68,7 @@ pub struct Options {
     /// The mean of the exponentially distributed service time, in µs.
     #[cfg_attr(feature = "schema", schemars(range(min = SERVICE_US_MIN, max = DURATION_US_MAX)))]
     pub service_us: u64,
-    /// The percentage of requests that take 20 times the mean service time in addition.
+    /// The percentage of requests that get an extra delay of 20 times the mean service time.
     #[cfg_attr(feature = "schema", schemars(range(max = 100)))]
     pub tail_percent: u32,
     /// How many requests a server handles at once.

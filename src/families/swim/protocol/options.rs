@@ -68,8 +68,8 @@ pub struct Options {
     /// How many members a node asks to probe for it: SWIM's k.
     #[cfg_attr(feature = "schema", schemars(range(min = 0, max = COUNT_MAX)))]
     pub indirect_probes: u16,
-    /// The suspicion timeout in periods, for up to ten members. With 0, a failed probe marks its target dead. It is multiplied by
-    /// max(1, log₁₀ members), and is Lifeguard's minimum.
+    /// The suspicion timeout in periods, which is multiplied by max(1, log₁₀ members). Lifeguard uses it as the minimum.
+    /// With 0, a failed probe marks its target dead.
     #[cfg_attr(feature = "schema", schemars(range(min = 0, max = COUNT_MAX)))]
     pub suspicion_periods: u16,
     /// How many independent confirmations reduce Lifeguard's suspicion timeout to its minimum. With fewer members than this plus

@@ -68,8 +68,8 @@ pub struct Options {
     /// Whether an open transaction holds the safe point of garbage collection below its start timestamp, as in TiDB.
     #[serde(skip_serializing_if = "std::ops::Not::not")]
     pub hold_safe_point: bool,
-    /// Whether PD waits for a response from a move's destination before it freezes the slots. Otherwise they are
-    /// unavailable for as long as the destination is.
+    /// Whether PD waits for a response from a move's destination before it freezes the slots. If false, the slots
+    /// stay frozen while the destination is down.
     #[serde(skip_serializing_if = "std::ops::Not::not")]
     pub probe_destination: bool,
     /// Rules to break on purpose.

@@ -32,12 +32,12 @@ pub struct Options {
     /// How many ticks discovery and synchronization may take (initLimit).
     #[cfg_attr(feature = "schema", schemars(range(min = LIMIT_MIN, max = LIMIT_MAX)))]
     pub init_limit: u32,
-    /// After how many ticks of silence a leader and a follower give each other up (syncLimit). It also limits how long
+    /// How many ticks of silence end the connection between a leader and a follower (syncLimit). It also limits how long
     /// a follower may take to acknowledge a proposal.
     #[cfg_attr(feature = "schema", schemars(range(min = LIMIT_MIN, max = LIMIT_MAX)))]
     pub sync_limit: u32,
-    /// After how long without a sign of life the leader expires a session, in µs. At least four ticks. It is rounded up to whole
-    /// ticks.
+    /// How long a session may be silent before the leader expires it, in µs. It must be at least four ticks, and is rounded up
+    /// to whole ticks.
     #[cfg_attr(feature = "schema", schemars(range(min = SESSION_US_MIN, max = SESSION_US_MAX)))]
     pub session_timeout_us: u64,
     /// How many committed transactions a server keeps for DIFF. A follower that is further behind gets a snapshot.
@@ -54,11 +54,11 @@ pub struct Options {
     #[cfg_attr(feature = "schema", schemars(skip_serializing_if = "std::ops::Not::not"))]
     pub snap_across_epochs: bool,
     /// Whether a server joins an established leader only if a quorum of other servers names it, as in ZooKeeper.
-    /// Otherwise it counts itself toward that quorum.
+    /// If false, the joining server counts itself toward that quorum.
     #[cfg_attr(feature = "schema", schemars(skip_serializing_if = "std::ops::Not::not"))]
     pub join_by_quorum: bool,
     /// Whether every failed connection attempt fails the queued requests with ConnectionLoss, as in ZooKeeper.
-    /// Otherwise it fails only those that have waited for a session timeout.
+    /// If false, only the requests that have waited for a session timeout fail.
     #[cfg_attr(feature = "schema", schemars(skip_serializing_if = "std::ops::Not::not"))]
     pub fail_queued_requests: bool,
     /// Whether a server adds each transaction that it applies to a separate list in memory, and makes DIFF from that list,

@@ -158,7 +158,7 @@ rules! {
     lost_disk_not_told => LostDiskNotTold,
     /// A joining node takes over its ranges before enough members have sent their keys or learned of the join.
     ranges_taken_too_early => RangesTakenTooEarly,
-    /// A member sends an incomplete range to a node that has not yet learned which member received the rest.
+    /// A member sends a range to a node that has an outdated ring, so that node misses the keys that have moved elsewhere.
     range_of_an_older_ring => RangeOfAnOlderRing,
     /// A write does not wait for joining replicas, so a new replica can lack an acknowledged write.
     joining_owner_missed => JoiningOwnerMissed,

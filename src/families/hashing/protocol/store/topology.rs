@@ -39,7 +39,7 @@ pub struct Topology {
     #[serde(skip_serializing_if = "Vec::is_empty")]
     #[cfg_attr(feature = "schema", schemars(length(max = TOKENS_MAX)))]
     pub key_tokens: Vec<KeyToken>,
-    /// The rack or zone of each node, in order. A key's replicas are then in distinct racks, as far as there are enough.
+    /// The rack or zone of each node, in order. A key's replicas are then in distinct racks, if there are enough racks.
     #[serde(skip_serializing_if = "Vec::is_empty")]
     pub racks: Vec<Arc<str>>,
 }
