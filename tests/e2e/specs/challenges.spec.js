@@ -31,7 +31,7 @@ async function start(page, number) {
 
 test("a challenge opens with its own sentence, and narrates once the run moves", { tag: "@raft" }, async ({ page }) => {
   await openPage(page, "./learn/raft/1-an-election.html");
-  await start(page, 1);
+  await start(page, 2);
   const cover = () => figure(page).locator("[part=sentence]").evaluate((one) => getComputedStyle(one, "::before").content);
   await expect.poll(cover).toContain("The challenge starts here.");
   await figure(page).evaluate((one) => one.step());
