@@ -14,7 +14,7 @@ import { drop } from "../tests/e2e/support/drop.js";
  * @typedef {object} Screen
  * @property {string} [address] Where it starts, relative to the site.
  * @property {{ width: number, height: number }} [viewport]
- * @property {(page: Page) => Promise<unknown>} reach
+ * @property {(page: Page, say: (en: string, zh: string) => string) => Promise<unknown>} reach `say` picks the text of the page's language.
  * @property {true} [hasExampleEngine] Whether the site has the engine of docs/examples/register.
  * @property {string} [crop] A selector for the only element to show.
  */
@@ -71,15 +71,15 @@ function gradeTwoStudents() {
 export const SCREENS = {
   workbench: {
     address: "#raft/calm?step=71",
-    async reach(page) {
+    async reach(page, say) {
       await page.locator(".headline", { hasText: "n1" }).waitFor();
       await page.locator(".stage [data-key=n1]").click();
-      await page.getByRole("menuitem", { name: "Crash", exact: true }).click();
-      await page.locator(".caption", { hasText: "n1 crashes" }).waitFor();
-      const elected = page.locator(".headline", { hasText: "leads term 2" });
+      await page.getByRole("menuitem", { name: say("Crash", "崩溃"), exact: true }).click();
+      await page.locator(".caption", { hasText: say("n1 crashes", "n1 崩溃") }).waitFor();
+      const elected = page.locator(".headline", { hasText: say("leads term 2", "任期 2 的领导者") });
       for (let beat = 0; beat < ELECTION_BEATS_MAX && !(await elected.count()); beat += 1) await nextBeat(page);
       await elected.waitFor();
-      await press(page, "Why?");
+      await press(page, say("Why?", "为什么？"));
       await page.locator(".source .is-marked").first().waitFor();
     },
   },
@@ -132,10 +132,10 @@ export const SCREENS = {
   },
   "lab-failure": {
     address: "#lab/echo",
-    async reach(page) {
+    async reach(page, say) {
       await page.locator("lamplight-lab[data-program]").waitFor();
-      await press(page, "Run checks");
-      await page.locator(".lab-summary", { hasText: "checks pass" }).waitFor();
+      await press(page, say("Run checks", "运行检查"));
+      await page.locator(".lab-summary", { hasText: say("checks pass", "通过") }).waitFor();
       await page.locator(".passage.is-failure svg").last().waitFor();
     },
   },
@@ -149,7 +149,12 @@ export const SCREENS = {
     address: "embed.html#scenario=raft/leader-crash&start=n1 is down&controls=faults",
     viewport: { width: 736, height: 660 },
     crop: "lamplight-cluster",
-    reach: stageDrawn,
+    async reach(page, say) {
+      // An embedded figure ignores the browser's language.
+      await page.goto(`${page.url()}&lang=${say("en", "zh")}`);
+      await page.reload();
+      await page.locator(".stage .party", { hasText: "n1" }).first().waitFor();
+    },
   },
   grades: {
     viewport: { width: 900, height: 650 },

@@ -8,6 +8,8 @@
 //   PROTOCOL.SCENARIO.webp    Watch at that scenario's point
 //   NAME.webp                 a screen of scripts/screenshot-screens.mjs
 //
+// NAME.zh.svg and NAME.zh.webp are the same in Chinese. The latter needs a Chinese font on the machine.
+//
 // With FILEs, such as `story.webp`, it makes only those. Without, it makes all, and deletes the files that no page displays.
 
 import { existsSync, readdirSync, readFileSync, rmSync, statSync, writeFileSync } from "node:fs";
@@ -38,8 +40,11 @@ function displayedFiles() {
   return [...new Set(pages.flatMap((page) => [...read(page).matchAll(/\]\([^)]*screenshots\/([\w.-]+\.(?:webp|svg))\)/g)].map(([, file]) => file)))];
 }
 
+const nameOf = (file) => file.replace(/(\.zh)?\.\w+$/, "");
+const langOf = (file) => (/\.zh\.\w+$/.test(file) ? "zh" : "en");
+
 function screenOf(file) {
-  const name = file.replace(/\.webp$/, "");
+  const name = nameOf(file);
   const scenarios = JSON.parse(read("static/catalogue.json")).protocols.flatMap((protocol) => protocol.scenarios);
   const scenario = scenarios.find(({ id }) => id === name.replace(".", "/"));
   const screen = scenario ? scenarioScreen(scenario) : SCREENS[name];
@@ -49,7 +54,7 @@ function screenOf(file) {
 
 async function animate(file) {
   const { Cluster } = await import(pathToFileURL(join(folder, "embed/cluster.js")));
-  const cluster = await Cluster.open({ file: read(`docs/scripts/${file.replace(/svg$/, "lamp")}`), lang: "en" });
+  const cluster = await Cluster.open({ file: read(`docs/scripts/${nameOf(file)}.lamp`), lang: langOf(file) });
   try {
     return JSON.parse(await cluster.draw({ picture: "animation", width: 800, height: 360 })).svg;
   } finally {
@@ -58,12 +63,12 @@ async function animate(file) {
 }
 
 /** Each screen has a context of its own, because the page remembers its view and its drafts. */
-async function capture(browser, siteUrl, { address, viewport = VIEWPORT, reach, crop }) {
-  const context = await browser.newContext({ viewport, locale: "en-GB", reducedMotion: "reduce", serviceWorkers: "block" });
+async function capture(browser, siteUrl, { address, viewport = VIEWPORT, reach, crop }, lang) {
+  const context = await browser.newContext({ viewport, locale: lang === "zh" ? "zh-CN" : "en-GB", reducedMotion: "reduce", serviceWorkers: "block" });
   context.setDefaultTimeout(WAIT_MS_MAX);
   const page = await context.newPage();
   if (address) await page.goto(siteUrl + address);
-  await reach(page);
+  await reach(page, (en, zh) => ({ en, zh })[lang]);
   for (const close of await page.locator(".toast .quiet").all()) await close.click();
   await page.mouse.move(0, 0);
   const clip = crop && { ...(await page.locator(crop).boundingBox()), scale: 1 };
@@ -91,7 +96,7 @@ const siteFiles = new Map(readdirSync(folder, { recursive: true }).map((path) =>
 try {
   for (const [file, screen] of screens) {
     const site = await serve({ folder, overlay: screen.hasExampleEngine && followEngines(siteFiles, [exampleEngine()], engineVersion()) });
-    save(file, await capture(browser, site.url, screen).finally(() => site.close()));
+    save(file, await capture(browser, site.url, screen, langOf(file)).finally(() => site.close()));
   }
 } finally {
   await browser.close();

@@ -12,7 +12,7 @@ import { chineseOf, englishOf, filePath, pagePath } from "./sources.mjs";
 /** @import { Link, Parsed, Target } from "./markdown.mjs" */
 
 const EXTERNAL = /^([a-z][\w+.-]*:|\/\/)/i;
-const FIGURE = /^docs\/screenshots\/(.+)\.svg$/;
+const FIGURE = /^docs\/screenshots\/(.+?)(?:\.zh)?\.svg$/;
 
 export class Links {
   /** The files to copy. @type {Set<string>} */
