@@ -105,7 +105,9 @@ fn acknowledgments<P: Drawn>(moment: &Moment<'_, P>, focus: Option<&Focus<'_>>) 
         let node = moment.cluster.node(COORDINATOR);
         let has_decided = focus.committed.contains(COORDINATOR)
             || focus.book.is_some_and(|book| book.phase == Phase::Deciding(Outcome::Commit));
-        let has_sent = focus.account.participants.iter().any(|site| focus.agreed(*site) == Some(true));
+        // If every bank only reads, there is no pre-commit.
+        let ended = |site: &NodeId| moment.state(*site).and_then(|node| node.site()?.ended(focus.t));
+        let has_sent = focus.account.participants.iter().any(|site| ended(site) != Some(Ended::DroppedOut));
         has_decided && has_sent && node.is_some_and(|node| node.incarnation() == focus.t.incarnation)
     };
     let done = || Tile::new(word!(moment.lang, "done", "完成"), Fill::Solid, Tone::Good);
