@@ -60,7 +60,7 @@ pub struct Request {
     /// The steps of a run without stops.
     pub steps: Range<u32>,
     pub lang: Lang,
-    /// Whether it stands in for a live figure with controls, and so needs that figure's layout.
+    /// Whether it is the poster of a figure with controls, and so needs that figure's layout.
     pub has_controls: bool,
 }
 

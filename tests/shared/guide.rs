@@ -115,7 +115,7 @@ fn the_author_is_told_of_steps_after_which_no_outcome_holds() {
 }
 
 #[test]
-fn an_animation_that_stands_in_for_a_live_figure_draws_its_command_box() {
+fn the_poster_of_a_figure_with_controls_draws_its_command_box() {
     let svg = |has_controls| {
         let mut report = run("protocol raft\nnodes 3\nclients 1\nsay \"Before.\"\nc1 put cat tom");
         let mut bench = report.run.take().unwrap();
