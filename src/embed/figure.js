@@ -1016,14 +1016,27 @@ export class Figure {
     if (!selection || selection.group || isFolded || this.#asked.controls !== "faults") return;
     this.pause();
     await this.#wishes;
+    const operations = await this.#operationsOn(selection.party?.node);
     if (this.#chosen !== selection) return;
     const { stage, faults } = this.#parts;
-    openStageMenu(stage, place, [...faults.querySelectorAll("button:not([name=group], [name=undo])")], async () => {
+    const inject = async (button) => {
+      button.click();
       const pauses = this.#pauses;
       await this.#wishes;
       // A challenge may need several faults at one step.
       if (this.#pauses === pauses && !this.#asked.challenge && !this.#allowed && !prefersStill()) this.play();
-    });
+    };
+    const buttons = [...faults.querySelectorAll("button:not([name=group], [name=undo])")];
+    openStageMenu(stage, place, [
+      ...buttons.map((button) => ({ label: button.textContent, choose: () => void inject(button) })),
+      ...operations.map(({ label, ...operation }) => ({ label, choose: () => void this.#offer({ operation }) })),
+    ]);
+  }
+
+  /** What an operator can do with a node. A lesson may not have introduced that yet, and it could give a challenge away. */
+  async #operationsOn(node) {
+    if (node === undefined || this.#isInLesson || this.#asked.challenge || this.#allowed) return [];
+    return JSON.parse(await this.cluster.draw({ picture: "operations", selected: node }));
   }
 
   /** Makes what the author allows. */

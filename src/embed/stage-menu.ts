@@ -1,4 +1,4 @@
-// The menu of a node or message on the stage. It repeats the fault bar's buttons for the selection.
+// The menu of a node or message on the stage. It repeats the fault bar's buttons, and adds a node's operations.
 
 import { html } from "./dom.ts";
 
@@ -18,17 +18,20 @@ export function menuPlace(event: MouseEvent): DOMPoint {
   return new DOMPoint(x + width / 2, y + height / 2);
 }
 
-/** Opens a menu of these buttons, and calls `chosen` after one of them has acted. */
-export function openStageMenu(parent: HTMLElement, { x, y }: DOMPoint, buttons: HTMLButtonElement[], chosen: () => void): void {
-  if (!buttons.length || !parent.isConnected) return;
+interface Entry {
+  label: string;
+  choose: () => void;
+}
+
+export function openStageMenu(parent: HTMLElement, { x, y }: DOMPoint, entries: Entry[]): void {
+  if (!entries.length || !parent.isConnected) return;
   const menu = html("div", { className: "stage-menu", role: "menu", popover: "auto" });
-  const items = buttons.map((button) => {
+  const items = entries.map(({ label, choose }) => {
     const onclick = () => {
       menu.hidePopover();
-      button.click();
-      chosen();
+      choose();
     };
-    return html("button", { type: "button", role: "menuitem", onclick }, button.textContent);
+    return html("button", { type: "button", role: "menuitem", onclick }, label);
   });
   menu.append(...items);
   // A popover does not return the focus to an element in a shadow tree by itself.

@@ -36,6 +36,7 @@ enum Picture {
     Key,
     Node,
     Sliders,
+    Operations,
     Parts,
     Filters,
     Story,
@@ -100,6 +101,14 @@ struct Request {
     /// Whether a story also shows the messages that do not matter.
     #[serde(default)]
     shows_all: bool,
+}
+
+/// An operation in a node's menu. Another node may receive it, such as the leader.
+#[derive(Serialize)]
+struct Offer {
+    label: String,
+    node: NodeId,
+    operation: String,
 }
 
 /// Which of the diagram's filters apply to a run.
@@ -212,6 +221,14 @@ impl Host {
             Picture::Link => self.shared_link().ok_or_else(|| Wrong::NoRun.to_string()),
             Picture::History => json(&bench.accesses()),
             Picture::Sliders => json(&bench.frame(lang).annotations.sliders()),
+            Picture::Operations => {
+                let offers = request.selected.into_iter().flat_map(|node| bench.operations_on(node, lang));
+                json(&Vec::from_iter(offers.map(|(node, prompt)| Offer {
+                    label: prompt.label,
+                    node,
+                    operation: prompt.example,
+                })))
+            }
             Picture::Parts => {
                 let parts = request.parts.unwrap_or_default();
                 bench.frame_with(&parts, lang);

@@ -24,6 +24,14 @@ test("the first page leads to an answer, whose figure plays and takes the reader
   expect(await figure.evaluate((one) => one.comesTrue("c1.answered = 2"))).toBeGreaterThan(0);
 });
 
+test("a node's menu offers an operator's actions, and they take effect", async ({ page }) => {
+  await openPage(page, "./learn/questions/resolve-by-hand.html");
+  const figure = page.locator("lamplight-cluster");
+  await figure.getByRole("button", { name: /^bank B/ }).click();
+  await figure.getByRole("menuitem", { name: /commit/i }).click();
+  await expect.poll(() => figure.evaluate(async (one) => (await one.ready()).cluster.holds("n3.heuristic = committed"))).toBe(true);
+});
+
 test("without a script, a page has its answer, its still and its preview", async ({ browser, site }) => {
   const context = await browser.newContext({ javaScriptEnabled: false });
   const page = await context.newPage();

@@ -414,6 +414,10 @@ impl Portray for Server {
 
     fn operations_on(cluster: &Cluster<Self>, node: NodeId, lang: Lang) -> Vec<(NodeId, Prompt)> {
         let prompts = cluster.node(node).into_iter().flat_map(|server| heuristic::prompts(server, lang));
-        prompts.map(|prompt| (node, prompt)).collect()
+        let for_menu = |mut prompt: Prompt| {
+            prompt.label.get_mut(..1).into_iter().for_each(str::make_ascii_uppercase);
+            (node, prompt)
+        };
+        prompts.map(for_menu).collect()
     }
 }
