@@ -54,8 +54,14 @@ test("a reader takes a region down with a click, and restarts it by keyboard", a
 
 test("a region's button is a full touch target on a phone", async ({ page }) => {
   const figure = await open(page, field("etcd"), { width: 343, attributes: "controls=faults" });
-  const { width, height } = await figure.getByRole("button", { name: "Take us-west1 down" }).boundingBox();
+  const { x, width, height } = await figure.getByRole("button", { name: "Take us-west1 down" }).boundingBox();
   expect(Math.round(Math.min(width, height))).toBeGreaterThanOrEqual(44);
+  const labels = await figure.locator("text.round-trip").all();
+  expect(labels).toHaveLength(3);
+  for (const label of labels) {
+    const box = await label.boundingBox();
+    expect(box.x + box.width, "a tap on a round-trip time must not take a region down").toBeLessThan(x);
+  }
 });
 
 test("text follows the prose, and an author can set the height", async ({ page }) => {

@@ -5,6 +5,7 @@ use super::rect::{Extent, Rect};
 use super::sheet::{BOLD, LINE, Sheet, TEXT, TITLE, line, whole};
 use crate::kit::picture::Label;
 use crate::kit::picture::deployment::{Site, Sites};
+use crate::lang::Lang;
 use crate::list::{Anchor, Font, Item};
 use crate::palette::Paint;
 use crate::path::{Path, Point};
@@ -177,16 +178,19 @@ pub(super) fn draw(sheet: &mut Sheet<'_>, part: &Sites, rect: Rect) {
         rest.take_top(grid.row_gap(part).at(share));
     }
     let mut level = 0.0;
+    // A site's button reaches into the gap above it, where a tap on a label must not activate it.
+    let has_buttons = sheet.view.has_controls && part.sites.iter().any(|site| site.button.is_some());
+    let clearance = if has_buttons { BOLD.width(restart(sheet.view.lang)) } else { 0.0 };
     for ([one, other], Label { text, .. }) in &part.round_trips {
         let Some((first, second)) = boxes.get(*one).zip(boxes.get(*other)) else { continue };
         let is_distant = one + 1 < *other;
         level += f64::from(u8::from(is_distant));
         let own_level = if is_distant { level } else { 0.0 };
-        let named =
-            (is_distant && grid.columns == 1).then(|| with_ends(part, [*one, *other], text, grid.width));
+        let named = (is_distant && grid.columns == 1)
+            .then(|| with_ends(part, [*one, *other], text, grid.width - clearance));
         let text = &named.flatten().unwrap_or_else(|| text.clone());
         let (points, label) = if grid.columns == 1 {
-            beside(*first, *second, own_level, text, &boxes, *other)
+            beside(*first, *second, own_level, text, &boxes, *other, clearance)
         } else {
             below(*first, *second, own_level)
         };
@@ -222,6 +226,7 @@ fn below(left: Rect, right: Rect, level: f64) -> (Vec<Point>, Point) {
 }
 
 /// The same in a column. The label is in the gap above the lower site, which is at `index` of `boxes`.
+/// It leaves `clearance` free at the right.
 fn beside(
     upper: Rect,
     lower: Rect,
@@ -229,11 +234,12 @@ fn beside(
     text: &str,
     boxes: &[Rect],
     index: usize,
+    clearance: f64,
 ) -> (Vec<Point>, Point) {
     let above = boxes.get(index - 1).map_or(lower.y, |it| it.bottom());
     let y = f64::midpoint(above, lower.y);
     if level == 0.0 {
-        let x = upper.right() - 12.0;
+        let x = upper.right() - clearance - 12.0;
         return (vec![(x, upper.bottom()), (x, lower.y)], (x - 8.0 - BOLD.width(text) / 2.0, y));
     }
     let (edge, x) = (upper.x, upper.x - LINE_PITCH * level);
@@ -275,11 +281,16 @@ fn draw_site(sheet: &mut Sheet<'_>, part: &Sites, site: &Site, columns: &Columns
     }
 }
 
+/// The widest text of a site's button.
+fn restart(lang: Lang) -> &'static str {
+    word!(lang, "down · restart", "宕机 · 重启")
+}
+
 /// Whether a site is down, or what its button does.
 fn state<'a>(sheet: &Sheet<'a>, site: &Site) -> (&'a str, Font, Paint) {
     let lang = sheet.view.lang;
     match (site.is_down, site.button.is_some() && sheet.view.has_controls) {
-        (true, true) => (word!(lang, "down · restart", "宕机 · 重启"), BOLD, Paint::Bad),
+        (true, true) => (restart(lang), BOLD, Paint::Bad),
         (true, false) => (sheet.own_word(word!(lang, "down", "宕机")), BOLD, Paint::Bad),
         (false, true) => (word!(lang, "take down", "使其宕机"), TEXT, Paint::Muted),
         (false, false) => ("", TEXT, Paint::Muted),
