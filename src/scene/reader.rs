@@ -4,8 +4,9 @@ use std::ops::Range;
 
 use crate::model::Tone;
 use crate::moment::Moment;
-use crate::names::Names;
+use crate::names::{Names, RunNames};
 use crate::picture::{Card, CommandBox, Label, Part};
+use crate::playback::words::event_intervention;
 use crate::protocol::ClientId;
 use crate::sim::{Address, Cluster, Intervention, InterventionOf, Recording};
 use crate::tour::ForkMark;
@@ -58,10 +59,10 @@ pub(crate) fn next_step_of<P: Portray>(
 pub(crate) fn marks<P: Portray>(
     recording: &Recording<P>,
     steps: Range<u32>,
-    names: &dyn Names,
+    names: &RunNames,
 ) -> Vec<ForkMark> {
     let interventions = recording.interventions().range(steps.start..steps.end.max(steps.start));
-    let mark = |(_, act): (_, &InterventionOf<P>)| match act {
+    let mark = |(step, act): (&u32, &InterventionOf<P>)| match act {
         Intervention::Command { command, .. } => {
             ForkMark { text: narration::command::<P>(command, names), is_command: true }
         }
@@ -70,7 +71,7 @@ pub(crate) fn marks<P: Portray>(
             is_command: true,
         },
         _ if act.event().is_some() => ForkMark {
-            text: telling::event_act::<P>(act, &telling::Pending::Unknown, names),
+            text: event_intervention(recording, act, *step, names).unwrap_or_default(),
             is_command: false,
         },
         _ => ForkMark { text: telling::named_act::<P>(act, names), is_command: false },
@@ -205,8 +206,8 @@ impl<P: Portray> Moment<'_, P> {
             (row.response, row.tone) = (format!("→ {}", self.response_text(answer)), Tone::Member);
         }
         if row.stops_load && row.command.is_empty() {
-            row.command = word!(self.lang, "Sending a command", "发送命令后，").to_owned();
-            row.response = word!(self.lang, "stops the load", "负载将停止").to_owned();
+            row.command = word!(self.lang, "Random commands stop", "发送你的命令后，").to_owned();
+            row.response = word!(self.lang, "when you send yours", "随机命令将停止").to_owned();
             row.tone = Tone::Plain;
         }
         Some(row)

@@ -249,7 +249,7 @@ pub(crate) fn narrated<P: Portray>(
 }
 
 /// Names the message that an intervention acts on, in place of its number, or the group whose last node it acts on.
-fn event_intervention<P: Portray>(
+pub(crate) fn event_intervention<P: Portray>(
     recording: &Recording<P>,
     act: &InterventionOf<P>,
     step: u32,

@@ -247,7 +247,7 @@ test.describe("on a phone", () => {
 
 test("in a scenario with a workload, the reader's command ends that, and its response stays", async ({ page }) => {
   await openPage(page, "./#raft/calm?step=200");
-  await expect(stage(page)).toContainText("stops the load");
+  await expect(stage(page)).toContainText("Random commands stop");
   await send(page, "put x hello");
   await expect(stage(page)).toContainText("waiting…");
   await page.locator(".headline").click();

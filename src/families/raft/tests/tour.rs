@@ -97,6 +97,15 @@ fn the_readers_value_survives_their_crash_of_the_leader() {
 }
 
 #[test]
+fn the_fork_names_a_message_that_the_reader_drops() {
+    let mut player = player_at(1);
+    let event = player.bench().stage(Lang::En).messages[0].id;
+    player.apply(Command::Act(Intervention::Drop { event }), Lang::En).ok().unwrap();
+    let marks = place(&player).fork.unwrap().marks;
+    assert!(marks[0].text.starts_with("The RequestVote from n3 to n"), "{marks:?}");
+}
+
+#[test]
 fn the_readers_read_is_told_with_its_retry_and_the_round_that_confirms_it() {
     let mut player = player_at(FIRST_TURN + 4);
     let crash = Intervention::Crash { node: NodeId(2), unsynced: Default::default(), unsent: 0 };

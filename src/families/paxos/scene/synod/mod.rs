@@ -434,6 +434,14 @@ impl Portray for Synod {
         describe::answer_text(answer, lang)
     }
 
+    /// A caption has a colon before the response, so the response has none.
+    fn named_answer(answer: &Answer, names: &dyn Names) -> String {
+        match answer {
+            Answer::Chosen { value } => say!(names.lang(), "“{value}” is chosen", "“{value}”已选定"),
+            _ => describe::answer_text(answer, names.lang()),
+        }
+    }
+
     fn operation_text(_: &Operation) -> String {
         "ballot".to_owned()
     }
