@@ -35,6 +35,7 @@ fn conditions_come_true_in_built_in_scenarios() {
         ("two-phase-commit/no-vote", "any node aborted", "no node committed"),
         ("two-phase-commit/everyone-in-doubt", "n2 is in doubt and coordinator is down", "n1.up = no"),
         ("three-phase-commit/commit", "any node is pre-committed", "any node is in doubt"),
+        ("swim/slow-node", "cluster.detection_ms != none or step = 50", "cluster.detection_ms = none"),
         ("consistent-hashing/join", "any node joins", "1 node.status = joining"),
         ("consistent-hashing/leave", "any node leaves", "1 node.status = leaving"),
         ("consistent-hashing/hinted-handoff", "any node.hints >= 1", "no node.hints > 5"),

@@ -609,10 +609,9 @@ impl<'t> Parser<'t> {
                 "no" | "false" => Some(FactValue::Flag(false)),
                 _ => None,
             },
-            FactKind::Number => number(),
             FactKind::Nodes if operator == Operator::Has => self.next_node(text)?.map(FactValue::Node),
             _ if word == "none" => Some(FactValue::None),
-            FactKind::Nodes | FactKind::Names => number(),
+            FactKind::Number | FactKind::Nodes | FactKind::Names => number(),
             FactKind::Node => self.next_node(text)?.map(FactValue::Node),
             FactKind::Ballot => match text.split_once('.') {
                 Some((round, node)) => match round.parse() {
