@@ -43,7 +43,7 @@ pub enum JsonError {
     #[error("this is not a scenario file: {0}")]
     NotText(#[from] NotText),
     /// It is some other text.
-    #[error("this is not a scenario file")]
+    #[error("this is not a scenario file; if it is a script, start it with a `protocol` or `scenario` line")]
     NotAScenario,
     /// It is not JSON, or not of this form.
     #[error("{}", FormError::from_released(.0))]

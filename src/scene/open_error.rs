@@ -167,9 +167,11 @@ impl OpenCause {
             OpenCause::Json(JsonError::TooLong(_)) => {
                 plain(word!(lang, "The file is too large.", "文件过大。"))
             }
-            OpenCause::Json(JsonError::NotAScenario) => {
-                plain(word!(lang, "This is not a scenario file.", "这不是场景文件。"))
-            }
+            OpenCause::Json(JsonError::NotAScenario) => plain(word!(
+                lang,
+                "This is not a scenario file. If it is a script, start it with a `protocol` or `scenario` line.",
+                "这不是场景文件。如果它是脚本，请以 `protocol` 或 `scenario` 行开头。"
+            )),
             OpenCause::Json(JsonError::NotText(NotText { at, byte })) => crate::say!(
                 lang,
                 "This is not a scenario file: byte 0x{byte:02X} at position {at} is not UTF-8. Save the file as UTF-8.",
