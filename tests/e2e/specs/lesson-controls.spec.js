@@ -75,6 +75,17 @@ for (const [lesson, number, place, interventions] of LATE_GOALS) {
   });
 }
 
+test("playback pauses when a challenge is solved", async ({ page }) => {
+  const figure = await start(page, "hashing/1-modulo-and-the-ring", 2);
+  const [, , place, interventions] = LATE_GOALS[0];
+  await figure.evaluate((one, to) => one.seek(to), place);
+  for (const intervention of interventions) await figure.evaluate((one, it) => one.intervene(it), intervention);
+  await page.emulateMedia({ reducedMotion: "no-preference" });
+  await button(figure, "Play").click();
+  await expect(page.locator("#challenge-2 .verdict")).toContainText("Solved", { timeout: 60_000 });
+  await expect(button(figure, "Play")).toBeVisible();
+});
+
 test.describe("by touch", () => {
   test.use({ hasTouch: true, viewport: { width: 375, height: 667 } });
 

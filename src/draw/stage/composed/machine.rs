@@ -202,3 +202,22 @@ fn collect_texts(item: &Item, texts: &mut Vec<Area>) {
     item.children().iter().for_each(|child| collect_texts(child, texts));
     texts.extend(Area::placed(item).filter(|_| matches!(item.shape, Shape::Text { .. })));
 }
+
+#[cfg(test)]
+mod tests {
+    use super::super::rect::Rect;
+    use super::super::replicas::crown;
+    use super::*;
+
+    #[test]
+    fn a_side_tag_moves_below_a_crowned_disc() {
+        let disc = Rect::around((100.0, 100.0), 40.0, 40.0).area(20.0);
+        let is_below = |contents: &[Item]| {
+            let mut texts = Vec::new();
+            collect_texts(&side_tag("side A", 0, disc, contents, &[]), &mut texts);
+            texts[0].centre.1 > disc.centre.1
+        };
+        assert!(!is_below(&[]));
+        assert!(is_below(&[crown((100.0, 79.0))]));
+    }
+}

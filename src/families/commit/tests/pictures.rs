@@ -1,9 +1,9 @@
 //! The picture at a scenario's point states what the scenario is about.
 
-use lamplight_commit::{PaxosCommit, ThreePhaseCommit, TwoPhaseServer};
+use lamplight_commit::{PROTOCOLS, PaxosCommit, ThreePhaseCommit, TwoPhaseServer};
 use lamplight_scene::{Lang, Portray};
 use lamplight_testkit::field::passes;
-use lamplight_testkit::open;
+use lamplight_testkit::{open, picture_when};
 
 fn picture_at_point<P: Portray>(id: &str) -> String {
     let (_, point) = P::POINTS.iter().find(|(name, _)| *name == id).unwrap();
@@ -119,4 +119,13 @@ fn an_unforced_abort_contradicts_a_commit() {
     );
     let picture = format!("{:?}", bench.frame(Lang::En).annotations.picture);
     assert!(picture.contains("both committed and aborted"), "{picture}");
+}
+
+#[test]
+fn the_pre_commit_phase_is_done_once_the_coordinator_has_decided() {
+    let is_done = |condition| {
+        picture_when(PROTOCOLS, "scenario three-phase-commit/commit", condition).contains(r#"text: "done""#)
+    };
+    assert!(!is_done("any node is pre-committed"));
+    assert!(is_done("sends decision"));
 }

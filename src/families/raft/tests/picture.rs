@@ -1,6 +1,7 @@
 //! The picture at a scenario's point states what the scenario is about.
 
 use lamplight_raft::{PROTOCOLS, Server};
+use lamplight_scene::draw::{StageLayout, View};
 use lamplight_scene::parts::Parts;
 use lamplight_scene::scenario::Presets;
 use lamplight_scene::{Lang, registry};
@@ -143,4 +144,18 @@ fn a_deposed_leader_counts_the_acknowledgments_of_its_read() {
 fn a_client_shows_the_value_that_it_read() {
     let picture = picture_when(PROTOCOLS, "scenario raft/stale-read", "c2.answered = 1");
     assert!(picture.contains("“old”"), "{picture}");
+}
+
+#[test]
+fn the_tally_of_three_voters_labels_its_majority() {
+    let mut bench = registry::open_among(PROTOCOLS, "raft/first-election", None).ok().unwrap();
+    let step = bench.until(&bench.condition("any node is candidate").unwrap(), 1, 6_000).unwrap();
+    bench.seek(step);
+    for width in [360.0, 1_340.0] {
+        let mut view = View::new(width, 430.0, Lang::En);
+        view.composed = true;
+        let drawn = format!("{:?}", StageLayout::default().redraw(&bench.frame(Lang::En), None, &view));
+        let has_text = |text: &str| drawn.contains(&format!("text: {text:?}"));
+        assert!(has_text("majority") || has_text("← majority"), "{width}: {drawn}");
+    }
 }
