@@ -123,7 +123,7 @@ async function start() {
 
 try {
   await new Promise((resolve) => setTimeout(resolve, 500));
-  console.log("\nThe page in Chromium, without a GPU");
+  console.log(`\nThe page in Chromium, without a GPU (${view})`);
 
   if (!quick) {
     const starts = [];
@@ -190,7 +190,7 @@ try {
   if (!flags.seeks) {
     // The dense ring while its newcomer joins, as slowly as the page plays at first.
     const page = await open("consistent-hashing/dense-ring");
-    await page.locator(".circle-canvas").first().waitFor();
+    await page.locator(".stage .party").first().waitFor();
     for (let step = 0; step < 3; step += 1) await page.keyboard.press("Shift+ArrowRight");
     await page.keyboard.press("Space");
     await page.waitForTimeout(500);
