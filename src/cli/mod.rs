@@ -94,13 +94,13 @@ enum Command {
         #[command(flatten)]
         report: check::ReportArgs,
     },
-    /// Add up the reports of `check --shard I/N --json`, and report missing or overlapping shards
+    /// Combine the reports of `check --shard I/N --json`, and report missing or overlapping shards
     Merge(check::merge::MergeArgs),
-    /// Find a short run in which a broken rule does harm, or a condition holds
+    /// Find a short run in which a broken rule causes a violation, or in which a condition holds
     Search(search::SearchArgs),
     /// Reduce a run that shows a violation to a few interventions
     Shrink(shrink::ShrinkArgs),
-    /// Tell how a run came to its failure, or to one of its steps
+    /// Explain what caused a run's failure, or one of its steps
     Explain(explain::ExplainArgs),
     /// Run a chaos experiment: test a steady-state hypothesis against faults over many seeds
     Experiment(experiment::ExperimentArgs),

@@ -161,7 +161,7 @@ pub(in crate::cli) struct Flags {
     /// Run only this seed
     #[arg(long, value_name = "N", conflicts_with_all = ["seeds", "test_count"], value_parser = Seeds::single)]
     seed: Option<Seeds>,
-    /// Narrate an unchanged program's steps with its standard error, which then becomes part of the tape; `test` also prints it
+    /// Save the program's standard error in the tape, and show it with each step; `test` also prints it
     #[arg(long, conflicts_with = "lock_step")]
     log_stderr: bool,
     /// Print each message when it is sent

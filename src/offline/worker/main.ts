@@ -1,5 +1,5 @@
 // The service worker, bundled as `offline.js`. That URL must not change: installed workers look for their update there.
-// Installation downloads nothing. docs/guides/WORKBENCH.md describes what is stored and for how long.
+// Installation downloads nothing. docs/reference/OFFLINE.md describes what is stored and for how long.
 
 import { prune, recordCurrent } from "./builds.ts";
 import { handleMessage } from "./calls.ts";

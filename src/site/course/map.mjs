@@ -1,5 +1,5 @@
 // @ts-check
-// The course map: units, the core path, the places of the labs, and the electives. docs/guides/LESSONS.md describes its file.
+// The course map: units, the core path, the places of the labs, and the electives. docs/reference/LESSON_SYNTAX.md describes its file.
 
 import { readFileSync } from "node:fs";
 import { suffix } from "../html.mjs";

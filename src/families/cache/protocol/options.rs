@@ -106,7 +106,8 @@ pub struct Options {
     /// The interval between the flushes of write-behind, in µs.
     #[cfg_attr(feature = "schema", schemars(range(min = DURATION_US_MIN, max = DURATION_US_MAX)))]
     pub flush_us: u64,
-    /// How long cache-aside routes around a cache node after two timeouts in a row, in µs. With 0, it never does.
+    /// How long cache-aside routes around a cache node after two consecutive timeouts or refused connections, in µs. With 0, it
+    /// never does.
     #[cfg_attr(feature = "schema", schemars(range(min = 0, max = DURATION_US_MAX)))]
     pub eject_us: u64,
     /// The timeout of a database query, and the lifetime of a lease, in µs.
@@ -115,7 +116,7 @@ pub struct Options {
     /// The timeout of a cache request, in µs.
     #[cfg_attr(feature = "schema", schemars(range(min = DURATION_US_MIN, max = DURATION_US_MAX)))]
     pub cache_timeout_us: u64,
-    /// The database starts with the rows k1 to this number.
+    /// The number of rows that the database starts with: k1, k2 and so on.
     #[cfg_attr(feature = "schema", schemars(range(min = 1, max = KEYS_MAX)))]
     pub keys: u16,
     /// Whether the keys of arrivals follow Zipf's law instead of being uniform: key k is drawn in proportion to 1 / k.

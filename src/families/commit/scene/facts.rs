@@ -288,7 +288,7 @@ impl<P: Drawn> FactsOf<P> {
 pub(super) fn balance_meaning(lang: Lang) -> &'static str {
     word!(
         lang,
-        "the committed balance of a participant's account; of several, one that is locked, or else the last one written",
+        "the committed balance of a participant's account; with several accounts, a locked account, or else the account written last",
         "参与者账户的已提交余额；有多个账户时，取被锁定的账户，否则取最近写入的账户"
     )
 }

@@ -141,7 +141,7 @@ pub(super) fn rule_text(name: &str, lang: Lang) -> Option<&'static str> {
         "lost_disk_not_told" => chinese("丢失磁盘的节点继续运行，就像仍保有所有键一样。"),
         "ranges_taken_too_early" => chinese("还没有足够多的成员发来键或得知其加入，加入的节点就接管其区间。"),
         "range_of_an_older_ring" => {
-            chinese("成员向哈希环已过期的节点发送区间，导致该节点漏掉已迁往别处的键。")
+            chinese("请求方的哈希环已过期，成员却仍向它传输键，导致请求方缺少本应持有的部分键。")
         }
         "joining_owner_missed" => chinese("写入不等待正在加入的副本，因而新副本可能缺少已确认的写入。"),
         "former_owner_counts" => {

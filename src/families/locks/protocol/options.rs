@@ -57,8 +57,8 @@ pub struct Options {
     /// The time to live of a lock, lease or session, in µs.
     #[cfg_attr(feature = "schema", schemars(range(min = TTL_US_MIN, max = DURATION_US_MAX)))]
     pub ttl_us: u64,
-    /// How long a worker computes between its read and its write, in µs. With Redis or Redlock, it is less than 90% of `ttl_us`,
-    /// which must also cover two round trips.
+    /// How long a worker computes between its read and its write, in µs. With Redis or Redlock, this time plus two round trips
+    /// must be less than 90% of `ttl_us`.
     #[cfg_attr(feature = "schema", schemars(range(min = DURATION_US_MIN, max = DURATION_US_MAX)))]
     pub work_us: u64,
     /// How long a worker waits for a response, and on average before it tries to lock again, in µs.

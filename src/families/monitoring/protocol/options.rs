@@ -77,8 +77,8 @@ pub struct Options {
     /// How many requests can wait at a server. It rejects further ones with status 503.
     #[cfg_attr(feature = "schema", schemars(range(max = QUEUE_MAX)))]
     pub queue: u32,
-    /// The interval between scrapes and between rule evaluations, in µs. A scrape times out after half of it. It is a whole
-    /// number of milliseconds.
+    /// The interval between scrapes and between rule evaluations, in µs. The interval must be a whole number of milliseconds. A
+    /// scrape times out after half an interval.
     #[cfg_attr(feature = "schema", schemars(range(min = INTERVAL_US_MIN, max = DURATION_US_MAX)))]
     pub scrape_interval_us: u64,
     /// The PromQL expression of the traffic chart, in requests per second. The chart shows its largest element.

@@ -273,7 +273,7 @@ pub(super) const CLUSTER_FACTS: &[ClusterFactOf<Monitoring>] = &[
         |lang| {
             word!(
                 lang,
-                "the indexed documents that are further copies of a line, including those past retention",
+                "the indexed documents that are duplicates of a log line, including those past retention",
                 "已写入索引的重复日志行数，包括超出保留期的"
             )
         },

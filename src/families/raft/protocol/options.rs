@@ -23,13 +23,12 @@ const DRIFT_PPM_MAX: u32 = 900_000;
 #[cfg_attr(feature = "schema", schemars(rename = "RaftOptions", default, deny_unknown_fields))]
 #[non_exhaustive]
 pub struct Options {
-    /// Minimum election timeout, in µs (Raft §5.2 suggests 150 ms). With `check_quorum`, a follower also
-    /// ignores vote requests for this long after hearing from its leader. It is at least twice the heartbeat interval.
+    /// Minimum election timeout, in µs (Raft §5.2 suggests 150 ms). With `check_quorum`, a follower also ignores vote requests
+    /// for this long after hearing from its leader. The value must be at least twice the heartbeat interval.
     #[cfg_attr(feature = "schema", schemars(range(min = 200, max = DURATION_US_MAX)))]
     pub election_timeout_us_min: u64,
-    /// Maximum election timeout, in µs (Raft §5.2 suggests 300 ms). Each timeout is drawn at random from the
-    /// range, which makes split votes rare. It is also the CheckQuorum interval, and exceeds the minimum unless there is only one
-    /// node.
+    /// Maximum election timeout, in µs (Raft §5.2 suggests 300 ms). Each timeout is drawn at random from the range, which makes
+    /// split votes rare. The maximum is also the CheckQuorum interval. It must exceed the minimum unless there is only one node.
     #[cfg_attr(feature = "schema", schemars(range(min = 200, max = DURATION_US_MAX)))]
     pub election_timeout_us_max: u64,
     /// Interval between the leader's heartbeats, in µs (Raft §5.2).
@@ -41,7 +40,7 @@ pub struct Options {
     /// Enables CheckQuorum: a leader steps down if it has not heard from a majority for an election timeout,
     /// and followers with a live leader ignore vote requests (thesis §6.2 and §4.2.3).
     pub check_quorum: bool,
-    /// How linearizable reads are served.
+    /// Whether linearizable reads use ReadIndex or a leader lease.
     pub reads: ReadPolicy,
     /// Maximum number of entries in one AppendEntries request.
     #[cfg_attr(feature = "schema", schemars(range(min = 1, max = 1_024)))]
@@ -66,8 +65,8 @@ pub struct Options {
     /// Maximum size of the chunk in one InstallSnapshot request, in bytes (Raft §7, Figure 13).
     #[cfg_attr(feature = "schema", schemars(range(min = 16, max = 1_048_576)))]
     pub snapshot_chunk_bytes_max: u32,
-    /// Each node's initial log, as a list of entry terms. Use it to reproduce a figure from the paper. Nodes
-    /// without a list start with an empty log. Each has at most 1,000 entries, and they must satisfy Log Matching.
+    /// Each node's initial log, as a list of entry terms. Use it to reproduce a figure from the paper. Nodes without a list start
+    /// with an empty log. Each log has at most 1,000 entries, and the logs must satisfy Log Matching.
     #[cfg_attr(feature = "schema", schemars(inner(length(max = INITIAL_ENTRIES_MAX))))]
     pub initial_logs: Vec<Vec<Term>>,
     /// Rules to break on purpose, to show why each is needed.
@@ -77,8 +76,8 @@ pub struct Options {
     #[cfg_attr(feature = "schema", schemars(skip))]
     pub(crate) added_rules: RuleSet,
     // The fields below are written only when they are set, so that files and links without them keep their checksums.
-    /// The voters of the initial configuration; all nodes if absent. Other nodes wait until a leader adds them. It must
-    /// stay the same for the life of the cluster.
+    /// The voters of the initial configuration. Defaults to all nodes. Other nodes wait until a leader adds them. This option
+    /// must stay the same for the life of the cluster.
     #[cfg_attr(feature = "schema", schemars(skip_serializing_if = "Option::is_none"))]
     pub voters: Option<NodeSet>,
     /// Lets followers and learners serve reads after they get a read index from the leader (thesis §6.4).
@@ -89,8 +88,8 @@ pub struct Options {
     #[cfg_attr(feature = "schema", schemars(skip_serializing_if = "is_default_drift"))]
     #[cfg_attr(feature = "schema", schemars(range(max = DRIFT_PPM_MAX), extend("default" = DEFAULT_DRIFT_PPM)))]
     pub clock_drift_ppm_max: u32,
-    /// Adds or removes one voter with a single configuration entry (dissertation §4.1). A change of several voters still uses
-    /// joint consensus.
+    /// Adds or removes one voter with a single configuration entry (thesis §4.1). A change of several voters still uses joint
+    /// consensus.
     #[cfg_attr(feature = "schema", schemars(skip_serializing_if = "std::ops::Not::not"))]
     pub single_server_changes: bool,
 }

@@ -61,8 +61,8 @@ pub struct Options {
     /// A margin that φ adds to the mean inter-arrival time, in µs.
     #[cfg_attr(feature = "schema", schemars(range(min = 0, max = DURATION_US_MAX)))]
     pub phi_pause_us: u64,
-    /// How long a node waits for an Ack before it probes indirectly, in µs. It is less than `period_us`. Above half of that, the
-    /// Nacks of Lifeguard's helpers come too late to count.
+    /// How long a node waits for an Ack before it probes indirectly, in µs. It is less than `period_us`. If it exceeds half a period,
+    /// the Nacks of Lifeguard's helpers come too late to count.
     #[cfg_attr(feature = "schema", schemars(range(min = ACK_TIMEOUT_US_MIN, max = DURATION_US_MAX)))]
     pub ack_timeout_us: u64,
     /// How many members a node asks to probe for it: SWIM's k.
@@ -72,8 +72,8 @@ pub struct Options {
     /// With 0, a failed probe marks its target dead.
     #[cfg_attr(feature = "schema", schemars(range(min = 0, max = COUNT_MAX)))]
     pub suspicion_periods: u16,
-    /// How many independent confirmations reduce Lifeguard's suspicion timeout to its minimum. With fewer members than this plus
-    /// two, the timeout is the minimum.
+    /// How many independent confirmations reduce Lifeguard's suspicion timeout to its minimum. With fewer than
+    /// `confirmations` + 2 members, the timeout is the minimum.
     #[cfg_attr(feature = "schema", schemars(range(min = 0, max = COUNT_MAX)))]
     pub confirmations: u16,
     /// How many members get a node's pending updates once per period, besides piggybacking.

@@ -23,7 +23,7 @@ const INITIAL_LOG_MAX: u32 = 26;
 #[cfg_attr(feature = "schema", schemars(default, deny_unknown_fields))]
 #[non_exhaustive]
 pub struct Options {
-    /// How many nodes, from the first, are servers. The others are applications that hold sessions. It is less than `nodes`.
+    /// The number of servers, which are the first nodes. The others are applications that hold sessions. It is less than `nodes`.
     #[cfg_attr(feature = "schema", schemars(range(min = 1, max = SERVERS_MAX)))]
     pub servers: u16,
     /// The interval between the leader's pings, in µs (tickTime).
@@ -47,7 +47,7 @@ pub struct Options {
     #[cfg_attr(feature = "schema", schemars(range(min = 1, max = TXNS_MAX)))]
     pub snapshot_every: u32,
     /// How many transactions of epoch 1 each server has logged at the start, at most 26. They create `/a`, `/b` and
-    /// so on. If the list is empty, the ensemble is new. Those on a quorum count as committed.
+    /// so on. If the list is empty, the ensemble is new. A transaction that a quorum has logged counts as committed.
     #[cfg_attr(feature = "schema", schemars(length(max = SERVERS_MAX), inner(range(max = INITIAL_LOG_MAX))))]
     pub initial_logs: Vec<u32>,
     /// Whether the leader sends SNAP where TRUNC would cross an epoch boundary, as ZooKeeper does.

@@ -52,7 +52,8 @@ pub struct PaxosCommitOptions {
     /// How long a leader waits for execution, and then for the votes, before it starts a new ballot, in µs.
     #[cfg_attr(feature = "schema", schemars(range(min = 1, max = TIMEOUT_US_MAX)))]
     pub vote_timeout_us: u64,
-    /// How long an in-doubt participant waits before it asks the next acceptor to take over, in µs. It doubles up to three times.
+    /// How long an in-doubt participant waits before it asks the next acceptor to take over, in µs. The timeout doubles after
+    /// each request, up to eight times this value.
     #[cfg_attr(feature = "schema", schemars(range(min = 1, max = TIMEOUT_US_MAX)))]
     pub decision_timeout_us: u64,
     /// How long a participant waits for locks and for Prepare before it votes Aborted, in µs.

@@ -166,7 +166,7 @@ pub(super) const CLUSTER_FACTS: &[ClusterFactOf<PaxosCommit>] = &[
             says: Caption::new(|lang| {
                 word!(
                     lang,
-                    "the commit protocol's messages for the transaction on the stage",
+                    "the commit protocol's messages for the transaction that the picture shows",
                     "图中事务的提交协议消息数"
                 )
             }),
@@ -178,7 +178,11 @@ pub(super) const CLUSTER_FACTS: &[ClusterFactOf<PaxosCommit>] = &[
             key: "forced_writes",
             kind: FactKind::Number,
             says: Caption::new(|lang| {
-                word!(lang, "the forced writes for the transaction on the stage", "图中事务的强制写次数")
+                word!(
+                    lang,
+                    "the forced writes for the transaction that the picture shows",
+                    "图中事务的强制写次数"
+                )
             }),
         },
         read: |monitor, _| FactValue::number(monitor.focus().map_or(0, |watch| watch.cost.forced_writes)),
@@ -190,7 +194,7 @@ pub(super) const CLUSTER_FACTS: &[ClusterFactOf<PaxosCommit>] = &[
             says: Caption::new(|lang| {
                 word!(
                     lang,
-                    "the participants whose instance has chosen a vote in the transaction on the stage",
+                    "the participants whose instance has chosen a vote in the transaction that the picture shows",
                     "图中事务中，实例已选定投票的参与者"
                 )
             }),

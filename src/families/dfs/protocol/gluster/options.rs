@@ -28,9 +28,9 @@ pub struct Options {
     pub replica: u16,
     /// Whether the third brick of each set stores only changelogs. It needs `replica` 3 and `quorum`.
     pub arbiter: bool,
-    /// Whether an operation needs two of three bricks, or the first of two (`cluster.quorum-type auto`).
+    /// Whether an operation needs a quorum: two of three bricks, or the first brick of a pair (`cluster.quorum-type auto`).
     pub quorum: bool,
-    /// How long a node waits before it repeats a request, in µs. After twice as long it continues without the brick.
+    /// How long a node waits before it repeats a request, in µs. After a second timeout, the node continues without that brick.
     #[cfg_attr(feature = "schema", schemars(range(min = DURATION_US_MIN, max = DURATION_US_MAX)))]
     pub timeout_us: u64,
     /// The time between the self-heal daemon's crawls, in µs.

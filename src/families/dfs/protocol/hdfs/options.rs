@@ -38,7 +38,7 @@ pub struct Options {
     /// The size of a block, in bytes.
     #[cfg_attr(feature = "schema", schemars(range(min = 1, max = BLOCK_SIZE_MAX)))]
     pub block_size: u8,
-    /// The time between a DataNode's heartbeats, in µs. After four intervals without one, it is considered dead.
+    /// The time between a DataNode's heartbeats, in µs. A DataNode that is silent for four intervals is considered dead.
     #[cfg_attr(feature = "schema", schemars(range(min = DURATION_US_MIN, max = DURATION_US_MAX)))]
     pub heartbeat_us: u64,
     /// How long a node waits for a response, in µs. A command fails after 20 times as long.

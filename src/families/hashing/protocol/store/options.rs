@@ -37,7 +37,7 @@ pub struct Options {
     /// The write quorum W: how many nodes must store a write durably before it is acknowledged (Dynamo §4.5).
     #[cfg_attr(feature = "schema", schemars(range(min = 1, max = REPLICAS_MAX)))]
     pub write_quorum: u16,
-    /// The algorithm that assigns keys to nodes.
+    /// The algorithm that assigns keys to nodes. The store rejects `jump`, `anchor` and `bounded-loads`.
     #[cfg_attr(feature = "schema", schemars(extend("not" = { "enum": ["jump", "anchor", "bounded-loads"] })))]
     pub algorithm: Algorithm,
     /// Virtual nodes per unit of weight (Dynamo §4.2), for `ring` and `multi-probe`. 0 selects the algorithm's
@@ -158,7 +158,7 @@ rules! {
     lost_disk_not_told => LostDiskNotTold,
     /// A joining node takes over its ranges before enough members have sent their keys or learned of the join.
     ranges_taken_too_early => RangesTakenTooEarly,
-    /// A member sends a range to a node that has an outdated ring, so that node misses the keys that have moved elsewhere.
+    /// A member serves a key transfer although the requester's ring is outdated. The requester then lacks some keys that it owns.
     range_of_an_older_ring => RangeOfAnOlderRing,
     /// A write does not wait for joining replicas, so a new replica can lack an acknowledged write.
     joining_owner_missed => JoiningOwnerMissed,

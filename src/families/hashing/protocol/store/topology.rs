@@ -25,8 +25,8 @@ pub struct Topology {
     /// The name of each node, in order. The placement algorithm hashes it instead of the address, such as `n1`.
     #[serde(skip_serializing_if = "Vec::is_empty")]
     pub server_names: Vec<Arc<str>>,
-    /// The nodes' positions on the ring, as with Cassandra's `initial_token`. The first token is n1's, the second n2's, and
-    /// so on. After the last node, they start again at n1. They replace `virtual_nodes`.
+    /// The nodes' positions on the ring, as with Cassandra's `initial_token`. The first token is n1's, the second n2's, and so
+    /// on. Further tokens are assigned in the same order, starting again at n1. This option overrides `virtual_nodes`.
     #[serde(skip_serializing_if = "Vec::is_empty")]
     #[cfg_attr(feature = "schema", schemars(length(max = TOKENS_MAX)))]
     pub tokens: Vec<u64>,
