@@ -184,7 +184,7 @@ impl Basis {
         let next = next.brief();
         match self {
             Basis::Initial => String::new(),
-            Basis::List => say!(lang, " A read has them in this order.", "有一次读取显示了这个顺序。"),
+            Basis::List => say!(lang, " A read returned them in this order.", "有一次读取显示了这个顺序。"),
             Basis::Absent => {
                 say!(lang, " A read has {value} without {next}.", "有一次读取包含 {value}，但还没有 {next}。")
             }

@@ -94,7 +94,8 @@ pub struct Options {
     /// The number of application servers.
     #[cfg_attr(feature = "schema", schemars(range(min = 1, max = APPS_MAX)))]
     pub apps: u16,
-    /// The number of entries in a cache node. It buffers at most as many dirty rows. Eviction is LRU.
+    /// The number of entries in a cache node. With write-behind, this is also the maximum number of dirty rows that the node
+    /// buffers. Eviction is LRU.
     #[cfg_attr(feature = "schema", schemars(range(min = 1, max = CAPACITY_MAX)))]
     pub capacity: u16,
     /// The time to live of an entry, in µs. With 0, entries do not expire.

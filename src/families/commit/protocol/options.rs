@@ -106,8 +106,8 @@ rules! {
     tell_unheard_request_aborted => TellUnheardRequestAborted,
     /// A participant re-executes a request that it already committed in one phase.
     ignore_earlier_commit => IgnoreEarlierCommit,
-    /// The coordinator reports an abort when a participant rejects a request as stale, although neither still knows
-    /// its real outcome.
+    /// The coordinator reports an abort when a participant rejects a request as stale, although both have forgotten the request's
+    /// real outcome.
     call_old_request_aborted => CallOldRequestAborted,
     /// A participant keeps executing a transaction from an earlier incarnation of the coordinator after learning of
     /// a later one.
@@ -130,8 +130,8 @@ rules! {
     /// A participant that has not voted tells an in-doubt peer that the transaction aborted, but does not abort, so
     /// it can still vote yes.
     vote_after_telling_abort => VoteAfterTellingAbort,
-    /// Operations that were lost in a crash and re-executed from a delayed duplicate are treated as the original
-    /// execution.
+    /// A participant loses a transaction's operations in a crash, and executes them again when a duplicate of the request arrives
+    /// late. The transaction may then commit as if nothing had been lost.
     commit_work_done_anew => CommitWorkDoneAnew,
     /// The coordinator counts responses from an earlier incarnation of a participant that has since lost its
     /// changes.
