@@ -30,7 +30,6 @@ pub use self::cue::{Cue, Parties};
 pub use self::log::Log;
 pub use self::plan::Pace;
 use self::plan::{Plan, Topic};
-use self::repetition::Outlook;
 use self::schedule::{Schedule, Start};
 pub use self::tour::Tour;
 use self::traffic::{Caption, Progress};
@@ -344,7 +343,7 @@ impl Playback {
     fn begin(&mut self, bench: &mut dyn Workbench, start: Start) -> Advance {
         let Some(plan) = &self.plan else { return Advance::Over };
         let Some(beat) = plan.beat_at(bench, start.event, self.pace) else { return Advance::Over };
-        let repeats = plan.outlook_at(bench, start.event) == Outlook::Repeats;
+        let repeats = plan.repeats_at(bench, start.event);
         let start = Start { screen_us: self.screen_us, lang: self.manner.lang, repeats, ..start };
         let mut schedule = Schedule::new(plan, beat, &start);
         if self.manner.is_still {

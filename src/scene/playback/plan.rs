@@ -47,6 +47,8 @@ pub(super) struct Plan {
     pub beats: Vec<Beat>,
     /// The event from which nothing new happens.
     quiet: usize,
+    /// See [`repetition::end_of_transfers`].
+    transferred: usize,
     /// The beats from there on for a reader who steps: one for each wave, so that no step leads far ahead.
     rounds: Vec<Beat>,
     outlook: OnceCell<Outlook>,
@@ -70,6 +72,7 @@ impl Plan {
         let mut plan = Plan {
             waves: Waves::of(&log, goal, opening),
             quiet: log.events.len(),
+            transferred: repetition::end_of_transfers(&log),
             log,
             beats: Vec::new(),
             rounds: Vec::new(),
@@ -93,9 +96,13 @@ impl Plan {
     /// The beat that an event belongs to.
     pub(super) fn beat_at(&self, bench: &dyn Workbench, event: usize, pace: Pace) -> Option<Beat> {
         let find = |beats: &[Beat]| beats.iter().find(|beat| beat.end > event).copied();
-        let first_round = self.rounds.iter().find(|beat| beat.topic != Topic::FastForward);
+        let first_round =
+            self.rounds.iter().find(|beat| beat.topic != Topic::FastForward && beat.end > self.transferred);
         match (self.outlook_at(bench, event), pace) {
             (Outlook::Changes, _) | (Outlook::Serves, Pace::Play) => find(&self.beats),
+            (Outlook::Repeats, Pace::Play) if event < self.transferred => {
+                Some(fast_forward(event, self.transferred))
+            }
             (Outlook::Repeats, Pace::Play) if first_round.is_none_or(|round| round.end <= event) => {
                 find(&[fast_forward(event, self.log.events.len())])
             }
@@ -113,8 +120,13 @@ impl Plan {
         Some(beats.get(..told)?.last().map_or(0, |before| before.end))
     }
 
+    /// Whether the run only repeats itself from an event on.
+    pub(super) fn repeats_at(&self, bench: &dyn Workbench, event: usize) -> bool {
+        event >= self.transferred && self.outlook_at(bench, event) == Outlook::Repeats
+    }
+
     /// What the run does from an event on. Looking ahead is slow, so it waits until the plan has no more news.
-    pub(super) fn outlook_at(&self, bench: &dyn Workbench, event: usize) -> Outlook {
+    fn outlook_at(&self, bench: &dyn Workbench, event: usize) -> Outlook {
         if event < self.quiet || self.rounds.is_empty() {
             return Outlook::Changes;
         }

@@ -1,6 +1,6 @@
 //! Finds where a run stops doing anything new, such as a blocked commit or an election without a majority.
 
-use super::log::{Event, Log};
+use super::log::{Event, EventKind, Log};
 use super::plan::{Beat, Topic};
 use crate::Workbench;
 use crate::sim::recording::StepInfo;
@@ -45,6 +45,18 @@ pub(super) fn end_of_news(log: &Log, beats: &[Beat]) -> usize {
     let news: Vec<bool> = log.events.iter().map(&mut is_news).collect();
     let has_news = |beat: &&Beat| news.get(beat.first..beat.end).is_some_and(|news| news.contains(&true));
     beats.iter().filter(|beat| beat.topic != Topic::FastForward).rfind(has_news).map_or(0, |beat| beat.end)
+}
+
+/// The event after the last arrival of any kind of message that stops in the first half of the log. Until then, a transfer
+/// in chunks brings no news, but it does make progress.
+pub(super) fn end_of_transfers(log: &Log) -> usize {
+    let middle_us = log.from_us.midpoint(log.virtual_us_after(log.events.len()));
+    let mut seen = SortedSet::new();
+    let is_last = |event: &Event| {
+        let flight = log.flight_of(event).filter(|it| !it.is_routine && event.kind == EventKind::Arrival);
+        flight.is_some_and(|flight| seen.insert(flight.kind)) && event.virtual_us < middle_us
+    };
+    log.events.iter().rposition(is_last).map_or(0, |last| last + 1)
 }
 
 /// Unless clients are served, this runs a copy of the run beyond the log. `quiet` is the log's [`end_of_news`].

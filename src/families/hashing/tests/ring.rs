@@ -279,3 +279,17 @@ fn the_old_replicas_keep_their_copies_until_a_join_is_complete() {
     assert!(late[4] > early[4], "{early:?} {late:?}");
     assert_eq!(early[..4], late[..4]);
 }
+
+#[test]
+fn playback_does_not_call_a_transfer_in_chunks_a_repetition() {
+    let script = "scenario consistent-hashing/ring\nclients 0\nset options.virtual_nodes = 1\n\
+        set options.initial_members = 3\nwait until n5 joins\ncrash n1\ncrash n3";
+    let mut player = Player::new(registry::run_script(PROTOCOLS, script, None, Lang::En).run.unwrap());
+    player.set_beats(Some(Lang::En));
+    player.apply(Command::PlayPause, Lang::En).ok().unwrap();
+    lamplight_testkit::tours::play_out(&mut player);
+    assert!(!player.is_moving(), "the join is blocked, so playback must pause");
+    let has_all_keys = player.bench().condition("n5.keys = 36").unwrap();
+    let cursor = player.bench().cursor();
+    assert!(player.bench_mut().holds_at(&has_all_keys, cursor));
+}
