@@ -41,7 +41,7 @@ test("a click on a widget opens a menu there, and the fault plays at once", asyn
   const figure = page.locator("lamplight-cluster").first();
   const toggle = page.getByRole("tabpanel").locator(".toggle");
   await figure.getByRole("button", { name: /^n2,/ }).click();
-  await expect(figure.getByRole("menuitem")).toHaveText(["Crash n2", "Pause n2", "Isolate n2"]);
+  await expect(figure.getByRole("menuitem")).toHaveText(["Crash n2", "Pause n2", "Isolate n2", "Transfer leadership here", "Remove from the cluster"]);
   await expect(toggle).toHaveAccessibleName("Play");
   await expectNoAxeViolations(page, "lamplight-cluster");
   await chooseItem(page, "Crash n2");
