@@ -265,7 +265,7 @@ pub const OF_EVERY_CLUSTER: &[FactName] = &[
         says: Caption::new(|lang| {
             word!(
                 lang,
-                "the most recent of the nodes that consider themselves leader",
+                "the node that considers itself leader; if several do, the one with the highest term, ballot or epoch",
                 "自认为是领导者的节点中最新的一个"
             )
         }),

@@ -146,10 +146,11 @@ options! {
     eject_after: u32 = 0, 0..=100;
     /// The length of a first ejection, in µs. Repeated ejections last up to ten times as long.
     ejection_us: u64 = 5_000_000, 1_000..=DURATION_US_MAX;
-    /// A server is not ejected if more than this percentage of the servers would then be ejected. As in Envoy, 50 allows one of
-    /// three, and 10 allows none of nine.
+    /// A server is not ejected if more than this percentage of the servers would then be ejected. As in Envoy, a limit of 50%
+    /// lets one of three servers be ejected. With 10% and nine servers, none can be ejected.
     ejected_percent_max: u32 = 50, 0..=100;
-    /// Whether a passed health check ends the ejection of a healthy server, as it does by default in Envoy.
+    /// Whether an ejected server returns to service when it passes a health check, as it does by default in Envoy. The checks
+    /// must not have marked it unhealthy.
     #[serde(skip_serializing_if = "std::ops::Not::not")]
     check_ends_ejection: bool = false;
     /// A balancer ignores health checks and ejections while fewer than this percentage of servers are available. `max_fails`

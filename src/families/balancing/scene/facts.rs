@@ -285,7 +285,7 @@ pub(super) const CLUSTER_FACTS: &[ClusterFactOf<Balancing>] = &[
             says: Caption::new(|lang| {
                 word!(
                     lang,
-                    "whether, in the last two whole seconds, balancers discarded more successful results than the source received, and more than two per second",
+                    "whether balancers discarded over half of the successful results in the last two whole seconds, at a rate above two per second",
                     "最近两个整秒内，被负载均衡器丢弃的成功结果是否多于流量源收到的，且每秒超过两个"
                 )
             }),

@@ -91,7 +91,7 @@ impl<P: Drawn> FactsOf<P> {
             |lang| {
                 word!(
                     lang,
-                    "the state of a participant's in-doubt transaction, or of its oldest if none is in doubt",
+                    "the state of a participant's in-doubt transaction, or of its oldest transaction if none is in doubt",
                     "参与者上存疑事务的状态；没有存疑事务时取最早的事务"
                 )
             },
@@ -269,7 +269,7 @@ impl<P: Drawn> FactsOf<P> {
             |lang| {
                 word!(
                     lang,
-                    "transactions on which the node knows of a wrong heuristic decision",
+                    "transactions that had a wrong heuristic decision, as far as the node knows",
                     "节点已知存在错误启发式决定的事务"
                 )
             },
@@ -288,7 +288,7 @@ impl<P: Drawn> FactsOf<P> {
 pub(super) fn balance_meaning(lang: Lang) -> &'static str {
     word!(
         lang,
-        "the committed balance of a participant's account; with several accounts, a locked account, or else the account written last",
+        "the committed balance of a participant's account; if it has several, this is a locked account, or else the account that was written last",
         "参与者账户的已提交余额；有多个账户时，取被锁定的账户，否则取最近写入的账户"
     )
 }

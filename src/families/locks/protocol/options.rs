@@ -61,7 +61,7 @@ pub struct Options {
     /// must be less than 90% of `ttl_us`.
     #[cfg_attr(feature = "schema", schemars(range(min = DURATION_US_MIN, max = DURATION_US_MAX)))]
     pub work_us: u64,
-    /// How long a worker waits for a response, and on average before it tries to lock again, in µs.
+    /// How long a worker waits for a response, in µs. This is also the average delay before it tries to lock again.
     #[cfg_attr(feature = "schema", schemars(range(min = DURATION_US_MIN, max = DURATION_US_MAX)))]
     pub retry_us: u64,
     /// When Redis makes a write durable.

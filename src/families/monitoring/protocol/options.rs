@@ -105,8 +105,8 @@ pub struct Options {
     pub log_flush_us: u64,
     /// Rules to break on purpose.
     pub break_rules: BreakRules,
-    /// Evaluates ranges as Prometheus 3 does rather than 2.42: a range excludes its start, and `rate` extrapolates by at
-    /// most half an interval toward a distant start.
+    /// Evaluates ranges as Prometheus 3 does rather than 2.42. A range then excludes its start. If a series begins long after the
+    /// start of the range, `rate` extrapolates backward by at most half a scrape interval.
     // It is written only when it is set, so that files and links without it keep their checksums.
     #[serde(skip_serializing_if = "std::ops::Not::not")]
     pub prometheus_3: bool,

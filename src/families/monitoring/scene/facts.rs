@@ -176,7 +176,7 @@ pub(super) const CLUSTER_FACTS: &[ClusterFactOf<Monitoring>] = &[
         |lang| {
             word!(
                 lang,
-                "the success percentage of the requests sent in the three whole seconds before the last one; 100 if none were sent",
+                "the success percentage of the requests sent in the three whole seconds before the last whole second; 100 if none were sent",
                 "最近一个整秒之前的三秒内发出的请求中，已成功的百分比；没有请求时为 100"
             )
         },

@@ -113,13 +113,13 @@ pub struct Options {
     /// How long a consumer takes to process one record, in µs.
     #[cfg_attr(feature = "schema", schemars(range(min = DURATION_US_MIN, max = DURATION_US_MAX)))]
     pub work_us: u64,
-    /// Where a consumer starts without a committed offset. With any value, consumers also detect that the log was
-    /// truncated below their position (KIP-320). If the option is unset, they start at offset 0 and never rewind. `manual` is
-    /// the value that Kafka calls `none`.
+    /// Where a consumer starts without a committed offset. If the option is set, consumers also detect that the log was truncated
+    /// below their position (KIP-320). If it is unset, as it is by default in a file of format 1, they start at offset 0 and
+    /// never rewind. `manual` is the value that Kafka calls `none`.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub auto_offset_reset: Option<OffsetReset>,
-    /// Whether the controller elects the last leader once every eligible replica has restarted, as Kafka does. That
-    /// broker may have lost committed records. If false, the controller waits for all those replicas, and compares their logs.
+    /// Whether the controller elects the previous leader once restarts have left no replica eligible, as Kafka does. That broker
+    /// may have lost committed records. If false, the controller waits for all those replicas, and compares their logs.
     #[serde(skip_serializing_if = "std::ops::Not::not")]
     pub elect_last_known_leader: bool,
     /// Whether a leader compares only a follower's end offset with its own, and not the epochs of their records, as

@@ -214,7 +214,7 @@ where
             |lang| {
                 word!(
                     lang,
-                    "how many forced recoveries have led to its cluster; 0 in the original one",
+                    "the generation of its cluster: 0 at first, and one more after each forced recovery",
                     "它所属的集群经过了几次强制恢复，原集群为 0"
                 )
             },

@@ -84,7 +84,8 @@ pub struct Options {
     pub push_pull_periods: u16,
     /// Rules to break on purpose.
     pub break_rules: BreakRules,
-    /// Whether Lifeguard's local health stretches only the period, as in memberlist, and not the Ack timeout too.
+    /// A Lifeguard node lengthens its period if it seems to be slow itself. If this option is true, its Ack timeout stays fixed,
+    /// as in memberlist. Otherwise that timeout grows too.
     // It is written only when it is set, so that files and links without it keep their checksums.
     #[serde(skip_serializing_if = "std::ops::Not::not")]
     pub fixed_ack_timeout: bool,

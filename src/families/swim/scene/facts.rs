@@ -139,7 +139,7 @@ pub(super) const CLUSTER_FACTS: &[ClusterFactOf<Swim>] = &[
         |lang| {
             word!(
                 lang,
-                "how long every healthy node took to detect the latest crash, once all have",
+                "the time from the latest crash until the last healthy node detected it; none before that",
                 "所有健康节点检测到最近一次崩溃所用的毫秒数；全部检测到之后才有值"
             )
         },
@@ -151,7 +151,7 @@ pub(super) const CLUSTER_FACTS: &[ClusterFactOf<Swim>] = &[
         |lang| {
             word!(
                 lang,
-                "whether every member lists exactly the running members, as alive in their current incarnations",
+                "whether every member lists exactly the running members, and marks each as alive with its current incarnation",
                 "每个成员的列表是否恰好包含运行中的成员，且都以当前 incarnation 记为存活"
             )
         },

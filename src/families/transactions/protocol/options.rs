@@ -50,8 +50,8 @@ pub struct Options {
     pub accounts: u8,
     /// The initial value of each account.
     pub balance: u32,
-    /// How long after its prewrite a lock may be rolled back by another transaction, in µs. A client waits that long for a
-    /// crashed gateway's lock, so `client.timeout_us` should be longer.
+    /// How old a lock must be before another transaction may roll it back, in µs since its prewrite. A client waits that long for
+    /// a crashed gateway's lock, so `client.timeout_us` should be longer.
     #[cfg_attr(feature = "schema", schemars(range(min = DURATION_US_MIN, max = DURATION_US_MAX)))]
     pub lock_ttl_us: u64,
     /// How long old versions are kept at least, in µs. A transaction that runs for longer may be aborted, unless

@@ -177,7 +177,7 @@ pub(super) const FACTS: &[FactOf<Transactions>] = with_accounts!([
         "the latest transaction's primary key, once its commit has begun", "该事务开始提交后的主键",
         |node| latest(node).and_then(|it| it.primary).map_or(FactValue::None, |key| FactValue::Text(key.to_string()))),
     fact!("epoch", FactKind::Number,
-        "the epoch of the routes of a gateway or of PD: the number of moves that they include",
+        "the number of shard moves that a gateway or the placement driver (PD) knows of",
         "网关或 PD 的路由纪元，即其中包含的迁移次数",
         |node| number(routes(node).map(|routes| routes.epoch))),
     fact!("timestamp", FactKind::Number,

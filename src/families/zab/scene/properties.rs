@@ -37,7 +37,7 @@ pub(super) fn rule_text(name: &str, lang: Lang) -> Option<&'static str> {
         }
         "hole_in_committed_log" => Some(word!(
             lang,
-            "A follower leaves the transactions that it receives during synchronization out of the log from which it makes DIFF if it later leads (ZOOKEEPER-4925).",
+            "A follower does not add the transactions that it receives during synchronization to its committed log. If it later leads, its DIFF messages lack them (ZOOKEEPER-4925).",
             "跟随者不把同步期间收到的事务加入它日后担任领导者时用来生成 DIFF 的日志（ZOOKEEPER-4925）。"
         )),
         "propose_only_to_synced" => chinese("领导者只向已确认 NEWLEADER 的跟随者发送提议。"),

@@ -10,8 +10,8 @@ use crate::protocol::options::TWO_PHASE_RULES;
 use crate::protocol::{BreakRules, Presumption, ResourceOptions, Rule, TwoPhaseOptions};
 
 added_rules! {
-    /// A participant acknowledges a decision that contradicts its heuristic decision, and does not report the damage
-    /// (violates X/Open XA 1991 §2.3.3).
+    /// A participant accepts a decision that contradicts its heuristic decision, and does not report the damage (violates X/Open
+    /// XA 1991 §2.3.3).
     hide_heuristic_damage => HideHeuristicDamage,
 }
 

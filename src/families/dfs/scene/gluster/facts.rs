@@ -63,7 +63,11 @@ pub(super) const FACTS: &[FactOf<Gluster>] = &[
         "content",
         FactKind::Text,
         |lang| {
-            word!(lang, "the contents of a brick's first file by name", "brick 上按名称排在最前的文件的内容")
+            word!(
+                lang,
+                "the contents of the brick's file whose name sorts first",
+                "brick 上按名称排在最前的文件的内容"
+            )
         },
         |node, _| {
             node.files()

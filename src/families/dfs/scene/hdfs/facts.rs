@@ -66,7 +66,7 @@ pub(super) const FACTS: &[FactOf<Hdfs>] = &[
         |lang| {
             word!(
                 lang,
-                "that block's length: stored at a DataNode, acknowledged at a writer, committed at the NameNode",
+                "the length of the block that `stamp` belongs to: a DataNode counts stored bytes, a writer acknowledged bytes, and the NameNode committed bytes",
                 "该块的长度：DataNode 已存储的、写入者已获确认的，或 NameNode 已提交的"
             )
         },
@@ -148,7 +148,7 @@ pub(super) const CLUSTER_FACTS: &[ClusterFactOf<Hdfs>] = &[
         |lang| {
             word!(
                 lang,
-                "whether an open block has bytes that only hflush acknowledged",
+                "whether an open block has bytes that hflush has acknowledged, but hsync has not",
                 "正在写入的块是否有仅经 hflush 确认的字节"
             )
         },

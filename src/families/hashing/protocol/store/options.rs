@@ -61,9 +61,9 @@ pub struct Options {
     pub hinted_keys_max: u32,
     /// Whether a read updates the replicas that returned stale data (Dynamo §5).
     pub read_repair: bool,
-    /// The load factor c = 1 + ε, in thousandths. A node that forwards reads gives no node more than c times its
-    /// share, rounded up (Mirrokni, Thorup and Zadimoghaddam, SODA 2018). With 0 there is no bound, and forwarded
-    /// reads go to the key's primary.
+    /// The load factor c = 1 + ε, in thousandths. When a node forwards reads, no replica gets more than c times its weighted
+    /// share of the reads in flight, rounded up (Mirrokni, Thorup and Zadimoghaddam, SODA 2018). With 0 there is no bound, and
+    /// forwarded reads go to the key's primary.
     #[cfg_attr(feature = "schema", schemars(extend("anyOf" = [{ "const": 0 }, { "minimum": 1_001 }])))]
     #[cfg_attr(feature = "schema", schemars(range(max = 1_000_000)))]
     pub read_load_factor_thousandths: u32,

@@ -35,9 +35,9 @@ pub struct Options {
     /// resent to acceptors that have not responded. It must be below the minimum election timeout.
     #[cfg_attr(feature = "schema", schemars(range(min = 1, max = TIME_US_MAX)))]
     pub heartbeat_interval_us: u64,
-    /// Whether a node that times out first checks that a quorum would promise its ballot, like Raft's
-    /// PreVote. Acceptors with a live leader do not agree. Without it, a node that has lost only its link to
-    /// the leader keeps preempting that leader.
+    /// Whether a node that times out first checks that a quorum would promise its ballot, like Raft's PreVote. An acceptor that
+    /// still hears from a leader refuses. Without the pre-election, a node that has lost only its link to the leader keeps
+    /// preempting that leader.
     pub pre_election: bool,
     /// Whether a leader steps down when no quorum has responded for the maximum election timeout. Without it,
     /// a leader that can send but not receive blocks all progress.
@@ -123,8 +123,8 @@ rules! {
     count_duplicates => CountDuplicates,
     /// A value is considered chosen one acceptor short of a quorum.
     choose_before_quorum => ChooseBeforeQuorum,
-    /// A proposer counts a Promise from an acceptor that has compacted slots the proposer has not learned, so
-    /// it may fill a chosen slot with a no-op.
+    /// A proposer counts a Promise even if the acceptor has already discarded slots that the proposer has not learned. The
+    /// proposer may then fill a chosen slot with a no-op.
     count_trimmed_promise => CountTrimmedPromise,
     /// A new leader does not fill gaps in the log (violates "Paxos Made Simple" §3).
     leave_gaps => LeaveGaps,
