@@ -178,9 +178,9 @@ pub(super) fn draw(sheet: &mut Sheet<'_>, part: &Sites, rect: Rect) {
         rest.take_top(grid.row_gap(part).at(share));
     }
     let mut level = 0.0;
-    // A site's button reaches into the gap above it, where a tap on a label must not activate it.
+    // A site's button reaches into the gap above it, where a tap on a label must not take the site down.
     let has_buttons = sheet.view.has_controls && part.sites.iter().any(|site| site.button.is_some());
-    let clearance = if has_buttons { BOLD.width(restart(sheet.view.lang)) } else { 0.0 };
+    let clearance = if has_buttons { TEXT.width(take_down(sheet.view.lang)) } else { 0.0 };
     for ([one, other], Label { text, .. }) in &part.round_trips {
         let Some((first, second)) = boxes.get(*one).zip(boxes.get(*other)) else { continue };
         let is_distant = one + 1 < *other;
@@ -281,18 +281,17 @@ fn draw_site(sheet: &mut Sheet<'_>, part: &Sites, site: &Site, columns: &Columns
     }
 }
 
-/// The widest text of a site's button.
-fn restart(lang: Lang) -> &'static str {
-    word!(lang, "down · restart", "宕机 · 重启")
+fn take_down(lang: Lang) -> &'static str {
+    word!(lang, "take down", "使其宕机")
 }
 
 /// Whether a site is down, or what its button does.
 fn state<'a>(sheet: &Sheet<'a>, site: &Site) -> (&'a str, Font, Paint) {
     let lang = sheet.view.lang;
     match (site.is_down, site.button.is_some() && sheet.view.has_controls) {
-        (true, true) => (restart(lang), BOLD, Paint::Bad),
+        (true, true) => (word!(lang, "down · restart", "宕机 · 重启"), BOLD, Paint::Bad),
         (true, false) => (sheet.own_word(word!(lang, "down", "宕机")), BOLD, Paint::Bad),
-        (false, true) => (word!(lang, "take down", "使其宕机"), TEXT, Paint::Muted),
+        (false, true) => (take_down(lang), TEXT, Paint::Muted),
         (false, false) => ("", TEXT, Paint::Muted),
     }
 }
