@@ -149,8 +149,8 @@ options! {
     /// A server is not ejected if more than this percentage of the servers would then be ejected. As in Envoy, a limit of 50%
     /// lets one of three servers be ejected. With 10% and nine servers, none can be ejected.
     ejected_percent_max: u32 = 50, 0..=100;
-    /// Whether an ejected server returns to service when it passes a health check, as it does by default in Envoy. The checks
-    /// must not have marked it unhealthy.
+    /// Whether an ejected server returns to service when it passes a health check, as it does by default in Envoy. This applies
+    /// only if the checks have not marked it unhealthy.
     #[serde(skip_serializing_if = "std::ops::Not::not")]
     check_ends_ejection: bool = false;
     /// A balancer ignores health checks and ejections while fewer than this percentage of servers are available. `max_fails`

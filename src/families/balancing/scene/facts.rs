@@ -187,7 +187,7 @@ pub(super) const CLUSTER_FACTS: &[ClusterFactOf<Balancing>] = &[
         |lang| {
             word!(
                 lang,
-                "the percentage of requests that succeeded, of those that ended in the last two whole seconds (during the first second: so far)",
+                "the percentage of requests that succeeded, of those that ended in the last two whole seconds (or since the start, during the run's first second)",
                 "最近两个整秒内（第一秒内为迄今）结束的请求中成功的百分比"
             )
         },

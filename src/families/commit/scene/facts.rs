@@ -288,7 +288,7 @@ impl<P: Drawn> FactsOf<P> {
 pub(super) fn balance_meaning(lang: Lang) -> &'static str {
     word!(
         lang,
-        "the committed balance of a participant's account; if it has several, this is a locked account, or else the account that was written last",
+        "the committed balance of a participant's account; among several accounts, it uses a locked one, or the last one written if none is locked",
         "参与者账户的已提交余额；有多个账户时，取被锁定的账户，否则取最近写入的账户"
     )
 }

@@ -167,7 +167,7 @@ rules! {
     ignore_tokens => IgnoreTokens,
     /// The storage node checks and records fencing tokens on writes, but not on reads.
     fence_writes_only => FenceWritesOnly,
-    /// The storage node accepts its highest token from a second owner.
+    /// The storage node lets a second owner reuse the highest token that it has seen.
     accept_reused_token => AcceptReusedToken,
     /// The storage node replies before its state is durable.
     acknowledge_before_sync => AcknowledgeBeforeSync,

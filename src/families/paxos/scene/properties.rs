@@ -249,7 +249,7 @@ fn shared_rule_text(name: &str, lang: Lang) -> Option<&'static str> {
         )),
         "choose_before_quorum" => Some(word!(
             lang,
-            "A proposer considers a value chosen one acceptor short of a quorum.",
+            "A proposer needs one acceptance fewer than a quorum to consider a value chosen.",
             "离法定人数还差一个接受者，提议者就认定值已选定。"
         )),
         _ => None,

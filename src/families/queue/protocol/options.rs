@@ -119,7 +119,7 @@ pub struct Options {
     #[serde(skip_serializing_if = "Option::is_none")]
     pub auto_offset_reset: Option<OffsetReset>,
     /// Whether the controller elects the previous leader once restarts have left no replica eligible, as Kafka does. That broker
-    /// may have lost committed records. If false, the controller waits for all those replicas, and compares their logs.
+    /// may have lost committed records. If false, the controller waits for all formerly eligible replicas, and compares their logs.
     #[serde(skip_serializing_if = "std::ops::Not::not")]
     pub elect_last_known_leader: bool,
     /// Whether a leader compares only a follower's end offset with its own, and not the epochs of their records, as
@@ -238,7 +238,7 @@ rules! {
     ignore_epoch_gaps => IgnoreEpochGaps,
     /// A leader adds a follower to the ISR before it has caught up.
     expand_isr_early => ExpandIsrEarly,
-    /// A leader commits without a follower that it has asked the controller to add to the ISR.
+    /// A leader that has asked to add a follower to the ISR commits without waiting for that follower.
     ignore_pending_isr => IgnorePendingIsr,
     /// A leader advances the high watermark while the ISR is smaller than min_insync_replicas.
     commit_below_min_isr => CommitBelowMinIsr,

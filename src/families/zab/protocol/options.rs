@@ -58,7 +58,7 @@ pub struct Options {
     #[cfg_attr(feature = "schema", schemars(skip_serializing_if = "std::ops::Not::not"))]
     pub join_by_quorum: bool,
     /// Whether every failed connection attempt fails the queued requests with ConnectionLoss, as in ZooKeeper.
-    /// If false, only the requests that have waited for a session timeout fail.
+    /// If false, a request fails only after it has waited as long as the session timeout.
     #[cfg_attr(feature = "schema", schemars(skip_serializing_if = "std::ops::Not::not"))]
     pub fail_queued_requests: bool,
     /// Whether a server adds each transaction that it applies to a separate list in memory, and makes DIFF from that list,

@@ -121,7 +121,7 @@ rules! {
     count_acceptance_of_older_ballot => CountAcceptanceOfOlderBallot,
     /// Duplicate Accepted responses from one acceptor are counted separately.
     count_duplicates => CountDuplicates,
-    /// A value is considered chosen one acceptor short of a quorum.
+    /// A proposer needs one acceptance fewer than a quorum to consider a value chosen.
     choose_before_quorum => ChooseBeforeQuorum,
     /// A proposer counts a Promise even if the acceptor has already discarded slots that the proposer has not learned. The
     /// proposer may then fill a chosen slot with a no-op.

@@ -103,7 +103,7 @@ rules! {
     count_mixed_ballots => CountMixedBallots,
     /// Duplicate Accepted responses from one acceptor are counted separately.
     count_duplicates => CountDuplicates,
-    /// A value is considered chosen one acceptor short of a quorum.
+    /// A proposer needs one acceptance fewer than a quorum to consider a value chosen.
     choose_before_quorum => ChooseBeforeQuorum,
     /// A proposer resends Accept with its own value instead of the one it first proposed, so one ballot
     /// carries two values (violates P2b, "Paxos Made Simple" §2.2).
