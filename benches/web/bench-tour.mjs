@@ -85,7 +85,9 @@ const browser = await chromium.launch({
 });
 try {
   console.log("\nTours in Chromium, without a GPU (targets: 500 ms, 60 frames per second)");
-  for (const protocol of readdirSync(join(folder, "tours")).map((name) => basename(name, ".lamp"))) {
+  // The subfolders hold the scripts of guided scenarios.
+  const scripts = readdirSync(join(folder, "tours")).filter((name) => name.endsWith(".lamp"));
+  for (const protocol of scripts.map((name) => basename(name, ".lamp"))) {
     const page = await browser.newPage({ viewport: { width: 1366, height: 650 } });
     if (protocol === RING) {
       await measureRing(page);
