@@ -112,7 +112,7 @@ impl Participant {
                 .filter_map(|branch| branch.doubt.as_ref())
                 .for_each(|doubt| doubt.inquire(config, &mut due));
         }
-        // `commit/heuristic-damage` covers a transaction from an operator's decision on.
+        // `two-phase-commit/heuristic-damage` covers a transaction from an operator's decision on.
         for (t, _) in appended(step).filter_map(|(record, _)| record.heuristic()) {
             self.branches.remove(&t);
         }

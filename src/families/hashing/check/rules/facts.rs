@@ -251,6 +251,11 @@ impl Facts {
                 place.key
             );
         }
+        Ok(())
+    }
+
+    /// The node must suspect exactly the peers that seem to be down.
+    pub(super) fn compare_suspects<O: StoreOptions>(&self, node: &Store<O>) -> Verdict {
         let suspects: NodeSet = node.suspects(self.options()).into_iter().collect();
         for peer in self.all().iter() {
             require!(

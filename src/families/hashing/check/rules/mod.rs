@@ -80,6 +80,7 @@ impl<O: StoreOptions> Process<O> {
             facts.effect(effect)?;
         }
         facts.compare(node)?;
+        facts.compare_suspects(node).under(MEMBERSHIP)?;
         rules.iter_mut().try_for_each(|(name, rules)| rules.finish(node, facts).under(*name))
     }
 
