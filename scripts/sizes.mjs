@@ -6,7 +6,7 @@ import { join } from "node:path";
 import { brotliCompressSync, constants } from "node:zlib";
 
 /**
- * A preview's WebAssembly is about twice as large as a release's, so it has its own alarms. Raise both together. Nobody downloads
+ * A preview's WebAssembly is about twice as large as a release's, so it has its own alarms. A feature can trip either. Nobody downloads
  * it, so it is measured with fast compression, which adds another 30% and takes seconds instead of minutes.
  */
 const isPreview = process.argv.includes("--preview");
@@ -21,12 +21,17 @@ const PROTOCOL_ALARM = isPreview ? 2_590_000 : 1_250_000;
 const MONITORING_ALARM = isPreview ? 3_200_000 : 1_350_000;
 /** The lab engine also contains QuickJS, a JavaScript parser, the grader's search, and the checkers of Maelstrom's workloads. */
 const LAB_ALARM = isPreview ? 2_950_000 : 1_550_000;
+/** A release's checkers share one alarm, and a preview's use those of their engines. */
+const CHECKER_ALARM = 1_050_000;
 
 const isQuick = process.argv.includes("--quick");
 const dist = process.argv.slice(2).find((word) => !word.startsWith("--")) ?? "dist";
 
 /** @param {string | undefined} protocol */
 const alarmOf = (protocol) => (protocol === "monitoring" ? MONITORING_ALARM : protocol === "lab" ? LAB_ALARM : PROTOCOL_ALARM);
+
+/** @param {string | undefined} protocol */
+const checkerAlarmOf = (protocol) => (isPreview ? alarmOf(protocol) : CHECKER_ALARM);
 
 /** @type {(content: Buffer, quality: number) => number} */
 const sizeAt = (content, quality) => brotliCompressSync(content, { params: { [constants.BROTLI_PARAM_QUALITY]: quality } }).length;
@@ -38,9 +43,10 @@ function compressedSize(name, content) {
     // Its script shares the alarm.
     const script = join(dist, name.replace(/_bg\.wasm$/, ".js"));
     const scriptBytes = existsSync(script) ? brotliCompressSync(readFileSync(script)).length : 0;
+    const alarm = engineOf(name) ? alarmOf(engineOf(name)) : checkerAlarmOf(checkerOf(name));
     for (const quality of [4, 9]) {
       const length = sizeAt(content, quality);
-      if (length < alarmOf(engineOf(name) ?? checkerOf(name)) - scriptBytes) return length;
+      if (length < alarm - scriptBytes) return length;
     }
   }
   return brotliCompressSync(content).length;
@@ -98,7 +104,7 @@ const parts = [
   { part: "lab panel, with its editor and tasks", budget: MODULE_ALARM, holds: isLabPanel },
   { part: "history dialog, with its checker", budget: MODULE_ALARM, holds: isHistory },
   { part: "editor of an editable figure", budget: MODULE_ALARM, holds: isEditor },
-  ...engines.filter((engine) => engine !== "lab").map((engine) => ({ part: `checker: ${engine}`, budget: alarmOf(engine), holds: (name) => checkerOf(name) === engine })),
+  ...engines.filter((engine) => engine !== "lab").map((engine) => ({ part: `checker: ${engine}`, budget: checkerAlarmOf(engine), holds: (name) => checkerOf(name) === engine })),
   { part: "loader of the element for other pages", budget: LOADER_ALARM, holds: (name) => loader.has(name), lists: true },
   { part: "element: loader and view, without an engine", budget: MODULE_ALARM, holds: (name) => isEmbed(name) && !isEditor(name) && !others.has(name) },
   { part: "script and style of a lesson", budget: MODULE_ALARM, holds: (name) => name.startsWith("learn/") },

@@ -31,17 +31,16 @@ function measure(files, ...flags) {
 }
 
 test("parts under their alarms pass", () => {
-  const module = noise(1_230_000);
-  const { status, stderr } = measure({ [PAGE]: noise(780_000), [ENGINE]: module, [CHECKER]: module, [LOADER]: noise(11_900) });
+  const { status, stderr } = measure({ [PAGE]: noise(780_000), [ENGINE]: noise(1_230_000), [CHECKER]: noise(1_030_000), [LOADER]: noise(11_900) });
   assert.equal(status, 0, stderr);
 });
 
 test("each part above its alarm is reported", () => {
-  const module = noise(1_251_000);
-  const { status, stderr } = measure({ [PAGE]: noise(801_000), [ENGINE]: module, [CHECKER]: module, [LOADER]: noise(12_100) });
+  const { status, stderr } = measure({ [PAGE]: noise(801_000), [ENGINE]: noise(1_251_000), [CHECKER]: noise(1_051_000), [LOADER]: noise(12_100) });
   assert.equal(status, 1);
   assert.match(stderr, /^page.* exceed 800.0 KB$/m);
-  for (const part of ["engine: raft", "checker: raft"]) assert.match(stderr, new RegExp(`^${part}.* exceed 1250.0 KB$`, "m"));
+  assert.match(stderr, /^engine: raft.* exceed 1250.0 KB$/m);
+  assert.match(stderr, /^checker: raft.* exceed 1050.0 KB$/m);
   assert.match(stderr, /^loader.* exceed 12.0 KB$/m);
 });
 
