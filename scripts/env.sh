@@ -19,10 +19,11 @@ CORE_FAMILIES="raft paxos commit hashing"
 
 TRUNK_DIR="$TOOLS/trunk-$TRUNK_VERSION"
 WASM_BINDGEN_DIR="$TOOLS/wasm-bindgen-cli-$WASM_BINDGEN_VERSION"
+BINDER_DIR="$TOOLS/binder-$WASM_BINDGEN_VERSION"
 NODE_TOOLS_DIR="$TOOLS/node-tools-$(cksum < scripts/node-tools/package-lock.json | tr ' ' '-')"
 CLIPPY="$ROOT/scripts/clippy-wrapper"
 
-export PATH="$NODE_TOOLS_DIR/node_modules/.bin:$TRUNK_DIR/bin:$WASM_BINDGEN_DIR/bin:$PATH"
+export PATH="$NODE_TOOLS_DIR/node_modules/.bin:$TRUNK_DIR/bin:$WASM_BINDGEN_DIR/bin:$BINDER_DIR/bin:$PATH"
 export NODE_TOOLS_DIR
 
 # Where the kernel gives huge pages only on request, rustc's allocator asks for them. That saves up to a fifth of its time.

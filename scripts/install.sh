@@ -65,19 +65,26 @@ install_prebuilt() {
     fi
 }
 
-# install_crate CRATE PROGRAM VERSION FOLDER [PACKAGE...]: the packages are those that it spends its time in, and are optimised.
-install_crate() {
-    local crate="$1" program="$2" version="$3" folder="$4" package hot=()
-    shift 4
-    # With one codegen unit, rustc does not optimize the crate a second time across its units.
-    for package; do hot+=(--config "profile.dev.package.$package.opt-level=1" --config "profile.dev.package.$package.codegen-units=1"); done
-    has_version "$program" "$version" && return
-    say "Installing $crate $version (a few minutes, once)"
+# compile_tool NAME FOLDER ARGUMENT...: runs `cargo install` with these arguments.
+compile_tool() {
+    local folder="$2" package hot=()
+    say "Installing $1 (a few minutes, once)"
+    shift 2
+    # wasm-bindgen parses and rewrites megabytes in every build, so these are optimized. With one codegen unit, rustc does
+    # not optimize a crate a second time across its units.
+    [ "$folder" = "$TRUNK_DIR" ] || for package in wasm-bindgen-cli-support walrus wasmparser wasm-encoder; do
+        hot+=(--config "profile.dev.package.$package.opt-level=1" --config "profile.dev.package.$package.codegen-units=1")
+    done
     rm -rf "$folder" "$folder.partial"
     # A development build takes a third of the time. The default features would bring in TLS, which an offline
     # build has no use for. Without PATH, Cargo would tell the user to add the temporary folder to it.
     PATH="$PATH:$folder.partial/bin" CARGO_TARGET_DIR="$TOOLS/build" CARGO_PROFILE_DEV_DEBUG=0 CARGO_PROFILE_DEV_DEBUG_ASSERTIONS=false \
-        cargo ${hot[@]+"${hot[@]}"} install --locked --debug --no-default-features --no-track --root "$folder.partial" "$crate" --version "$version"
+        cargo ${hot[@]+"${hot[@]}"} install --locked --debug --no-default-features --no-track --root "$folder.partial" ${1+"$@"}
     mv "$folder.partial" "$folder"
     compiled_tools=1
+}
+
+# install_crate CRATE PROGRAM VERSION FOLDER
+install_crate() {
+    has_version "$2" "$3" || compile_tool "$1 $3" "$4" "$1" --version "$3"
 }

@@ -15,7 +15,8 @@ const LOCK = readFileSync("Cargo.lock", "utf8");
 const [, BINDGEN_VERSION] = /name = "wasm-bindgen"\nversion = "(.+)"/.exec(LOCK);
 const VERSIONS = { trunk: TRUNK_VERSION, "wasm-bindgen": BINDGEN_VERSION };
 const FOLDERS = [`trunk-${TRUNK_VERSION}`, `wasm-bindgen-cli-${BINDGEN_VERSION}`];
-const CRATES = ["wasm-bindgen-cli", "trunk"];
+const COMPILED_FOLDERS = [`binder-${BINDGEN_VERSION}`, FOLDERS[0]];
+const CRATES = ["scripts/binder", "trunk"];
 const TARGETS = {
   "Linux x86_64": "x86_64-unknown-linux-musl",
   "Linux aarch64": "aarch64-unknown-linux-musl",
@@ -23,12 +24,12 @@ const TARGETS = {
   "Darwin arm64": "aarch64-apple-darwin",
 };
 
-const CARGO = 'case "$*" in *--root*) ;; *) exit ;; esac; while [ "$1" != --root ]; do shift; done; mkdir -p .tools; cp -R "target/built/${3%-cli}" "$2"';
+const CARGO = 'case "$*" in *--root*) ;; *) exit ;; esac; while [ "$1" != --root ]; do shift; done; mkdir -p .tools; cp -R "target/built/$3" "$2"';
 const MICROMAMBA = 'while [ "$1" != --prefix ]; do shift; done; cp -R target/built/trunk "$2"';
 const KILL_SETUP = "kill -9 $PPID";
 const KILLED = 137;
 
-const program = (name) => `#!/bin/sh\necho ${name} ${VERSIONS[name]}\n`;
+const program = (name) => `#!/bin/sh\necho ${name} ${VERSIONS[name.replace("-test-runner", "")]}\n`;
 
 /** A project with outdated tools on PATH, and a server that has the pinned paths. Only the programs for `runnable` work. */
 async function machine(t, system = "Linux x86_64", runnable = TARGETS[system]) {
@@ -41,9 +42,10 @@ async function machine(t, system = "Linux x86_64", runnable = TARGETS[system]) {
   const [kernel, processor] = system.split(" ");
   fake("uname", `if [ "$1" = -s ]; then echo ${kernel}; else echo ${processor}; fi`);
   fake("cargo", CARGO);
-  for (const name of Object.keys(VERSIONS)) {
-    fake(name, `echo ${name} 0.1.0`);
-    write(`target/built/${name}/bin/${name}`, program(name));
+  for (const name of Object.keys(VERSIONS)) fake(name, `echo ${name} 0.1.0`);
+  const built = { trunk: ["trunk"], "--path": ["wasm-bindgen"], "wasm-bindgen-cli": ["wasm-bindgen", "wasm-bindgen-test-runner"] };
+  for (const [source, names] of Object.entries(built)) {
+    for (const name of names) write(`target/built/${source}/bin/${name}`, program(name));
   }
   write("Cargo.lock", LOCK);
   write("scripts/logged-setup", "#!/bin/sh\nscripts/setup $1 2>&1\nexit $?\n");
@@ -52,7 +54,7 @@ async function machine(t, system = "Linux x86_64", runnable = TARGETS[system]) {
   const pins = readFileSync(PINS, "utf8").replace(/^[0-9a-f]{64} (.+)$/gm, (_, path) => {
     const [, name] = path.split("/");
     const files = name === "trunk" ? [name] : [name, `${name}-test-runner`].map((file) => join(basename(path, ".tar.gz"), file));
-    for (const file of files) write(`target/archive/${file}`, path.includes(runnable) ? program(name) : "#!/bin/sh\nexit 1\n");
+    for (const file of files) write(`target/archive/${file}`, path.includes(runnable) ? program(basename(file)) : "#!/bin/sh\nexit 1\n");
     archives[path] = execFileSync("tar", ["-czf", "-", ...files], { cwd: join(root, "target/archive") });
     return `${createHash("sha256").update(archives[path]).digest("hex")} ${path}`;
   });
@@ -61,9 +63,10 @@ async function machine(t, system = "Linux x86_64", runnable = TARGETS[system]) {
   t.after(() => server.terminate());
   const [origin] = await once(server, "message");
 
-  function setup(behavior, { only = "all", status = 0 } = {}) {
-    const { stdout, calls } = run(`logged-setup ${only}`, { LAMPLIGHT_TOOLS_MIRROR: behavior === "off" ? "off" : `${origin}/${behavior}/` }, status);
-    return { stdout, compiled: [...calls.matchAll(/^cargo.* install .* (\S+) --version/gm)].map(([, crate]) => crate) };
+  function setup(behavior, { only = "all", status = 0, runner = "" } = {}) {
+    const variables = { LAMPLIGHT_TOOLS_MIRROR: behavior === "off" ? "off" : `${origin}/${behavior}/`, WITH_TEST_RUNNER: runner };
+    const { stdout, calls } = run(`logged-setup ${only}`, variables, status);
+    return { stdout, compiled: [...calls.matchAll(/^cargo.* install .*\.partial (?:--path )?(\S+)/gm)].map(([, crate]) => crate) };
   }
   const installed = () => readdirSync(join(root, ".tools")).filter((name) => !name.startsWith("node-tools")).sort();
   return { root, fake, unlink, server, setup, installed };
@@ -104,14 +107,28 @@ for (const [when, { behavior = "good", system, runnable, prepare, says, attempts
     await prepare?.(host);
     const { stdout, compiled } = host.setup(behavior);
     assert.deepEqual(compiled, CRATES);
-    assert.deepEqual(host.installed(), FOLDERS);
+    assert.deepEqual(host.installed(), COMPILED_FOLDERS);
     assert.equal(stdout.split("(prebuilt)").length - 1, attempts);
     if (says) assert.match(stdout, says);
   });
 }
 
+test("the test runner is compiled only for the tests, and then brings its own binder", async (t) => {
+  const served = await machine(t);
+  assert.deepEqual(served.setup("off", { only: "engines" }).compiled, ["scripts/binder"]);
+  assert.deepEqual(served.setup("off", { only: "engines", runner: "1" }).compiled, ["wasm-bindgen-cli"]);
+  assert.deepEqual(served.setup("off", { only: "engines", runner: "1" }).compiled, []);
+  assert.deepEqual((await machine(t)).setup("off", { only: "engines", runner: "1" }).compiled, ["wasm-bindgen-cli"]);
+  assert.deepEqual((await machine(t)).setup("good", { runner: "1" }).compiled, []);
+});
+
+test("the binder has the workspace's version of wasm-bindgen", () => {
+  const manifest = readFileSync("scripts/binder/Cargo.toml", "utf8");
+  for (const line of [`version = "${BINDGEN_VERSION}"`, `wasm-bindgen-cli-support = "=${BINDGEN_VERSION}"`]) assert.ok(manifest.includes(`\n${line}\n`), line);
+});
+
 test("Trunk is compiled only if conda-forge fails too", async (t) => {
-  for (const [micromamba, compiled] of [[MICROMAMBA, ["wasm-bindgen-cli"]], [`${MICROMAMBA}; exit 1`, CRATES]]) {
+  for (const [micromamba, compiled] of [[MICROMAMBA, ["scripts/binder"]], [`${MICROMAMBA}; exit 1`, CRATES]]) {
     const { setup, fake } = await machine(t);
     fake("micromamba", micromamba);
     assert.deepEqual(setup("missing").compiled, compiled);
