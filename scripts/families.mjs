@@ -12,10 +12,20 @@ import { parseArgs } from "node:util";
 /** The labs are built like a family. They have no posters, so none of their scenarios is listed. */
 const LAB = { family: "lab", protocol: "lab", scenarios: /** @type {string[]} */ ([]) };
 
-/** The engines that ship, in catalogue order, each with the ids of its scenarios. */
+/** @type {{ text: string, engines: ReturnType<typeof listEngines> } | undefined} */
+let listed;
+
+/** The engines that ship, in catalogue order, each with the ids of its scenarios. A build asks hundreds of times. */
 export function findEngines() {
+  const text = readFileSync("static/catalogue.json", "utf8");
+  if (listed?.text !== text) listed = { text, engines: listEngines(text) };
+  return listed.engines;
+}
+
+/** @param {string} catalogue */
+function listEngines(catalogue) {
   /** @type {{ protocols: { name: string, scenarios: { id: string }[] }[] }} */
-  const { protocols } = JSON.parse(readFileSync("static/catalogue.json", "utf8"));
+  const { protocols } = JSON.parse(catalogue);
   const families = readdirSync("src/families");
   return protocols.map(({ name, scenarios }) => {
     const family = families.find((folder) => existsSync(`src/families/${folder}/bin/engine-${name}.rs`));

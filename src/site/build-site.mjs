@@ -17,7 +17,7 @@ import { lessonLinks } from "./lessons/lesson-pages.mjs";
 import { LessonError } from "./lessons/lesson-text.mjs";
 import { buildLessons } from "./lessons/lessons.mjs";
 import { writeManual } from "./manual/manual.mjs";
-import { placeModule } from "./modules.mjs";
+import { LATER, placeModule } from "./modules.mjs";
 import { addOfflineSupport } from "./offline.mjs";
 import { writePosters } from "./posters.mjs";
 import { questionLinks } from "./questions/question-pages.mjs";
@@ -26,7 +26,7 @@ import { addTours } from "./tours.mjs";
 
 const { values, positionals: chosen } = parseArgs({
   allowPositionals: true,
-  options: { profile: { type: "string" }, workbench: { type: "string" }, out: { type: "string" }, "reuse-runs": { type: "boolean" } },
+  options: { profile: { type: "string" }, workbench: { type: "string" }, out: { type: "string" }, "reuse-runs": { type: "boolean" }, tours: { type: "boolean" } },
 });
 const { profile, workbench, out: staging } = values;
 const { buildSync, transformSync } = createRequire(join(process.env.NODE_TOOLS_DIR, "package.json"))("esbuild");
@@ -42,6 +42,8 @@ for (const folder of ["src/protocol", ...families.filter((family) => family !== 
   cpSync(folder, join(staging, "source", folder), { recursive: true, filter });
 }
 
+const placeChecker = (name) => (values.tours ? `${name}-${LATER}` : placeModule(name, profile, staging));
+
 // Each engine gets a name that changes with its content.
 const engines = {};
 const modules = {};
@@ -50,7 +52,7 @@ let document = readFileSync(page, "utf8");
 for (const { protocol, scenarios } of built) {
   const name = `engine-${protocol}`;
   const named = protocol === "lab" ? placeLabEngine(profile, staging) : placeModule(name, profile, staging);
-  const checker = protocol === "lab" ? "" : ` data-checker="./${placeModule(`checker-${protocol}`, profile, staging)}.js"`;
+  const checker = protocol === "lab" ? "" : ` data-checker="./${placeChecker(`checker-${protocol}`)}.js"`;
   modules[protocol] = named;
   engines[protocol] = { script: `../${named}.js`, wasm: `../${named}_bg.wasm` };
   places.push(`<link id="${name}" rel="engine" href="./${named}.js" data-wasm="./${named}_bg.wasm" data-scenarios="${scenarios.join(" ")}"${checker}>`);
@@ -67,7 +69,7 @@ if (!places.length || !document.includes(places[0])) throw new Error("the docume
 if (!families.includes("raft")) document = document.replace(/ data-welcome="[^"]*"/, ` data-home="${built[0].scenarios[0] ?? "lab/playground"}"`);
 writeFileSync(page, document);
 
-const define = { ...addAnalysis(staging), ...addLabPanel(staging), ...addHistory(staging, profile) };
+const define = { ...addAnalysis(staging), ...addLabPanel(staging), ...addHistory(staging, placeChecker("history-checker")) };
 buildSync({ entryPoints: ["static/start.js"], outdir: staging, define, bundle: true, format: "esm", target: "es2022", external: ["./learn/*"] });
 
 if (isRelease) {
@@ -92,7 +94,7 @@ writeManual(staging);
 const cached = runCache({ profile, modules, acceptsOlderEngine: values["reuse-runs"] });
 await writePosters(embed.outdir, cached);
 // Their text is read in the engines, and what it claims is checked.
-const courses = await buildLessons(staging, { families, cached, isQuick: !isRelease }).catch((error) => {
+const courses = await buildLessons(staging, { families: values.tours ? [] : families, cached, isQuick: !isRelease }).catch((error) => {
   console.error(error instanceof LessonError ? error.message : error);
   process.exit(1);
 });

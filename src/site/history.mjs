@@ -4,21 +4,21 @@
 import { readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { bundle } from "./labs/bundle.mjs";
-import { hashedName, placeModule } from "./modules.mjs";
+import { hashedName } from "./modules.mjs";
 
 /**
  * Returns the definition with which `src/history/page/element.ts` has to be bundled.
  * @param {string} site
- * @param {string} profile
+ * @param {string} module The checker's name in the site.
  */
-export function addHistory(site, profile) {
+export function addHistory(site, module) {
   /** @type {(name: string, extension: string, text: string) => string} */
   const place = (name, extension, text) => {
     const file = `${hashedName(name, text)}.${extension}`;
     writeFileSync(join(site, file), text);
     return `./${file}`;
   };
-  const checker = `./${placeModule("history-checker", profile, site)}.js`;
+  const checker = `./${module}.js`;
   const worker = place("history-worker", "js", bundle("src/history/page/worker.ts", { define: { HISTORY_CHECKER: JSON.stringify(checker) } }));
   const examples = { registers: readFileSync("src/history/samples/history.edn", "utf8"), transactions: readFileSync("src/history/samples/list-append.edn", "utf8") };
   const define = { HISTORY_WORKER: JSON.stringify(worker), HISTORY_EXAMPLES: JSON.stringify(examples) };

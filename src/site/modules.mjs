@@ -29,6 +29,9 @@ export function hashedName(name, ...contents) {
   return `${name}-${hash.digest("hex").slice(0, 16)}`;
 }
 
+/** In place of the hash of a module that a later round of `make serve` builds. */
+export const LATER = "later";
+
 /**
  * Puts a module that `scripts/bind-engine` has bound into the site, as `NAME.js` and `NAME_bg.wasm`. Returns that name.
  * @param {string} name Such as `engine-raft` or `checker-raft`.

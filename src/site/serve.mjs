@@ -32,7 +32,7 @@ const types = {
 // A browser shows the manual's examples instead of downloading them.
 for (const extension of [".lamp", ".py", ".rs", ".rst", ".sbatch", ".toml", ".yaml", ".yml"]) types[extension] = types[".txt"];
 
-/** @type {(path: string) => Buffer | undefined} */
+/** @type {(path: string) => Buffer | undefined | Promise<Buffer | undefined>} */
 const NO_OVERLAY = () => undefined;
 
 /** The file that a request's path means, or null: nothing outside of the folder can be reached. */
@@ -77,7 +77,7 @@ export async function serve({ folder = "dist", host = "127.0.0.1", port = 0, bas
     if (path === prefix.slice(0, -1)) return answer(308, { Location: prefix });
     const name = path.slice(prefix.length);
     const wanted = unescape(path.endsWith("/") ? `${name}index.html` : name);
-    const content = path.startsWith(prefix) && overlay(wanted);
+    const content = path.startsWith(prefix) && (await overlay(wanted));
     if (content) return answer(200, { "Content-Type": types[extname(wanted)] ?? types[".txt"], "Content-Length": content.length }, content);
     const file = path.startsWith(prefix) ? (aliases.get(name) ?? (await fileFor(root, name))) : null;
     if (!file) return answer(404, plain, "not found\n");

@@ -14,7 +14,12 @@ const FAMILIES = ["a", "b", "c"];
 const LIMIT = { timeout: 120_000 };
 
 /** The compiler is a child of the script, as in a real build. It reports its arguments, and is sent its exit status. */
-const BUILD = '#!/bin/sh\n[ "$1" != --check ] || exit "$CHECK_STATUS"\nnode compiler.cjs "$@" || exit 1\n';
+const BUILD = `#!/bin/sh
+[ "$1" != --check ] || exit "$CHECK_STATUS"
+[ "$1" != --compile ] || { echo "$*" >> target/compiled; exit; }
+[ "$1" != --assemble ] || shift
+node compiler.cjs "$@" || exit 1
+`;
 const COMPILER = `
   const socket = require("node:net").connect(process.env.TEST_PORT, "127.0.0.1");
   socket.write(process.argv.slice(2).join(" "));
@@ -27,7 +32,7 @@ const COMPILER = `
 async function start(t, args = [], { isCurrent = false } = {}) {
   // Hooks run in order, and the server must end before its folder is removed.
   t.after(() => (server.kill(), closed));
-  const { root, write } = project(t);
+  const { root, read, write } = project(t);
   write("static/catalogue.json", JSON.stringify({ protocols: FAMILIES.map((name) => ({ name, scenarios: [] })) }));
   for (const family of FAMILIES) write(`src/families/${family}/bin/engine-${family}.rs`);
   for (const site of ["dist", "target/partial-page", "target/dev-page"]) write(`${site}/index.html`, `<meta name="lamplight-build">\n</head>${site}`);
@@ -55,20 +60,32 @@ async function start(t, args = [], { isCurrent = false } = {}) {
     return { ended, exit: (status) => socket.write(String(status)) };
   }
   const get = async (path) => (await fetch((await printed(/http:\S+(?= )/)) + path)).text();
-  return { root, write, server, closed, printed, nextBuild, get, status: async () => JSON.parse(await get("live/status.json")) };
+  return { root, read, write, server, closed, printed, nextBuild, get, status: async () => JSON.parse(await get("live/status.json")) };
 }
 
 test("the first family is served while the others build, and only the whole site can be stored offline", LIMIT, async (t) => {
-  const { nextBuild, get, status, printed, write } = await start(t);
+  const { nextBuild, get, status, printed, read, write } = await start(t);
   write("target/partial-page/part-1.js", "earlier");
-  (await nextBuild("--preview b")).exit(0);
+  (await nextBuild("--preview --tours b")).exit(0);
   const rest = await nextBuild("--preview");
   assert.match(await get(""), /^<link .*live\/client\.js.*partial-page$/);
   assert.deepEqual((await status()).pending, ["a", "c", "lab"]);
+  // The second job is compiled beside the first one's assembly, and then found to be up to date.
+  assert.equal(read("target/compiled"), "--compile --preview --tours b\n--compile --preview\n--compile --preview\n");
   rest.exit(0);
   await printed(/Every protocol is ready/);
   assert.equal(await get(""), '<meta name="lamplight-build">\n</head>dist');
   assert.equal(await get("part-1.js"), "earlier", "an open page still finds its files");
+});
+
+test("a checker that the first round lacks arrives with the second, even for a single family", LIMIT, async (t) => {
+  const { nextBuild, get, write } = await start(t, ["b"]);
+  (await nextBuild("--preview --tours b")).exit(0);
+  const second = await nextBuild("--preview b");
+  const checker = get("checker-b-later_bg.wasm");
+  write("target/partial-page/checker-b-0123456789abcdef_bg.wasm", "module");
+  second.exit(0);
+  assert.equal(await checker, "module");
 });
 
 test("a site that is up to date is served without a build", LIMIT, async (t) => {
@@ -78,7 +95,7 @@ test("a site that is up to date is served without a build", LIMIT, async (t) => 
 
 test("a failure behind the server is reported to the terminal and the pages", LIMIT, async (t) => {
   const { nextBuild, get, status, printed } = await start(t);
-  (await nextBuild("--preview b")).exit(0);
+  (await nextBuild("--preview --tours b")).exit(0);
   (await nextBuild("--preview")).exit(1);
   await printed(/expected <T>[^]*still serves/);
   assert.equal((await status()).error, "error: expected <T>");
@@ -87,13 +104,13 @@ test("a failure behind the server is reported to the terminal and the pages", LI
 
 test("a failure of the first build ends the command", LIMIT, async (t) => {
   const { nextBuild, closed } = await start(t);
-  (await nextBuild("--preview b")).exit(1);
+  (await nextBuild("--preview --tours b")).exit(1);
   assert.equal((await closed)[0], 1);
 });
 
 test("Ctrl-C ends the server and the compilers", LIMIT, async (t) => {
   const { root, nextBuild, server, closed } = await start(t);
-  (await nextBuild("--preview b")).exit(0);
+  (await nextBuild("--preview --tours b")).exit(0);
   const { ended } = await nextBuild("--preview");
   server.kill("SIGINT");
   await ended;

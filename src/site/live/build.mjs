@@ -12,10 +12,12 @@ const OUTPUT_MAX = 6_000;
  * Copies the output to the terminal. Resolves to the end of it if the build fails or is stopped, and to undefined if it succeeds.
  * @param {string[]} args
  * @param {AbortSignal} signal
+ * @param {{ isInBackground?: boolean }} [options] A build in the background prints nothing, and has the lowest priority.
  */
-export async function runBuild(args, signal) {
+export async function runBuild(args, signal, { isInBackground = false } = {}) {
   const env = { ...(process.stderr.hasColors?.() && { CARGO_TERM_COLOR: "always" }), ...process.env };
-  const child = spawn("scripts/build", args, { env, detached: true, stdio: ["ignore", "pipe", "pipe"] });
+  const [command, ...rest] = [...(isInBackground ? ["nice", "-n", "19"] : []), "scripts/build", ...args];
+  const child = spawn(command, rest, { env, detached: true, stdio: ["ignore", "pipe", "pipe"] });
   const stop = () => {
     try {
       if (child.pid) process.kill(-child.pid);
@@ -28,7 +30,7 @@ export async function runBuild(args, signal) {
   let output = "";
   for (const stream of [child.stdout, child.stderr]) {
     stream.setEncoding("utf8").on("data", (text) => {
-      process.stderr.write(text);
+      if (!isInBackground) process.stderr.write(text);
       output = (output + text).slice(-OUTPUT_MAX);
     });
   }

@@ -85,7 +85,7 @@
     const hasChanged = page.body.innerHTML !== (await original)?.body.innerHTML || (engine && engine !== engineOf(asked?.protocol, page));
     if (systems) document.querySelector(".systems")?.replaceWith(systems);
     else if (hasChanged || document.querySelector("[data-needs-family], .is-not-built")) location.reload();
-    const links = "link[rel=engine], link[rel=help]";
+    const links = "link[rel=engine], link[rel=help], link[rel=tour]";
     for (const link of document.querySelectorAll(links)) link.remove();
     document.head.append(...page.querySelectorAll(links));
   }

@@ -21,7 +21,7 @@ const { values, positionals: chosen } = parseArgs({
 });
 const all = [...new Set(siteEngines().map(({ family }) => family))];
 const first = values.order?.split(" ").filter((family) => all.includes(family)) ?? [];
-const plan = new Plan([...new Set(chosen.length ? chosen : [...first, ...all])], BATCH_SIZE);
+const plan = new Plan([...new Set(chosen.length ? chosen : [...first, ...all])], BATCH_SIZE, !values.dev);
 const kind = values.dev ? "--dev" : "--preview";
 
 const folder = `target/served/${process.pid}`;
@@ -44,7 +44,27 @@ async function publish(job) {
   site.publish(values.dev ? "target/dev-page" : preview, { built, pending, isFinal: isWhole && !values.dev }, isEdit);
   url ??= (await site.listen({ port: Number(values.port), base: values.base }, (family) => plan.prefer(family))).url;
   console.log(`\nLamplight is at ${url} (Ctrl-C stops it)`);
-  console.log(isWhole ? "Every protocol is ready." : `Ready: ${built.join(", ")}.`);
+  console.log(isWhole ? "Every protocol is ready." : `Ready: ${built.join(", ")}${job.hasOnlyTours ? ", without lessons" : ""}.`);
+}
+
+/** @type {(families: string[]) => string[]} */
+const named = (families) => (families.length === all.length ? [] : families);
+
+/** The compilation of the next job. If it fails, that job compiles again and reports the error. @type {Promise<unknown>} */
+let ahead = Promise.resolve();
+
+/**
+ * Assembling a site keeps one core busy, so the next job compiles meanwhile. Resolves to the error, if there is one.
+ * @param {import("./plan.mjs").Job} job
+ */
+async function buildPreview(job) {
+  const args = [kind, ...(job.hasOnlyTours ? ["--tours"] : []), ...named(job.families)];
+  await ahead;
+  const error = await runBuild(["--compile", ...args], nextEdit.signal);
+  if (error) return error;
+  const next = plan.after(job);
+  if (next.length > job.families.length) ahead = runBuild(["--compile", kind, ...named(next)], nextEdit.signal, { isInBackground: true });
+  return runBuild(["--assemble", ...args], nextEdit.signal);
 }
 
 /**
@@ -54,8 +74,8 @@ async function publish(job) {
 async function build(job) {
   const { families, added, edited } = job;
   if (added.length) console.log(`\n[${families.length}/${plan.built.length + plan.pending.length}] Building ${added.join(", ")}`);
-  const args = [kind, ...(edited ? ["--edited", edited] : []), ...(families.length === all.length ? [] : families)];
-  const error = await runBuild(args, nextEdit.signal);
+  const args = [kind, ...(edited ? ["--edited", edited] : []), ...named(families)];
+  const error = await (values.dev ? runBuild(args, nextEdit.signal) : buildPreview(job));
   if (nextEdit.signal.aborted) return false;
   if (error) {
     site.status.error = error;

@@ -1,10 +1,11 @@
 // @ts-check
 // Serves a site that is still being built. Its pages get `client.js`, which no built folder contains.
 
+import { EventEmitter, once } from "node:events";
 import { mkdirSync, readFileSync, readdirSync, rmSync, statSync } from "node:fs";
 import { join } from "node:path";
 import { siteEngines } from "../../../scripts/families.mjs";
-import { linkOrCopy } from "../modules.mjs";
+import { LATER, linkOrCopy } from "../modules.mjs";
 import { STAMP } from "../offline.mjs";
 import { serve } from "../serve.mjs";
 
@@ -21,6 +22,7 @@ import { serve } from "../serve.mjs";
 
 const CLIENT_FILES = new Map([["live/client.js", "src/site/live/client.js"], ["live/client.css", "styles/live.css"]]);
 const WANTED = "live/wanted/";
+const LATER_MODULE = new RegExp(`^([a-z-]+)-${LATER}(\\.js|_bg\\.wasm)$`);
 
 export class LiveSite {
   /** @type {Status} */
@@ -34,6 +36,7 @@ export class LiveSite {
   };
   /** @type {Set<string>} */
   #pages = new Set();
+  #builds = new EventEmitter().setMaxListeners(0);
   #folder;
 
   /** @param {string} folder The server's own, so that a build never changes files while they are served. */
@@ -63,6 +66,7 @@ export class LiveSite {
     this.#pages = new Set(names.filter((name) => name.endsWith(".html")));
     const { revision, edition } = this.status;
     this.status = { ...this.status, ...progress, error: undefined, revision: revision + 1, edition: edition + (isEdit ? 1 : 0) };
+    this.#builds.emit("published");
   }
 
   /**
@@ -74,9 +78,22 @@ export class LiveSite {
     const overlay = (path) => {
       if (path.startsWith(WANTED)) onWanted(path.slice(WANTED.length));
       if (path.startsWith(WANTED) || path === "live/status.json") return Buffer.from(JSON.stringify(this.status));
+      const [, module, extension] = LATER_MODULE.exec(path) ?? [];
+      if (module) return this.#whenBuilt(new RegExp(`^${module}-[0-9a-f]{16}${extension}$`));
       return this.#pages.has(path) && !this.status.isFinal ? this.#withClient(path) : undefined;
     };
     return serve({ ...address, folder: this.#folder, aliases: CLIENT_FILES, overlay });
+  }
+
+  /**
+   * A page of the first round waits for a checker as it would for a slow download.
+   * @param {RegExp} pattern
+   */
+  async #whenBuilt(pattern) {
+    const find = () => readdirSync(this.#folder).find((name) => pattern.test(name));
+    if (!find() && !this.status.isFinal) await once(this.#builds, "published");
+    const name = find();
+    return name ? readFileSync(join(this.#folder, name)) : undefined;
   }
 
   /** @param {string} path */
