@@ -1,7 +1,7 @@
 # `make` alone lists what there is. A line with two hashes describes its target.
 
 .DEFAULT_GOAL := help
-.PHONY: help serve dev build cli test test-all test-rest lint generate oracles soak check-deep check-rules coverage mutants bench figure package docs-sites test-installs screenshots fmt setup clean
+.PHONY: help serve dev build cli test test-ci test-all test-rest lint generate oracles soak check-deep check-rules coverage mutants bench figure package docs-sites test-installs screenshots fmt setup clean
 
 # The port of `make serve` and `make dev`; if it is taken, the next free one is used.
 PORT ?= 8080
@@ -43,6 +43,9 @@ lint: ## Run every linter, formatter check and type checker
 
 test-all: ## Run every check that must pass, the linters included
 	@scripts/test --all $(STAGES)
+
+test-ci: ## Run what CI runs after test: the linters, the compatibility tests, and the other tests of the core and the widget
+	@scripts/test --ci $(STAGES)
 
 test-rest: ## Run the checks of test-all that test leaves out
 	@scripts/test --rest $(STAGES)

@@ -1,5 +1,6 @@
 // Divides the tests of a built site among the tiers of `scripts/test`, by the families that each test needs.
 // TEST_FAMILIES lists those of a partial site. TESTED_FAMILIES lists those of a site on which an earlier tier has run.
+// SKIPPED_FAMILIES lists those whose tests CI leaves to `make test-all`; `lab` and `sdk` count as families.
 // E2E_TIER divides the end-to-end tests: `journeys` selects those tagged `@journey`, and `others` selects the rest.
 
 import { existsSync, readdirSync } from "node:fs";
@@ -8,13 +9,15 @@ const root = new URL("../src/families/", import.meta.url);
 const listed = (name) => (process.env[name] ? process.env[name].split(" ") : undefined);
 const present = listed("TEST_FAMILIES");
 const tested = listed("TESTED_FAMILIES");
+const skipped = listed("SKIPPED_FAMILIES") ?? [];
 
 export const familyOf = (protocol) => readdirSync(root).find((family) => existsSync(new URL(`${family}/bin/engine-${protocol}.rs`, root))) ?? protocol;
 
 export const siteHas = (family) => present?.includes(family) ?? true;
 
 /** Whether a test that needs these families belongs to this tier. */
-export const isInTier = (...families) => families.every(siteHas) && !families.every((family) => tested?.includes(family));
+export const isInTier = (...families) =>
+  families.every((family) => siteHas(family) && !skipped.includes(family)) && !families.every((family) => tested?.includes(family));
 
 export const isProtocolInTier = (protocol) => isInTier(familyOf(protocol));
 
@@ -35,6 +38,7 @@ export function tierFilters() {
   if (tier && !["journeys", "others"].includes(tier)) throw new Error(`Unknown E2E_TIER "${tier}". Use "journeys" or "others".`);
   const exclude = [];
   if (present) exclude.push(otherTag([...present, "each", "journey"]));
+  if (skipped.length) exclude.push(new RegExp(` @(${skipped.join("|")})( |$)`));
   if (tier) exclude.push(tier === "others" ? JOURNEY : new RegExp(`^(?!.*${JOURNEY.source})`));
   return { include: present?.length === 1 ? otherTag(["journey"]) : /./, exclude };
 }

@@ -50,6 +50,11 @@ test("a partial site never passes for a whole one", (t) => {
 
   assert.match(run("build --dev --edited two").calls, / --bin lamplight-page --bin engine-chain$[^]*--reuse-runs/m);
   run("build --check --dev", {}, 1);
+
+  assert.match(run("build --preview --tours two").calls, / --bin lamplight-page --bin engine-chain$[^]*--tours/m);
+  run("build --check --preview two", {}, 1);
+  assert.doesNotMatch(run("build --compile --preview two").calls, /build-site/);
+  assert.match(run("build --assemble --preview two").calls, /^build-site .* two\n$/);
 });
 
 test("a failure of the compiler or of a tool beside it fails the build", (t) => {
@@ -77,7 +82,15 @@ test("test ends with the totals, and fails if a stage does", (t) => {
   assert.match(run("test unknown", {}, 1).stderr, /no stage "unknown"/);
 });
 
-test("the two tiers of CI have every package between them", (t) => {
+test("CI leaves out only the electives, the labs and the SDK", (t) => {
+  const { run } = prepared(t);
+  const excluded = (tier) => run(`test ${tier} native`).calls.match(/(?<=--exclude )\S+/g);
+  const core = excluded("--rest");
+  const left = excluded("--ci").filter((name) => !core.includes(name));
+  assert.deepEqual(left.map((name) => name.replace("lamplight-", "")), ["register", "example", "one", "two", "lab", "sdk", "sdk-macros", "guest"]);
+});
+
+test("test and test-rest have every package between them", (t) => {
   const { run } = prepared(t);
   const rest = run("test --rest native").calls;
   assert.match(rest, / --workspace /);

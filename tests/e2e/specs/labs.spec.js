@@ -154,7 +154,7 @@ test.describe("on a phone, in Chinese", () => {
   });
 });
 
-offlineTest("after one lab was opened, the others work offline", { tag: "@whole" }, async ({ page, goOffline }) => {
+offlineTest("after one lab was opened, the others work offline", { tag: ["@whole", "@lab"] }, async ({ page, goOffline }) => {
   await openLab(page, "./?view=watch#lab/echo");
   await saved(page);
   await goOffline();

@@ -43,7 +43,7 @@ const test = base.extend({
 // One worker, so that the engine is built once.
 test.describe.configure({ mode: "default" });
 
-test("an engine is in the picker, and Analyze finds a bug whose link has properties and a story", { tag: "@whole" }, async ({ page, context, extended }) => {
+test("an engine is in the picker, and Analyze finds a bug whose link has properties and a story", { tag: ["@whole", "@sdk"] }, async ({ page, context, extended }) => {
   await openPage(page, `${extended.url}#raft/calm`);
   await chooseScenario(page, { label: "Quorum register" }, { label: "Normal operation" });
   await page.evaluate(() => document.activeElement.blur());
@@ -68,12 +68,12 @@ test("an engine is in the picker, and Analyze finds a bug whose link has propert
   await expect(shared.getByText("A read returns without storing its value").first()).toBeVisible();
 });
 
-test("a step shows the user's source line", { tag: "@whole" }, async ({ page, extended }) => {
+test("a step shows the user's source line", { tag: ["@whole", "@sdk"] }, async ({ page, extended }) => {
   await openPage(page, `${extended.url}#register/calm?step=5`);
   await expect(page.locator(".source .is-marked").first()).toContainText("Message::Query(id)");
 });
 
-test("the element runs an engine from another origin, and refuses another version", { tag: "@whole" }, async ({ page, engine, blog }) => {
+test("the element runs an engine from another origin, and refuses another version", { tag: ["@whole", "@sdk"] }, async ({ page, engine, blog }) => {
   await page.goto(blog.url);
   const figure = page.locator("lamplight-cluster");
   expect((await placeOf(figure)).scenario).toBe("register/calm");
@@ -89,7 +89,7 @@ test.describe(() => {
   // The policy would hide an attempt.
   test.use({ bypassCSP: true });
 
-  test("an address can name only an engine of the site", { tag: "@whole" }, async ({ page, context, extended, elsewhere }) => {
+  test("an address can name only an engine of the site", { tag: ["@whole", "@sdk"] }, async ({ page, context, extended, elsewhere }) => {
     await page.goto(`${extended.url}embed.html#engine=register`);
     expect((await placeOf(page.locator("lamplight-cluster"))).scenario).toBe("register/missed-write");
 
@@ -107,7 +107,7 @@ test.describe(() => {
 test.describe(() => {
   test.use({ serviceWorkers: "allow" });
 
-  test("a reload shows a rebuilt engine, which then works offline", { tag: "@whole" }, async ({ page, engine, extended }) => {
+  test("a reload shows a rebuilt engine, which then works offline", { tag: ["@whole", "@sdk"] }, async ({ page, engine, extended }) => {
     const picked = page.locator(".protocol-picker option:checked");
     await openPage(page, extended.url);
     await expect(picked).toHaveText("Quorum register");
