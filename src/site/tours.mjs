@@ -9,6 +9,7 @@ import { findEngines } from "../../scripts/families.mjs";
 import { stopsOf, withChecked } from "./guided.mjs";
 import { LessonError } from "./lessons/lesson-text.mjs";
 import { MAIN_PROTOCOLS } from "./main-protocols.mjs";
+import { readChanges, revisionAttributes } from "./tour-revisions.mjs";
 
 /** @import { RunCache } from "./cache.mjs" */
 /** @import { Engine, Run, Script } from "./guided.mjs" */
@@ -65,7 +66,7 @@ export async function addTours(site, families, cached) {
       mkdirSync(dirname(join(site, path)), { recursive: true });
       writeFileSync(join(site, path), text);
       const next = tours[at + 1] ? ` data-next="${tours[at + 1].name}"` : "";
-      links += `<link rel="tour" data-name="${name}"${next} href="./${path}">\n`;
+      links += `<link rel="tour" data-name="${name}"${next}${revisionAttributes(readChanges(tour.file))} href="./${path}">\n`;
     }
   }
   return links;

@@ -10,3 +10,4 @@ mod rust_api;
 mod rust_api_5588e95;
 mod stored;
 mod stored_cli;
+mod tours;

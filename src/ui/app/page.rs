@@ -221,7 +221,7 @@ impl Page {
         page.read_colours();
         if let Some(run) = run {
             page.show(run).await;
-            page.report_unknown_tour();
+            page.report_missing_tour().await;
             if let Some(request) = requested_tour().filter(|_| page.shot.annotations.tour.is_some()) {
                 page.enter_tour(&request).await;
             } else if let Some(request) = requested_story().filter(|_| page.failure.is_none()) {

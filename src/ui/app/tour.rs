@@ -6,13 +6,9 @@ use crate::scene::control::Adjustment;
 use crate::scene::tour::TourView;
 use crate::ui::prefs::Mode;
 use crate::ui::session::Wanted;
-use crate::ui::{dom, tours};
+use crate::ui::tours::{self, UrlPlace};
 use crate::wire::TourPlace;
 use crate::{say, word};
-
-const STOP_PARAMETER: &str = "stop";
-const FORK_PARAMETER: &str = "fork";
-const WHAT_IF_PARAMETER: &str = "whatif";
 
 /// A tour of the site, and a place in it.
 pub(super) struct TourRequest {
@@ -23,13 +19,7 @@ pub(super) struct TourRequest {
 /// The tour that the URL asks for.
 pub(super) fn requested_tour() -> Option<TourRequest> {
     let name = tours::requested().filter(|name| tours::exists(name))?;
-    let number = |name| dom::query_parameter(name)?.parse::<u32>().ok();
-    let stop = number(STOP_PARAMETER).unwrap_or(1).saturating_sub(1) as usize;
-    let place = match (number(WHAT_IF_PARAMETER), number(FORK_PARAMETER)) {
-        (Some(cell), _) => TourPlace::WhatIf { cell: cell.saturating_sub(1) as usize, plays: false },
-        (None, Some(step)) => TourPlace::Fork { stop, step, link: dom::fragment() },
-        (None, None) => TourPlace::Stop(stop),
-    };
+    let place = tours::requested_place(&name);
     Some(TourRequest { name, place })
 }
 
@@ -39,8 +29,17 @@ impl Page {
         self.shot.annotations.tour.as_ref().filter(|_| self.mode == Mode::Watch)
     }
 
-    /// Tells the reader if the URL asks for a tour that the site does not have.
-    pub(super) fn report_unknown_tour(&mut self) {
+    /// Tells the reader if the URL asks for a tour, or a revision of one, that the site does not have.
+    pub(super) async fn report_missing_tour(&mut self) {
+        if tours::has_outdated_fork() && self.failure.is_none() {
+            self.set_mode(Mode::Watch).await;
+            let text = word!(
+                self.ui.lang,
+                "The tour has changed since this link was made, so your run opens without it.",
+                "生成这个链接之后导览已有改动，因此只打开你的运行。"
+            );
+            self.toast(text.to_owned());
+        }
         if let Some(name) = tours::requested().filter(|name| !tours::exists(name)) {
             self.toast(say!(self.ui.lang, "There is no tour of “{name}”.", "没有“{name}”的导览。"));
         }
@@ -121,15 +120,10 @@ impl Page {
 
     pub(super) fn write_tour_query(&self) {
         let tour = self.shot.annotations.tour.as_ref().filter(|_| self.tour.is_some());
-        let cell = tour.and_then(|tour| tour.strip.as_ref()?.marker).map(|cell| (cell + 1).to_string());
-        let fork = tour
-            .and_then(|tour| tour.fork.as_ref())
-            .filter(|_| cell.is_none())
-            .map(|fork| fork.step.to_string());
-        let stop = tour.filter(|tour| tour.stop > 0).map(|tour| (tour.stop + 1).to_string());
-        dom::set_query_parameter(tours::PARAMETER, self.tour.as_deref());
-        dom::set_query_parameter(STOP_PARAMETER, stop.as_deref());
-        dom::set_query_parameter(FORK_PARAMETER, fork.as_deref());
-        dom::set_query_parameter(WHAT_IF_PARAMETER, cell.as_deref());
+        let what_if = tour.and_then(|tour| tour.strip.as_ref()?.marker).map(|cell| cell + 1);
+        let fork =
+            tour.and_then(|tour| tour.fork.as_ref()).filter(|_| what_if.is_none()).map(|fork| fork.step);
+        let stop = tour.filter(|tour| tour.stop > 0).map(|tour| tour.stop + 1);
+        tours::write_query(self.tour.as_deref(), UrlPlace { stop, fork, what_if });
     }
 }

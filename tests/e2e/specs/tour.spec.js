@@ -62,7 +62,7 @@ test("Watch lists the scenarios that have a story, and the others keep their URL
   await expect(option("raft/slow-disk")).toHaveCount(0);
   await expect(page.getByRole("link", { name: "Lesson", exact: true })).toHaveAttribute("href", /raft\/1-an-election/);
   await button(page, "Next").click();
-  await expect(page).toHaveURL(/tour=raft\/leader-crash&stop=2/);
+  await expect(page).toHaveURL(/tour=raft\/leader-crash&rev=\d+&stop=2/);
   await page.reload();
   await expect(place(page)).toContainText("2 of");
   await expect(picker).toHaveValue("raft/leader-crash");
@@ -108,7 +108,7 @@ test("dragging the track moves through the tour, and another scenario ends it", 
   await page.mouse.move(x + width / 2, y + height / 2, { steps: 12 });
   await page.mouse.up();
   await expect(page.getByRole("slider", { name: "Position in the tour" })).toHaveAttribute("aria-valuetext", "Read 10 of 26");
-  await expect(page).toHaveURL(/tour=raft&stop=10/);
+  await expect(page).toHaveURL(/tour=raft&rev=\d+&stop=10/);
 
   await page.locator(".scenario select").selectOption("raft/calm");
   await expect(page.locator(".tour-bar")).toHaveCount(0);
