@@ -190,7 +190,17 @@ impl<'t> Parser<'t> {
 
     // ---- claims ----
 
+    /// A machine's name can be or start with a word of the language, as `A` and `Time server` do. The word takes precedence.
     fn claim(&mut self) -> Read<Tree> {
+        let start = self.next;
+        self.claim_by_keyword().or_else(|error| {
+            self.next = start;
+            let named = self.subject_among(None).and_then(|subject| self.claim_about(subject));
+            named.map_err(|other| if other.at > error.at { other } else { error })
+        })
+    }
+
+    fn claim_by_keyword(&mut self) -> Read<Tree> {
         if self.takes("violated") {
             return Ok(Tree::Violated);
         }
@@ -219,6 +229,10 @@ impl<'t> Parser<'t> {
             return Ok(tree);
         }
         let subject = self.subject()?;
+        self.claim_about(subject)
+    }
+
+    fn claim_about(&mut self, subject: Subject<'t>) -> Read<Tree> {
         let test = match subject.fact {
             Some((name, at)) => self.comparison(subject.of, name, at)?,
             None => self.verb(subject.of)?,
@@ -392,7 +406,12 @@ impl<'t> Parser<'t> {
 
     fn node(&mut self) -> Read<Who> {
         // An article is nothing but polite: `to the coordinator`.
-        self.takes("the");
+        let start = self.next;
+        let is_name = self.role(self.vocabulary.roles, false).is_some();
+        self.next = start;
+        if !is_name {
+            self.takes("the");
+        }
         let Some(name) = self.peek_name() else { return Err(self.unexpected(Wanted::Node)) };
         let node = match self.group_leader(false)? {
             None => self.next_node(name)?.map(|node| Who::One(node.0)).or_else(|| self.variable(name)),
@@ -430,6 +449,11 @@ impl<'t> Parser<'t> {
         } else {
             None
         };
+        self.subject_among(who)
+    }
+
+    /// The noun after a quantifier, or else a name.
+    fn subject_among(&mut self, who: Option<Who>) -> Read<Subject<'t>> {
         let role = match who {
             None => {
                 self.group_leader(true)?.or_else(|| Some(Who::One(self.role(self.vocabulary.roles, true)?.0)))

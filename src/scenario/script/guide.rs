@@ -389,7 +389,7 @@ impl<'t> Parser<'_, 't> {
         let line = Line::new(0, name);
         let mut words = line.words(lang);
         let meant = Parser::new(self.machine, self.vocabulary).party(&mut words);
-        // `A` is a natural name, and only a condition reads it as an article.
+        // `A` is a natural name, and a condition can tell it from the article.
         (name.len() > 1 && is_reserved(name))
             || (words.rest.is_empty() && matches!(meant, Ok(Some(party)) if party != Party::Fixed(address)))
     }
