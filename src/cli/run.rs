@@ -86,6 +86,7 @@ pub(super) fn run_with(args: &RunArgs, more: &MoreArgs, output: &mut dyn Write) 
     let lang = more.lang.as_deref().map_or(Lang::En, language_of);
     let input = Input { scenario: args.scenario.clone(), seed: args.seed, changes: more.changes.clone() };
     let (mut bench, report) = input.open(lang)?;
+    let first_run_expectations = report.as_ref().map_or(0, |report| report.first_run_expectations);
     let expectations = report.map(|report| report.expectations);
     // A changed run may fail later than the saved one did.
     let may_differ = expectations.is_none() && input.is_varied();
@@ -95,11 +96,12 @@ pub(super) fn run_with(args: &RunArgs, more: &MoreArgs, output: &mut dyn Write) 
         None => "the run was saved at this step",
     };
     let bench = bench.as_mut();
+    let until = args.until.as_ref().map(|text| condition::read(bench, text, Lang::En));
+    let until = until.transpose().map_err(CliError::Input)?;
     // Programs read this output, so it keeps the addresses.
     bench.set_names(&[]);
-    let stop = match (&args.until, args.steps, args.until_us) {
+    let stop = match (until, args.steps, args.until_us) {
         (Some(condition), steps_max, _) => {
-            let condition = condition::read(bench, condition, Lang::En).map_err(CliError::Input)?;
             Some(simulate::to_condition(bench, &condition, steps_max.unwrap_or(UNTIL_STEPS_DEFAULT)))
         }
         (None, Some(steps), _) => Some(simulate::to_step(bench, steps)),
@@ -109,7 +111,8 @@ pub(super) fn run_with(args: &RunArgs, more: &MoreArgs, output: &mut dyn Write) 
         (None, None, None) => None,
     };
     let holds = matches!(stop, Some(Stop::Condition));
-    let tally = Tally::of(&expectations.unwrap_or_default(), bench.cursor(), args.until_us);
+    let tally =
+        Tally::of(&expectations.unwrap_or_default(), first_run_expectations, bench.cursor(), args.until_us);
     let failures = tally.failed;
     let written =
         write_results(args, more, lang, bench, holds, &tally, output).and_then(|()| Ok(output.flush()?));
@@ -142,10 +145,12 @@ struct Tally {
 }
 
 impl Tally {
-    fn of(expectations: &[Expectation], cursor: u32, until_us: Option<u64>) -> Tally {
+    /// The cursor is in the script's first run, which has the first `in_first_run` expectations. Later runs are complete.
+    fn of(expectations: &[Expectation], in_first_run: usize, cursor: u32, until_us: Option<u64>) -> Tally {
         let mut tally = Tally::default();
-        for Expectation { line, text, holds, step, time_us, .. } in expectations {
-            let is_reached = *step <= cursor && until_us.is_none_or(|until_us| *time_us <= until_us);
+        for (index, Expectation { line, text, holds, step, time_us, .. }) in expectations.iter().enumerate() {
+            let is_reached = index >= in_first_run
+                || (*step <= cursor && until_us.is_none_or(|until_us| *time_us <= until_us));
             if !is_reached {
                 let due = time(*time_us, Lang::En);
                 tally.not_reached.push(format!(
