@@ -142,3 +142,24 @@ fn an_animation_needs_true_claims_an_end_and_a_legible_width() {
         assert!(status == expected && svg.is_empty() && errors.contains(cause), "{errors}");
     }
 }
+
+#[test]
+fn a_later_run_may_be_longer_than_the_first() {
+    let script = |claim| format!("protocol raft\nnodes 3\nexpect now no node leads\n---\nexpect {claim}");
+    let (status, summary, errors) = lamplight(&["run", &file("longer.lamp", &script("any node leads"))]);
+    assert!(status == 0 && summary.contains("expectations_met: 2\n"), "{errors}");
+    assert_eq!(lamplight(&["run", &file("longer-false.lamp", &script("3 nodes lead"))]).0, 1);
+}
+
+#[test]
+fn until_knows_the_names_of_the_script() {
+    let path = file("named.lamp", "protocol raft\nnodes 3\nname n1 \"east\"\nfire election timer of east");
+    let (status, _, errors) = lamplight(&["run", &path, "--until", "east leads"]);
+    assert_eq!(status, 0, "{errors}");
+}
+
+#[test]
+fn a_what_if_beyond_its_budget_is_refused() {
+    let (status, _, errors) = lamplight(&["run", "tests/field/protocols/long-what-if.lamp"]);
+    assert!(status == 2 && errors.contains("exceeds its budget"), "{errors}");
+}

@@ -9,7 +9,7 @@ use super::judge::Judge;
 use super::step_checker::StepChecker;
 use crate::protocol::{ClientId, Commands, NodeId, Standing, Watched};
 use crate::sim::random::Stream;
-use crate::sim::{Cluster, ClusterSetup};
+use crate::sim::{Cluster, ClusterSetup, InterventionOf};
 
 /// Whether the clients were told what the protocol promises them.
 #[derive(Clone, PartialEq, Eq, Debug)]
@@ -71,6 +71,13 @@ pub trait Checkable: Watched + Commands {
 
     /// The faults that a cluster with this setup must survive.
     fn fault_model(setup: &ClusterSetup<Self>) -> FaultModel;
+
+    /// Whether the cluster must survive a fault that has just been injected, if that depends on its state. With `None`,
+    /// [`Checkable::fault_model`] decides.
+    #[doc(hidden)]
+    fn tolerates(_cluster: &Cluster<Self>, _fault: &InterventionOf<Self>) -> Option<bool> {
+        None
+    }
 
     /// Makes some of the runs harder in one respect. What it draws comes from a stream of its own, so the other runs stay
     /// as they are.

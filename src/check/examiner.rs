@@ -57,7 +57,7 @@ impl<P: Checkable> Examiner<P> {
         if self.limits.rules == Rules::None && !P::HISTORY_NEEDS_JUDGE {
             return None;
         }
-        self.disks.violation(cluster, step).filter(|_| !self.liveness.faults().is_excused())
+        self.disks.violation(cluster, step).filter(|_| self.liveness.faults().excuse().is_none())
     }
 
     pub fn clients(&self) -> &OperationLog<P> {

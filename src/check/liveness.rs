@@ -155,7 +155,7 @@ impl LivenessWatch {
     pub fn owed<P: Checkable>(&self, cluster: &Cluster<P>) -> Option<Liveness> {
         let is_excused = !self.expected.progress
             || self.faults.lost_too_many_disks()
-            || self.faults.is_excused()
+            || self.faults.excuse().is_some()
             || cluster.now_us() < self.expected.script_ends_us
             || (0..cluster.setup().nodes).any(|node| self.awaits_remedy(cluster, NodeId(node)));
         if is_excused {

@@ -6,6 +6,7 @@ mod related;
 
 use super::audit::Audit;
 use super::examiner::{Examiner, Limits};
+use super::fault_watch::ForeignFault;
 use super::linearizability::within_allowance;
 use super::liveness::Liveness;
 use super::rule::{CheckedRule, RuleKind, RuleViolation};
@@ -55,7 +56,7 @@ pub enum Gap {
     /// A step checker lost track of a node.
     PausedChecker,
     /// A fault outside the fault model has voided what the step checkers and the deadlines assume.
-    ForeignFault,
+    ForeignFault(ForeignFault),
 }
 
 /// What the checkers found, and what they could not decide.
@@ -168,8 +169,8 @@ impl<P: Checkable> Replay<P> {
         }
         let mut audit = Audit::default();
         examiner.audit(cluster, &mut audit);
-        if examiner.liveness.faults().is_excused() {
-            all.gaps.push(Gap::ForeignFault);
+        if let Some(fault) = examiner.liveness.faults().excuse() {
+            all.gaps.push(Gap::ForeignFault(fault));
         } else if all.of(Checker::Steps).is_none() && audit.undecided_runs() > 0 {
             all.gaps.push(Gap::PausedChecker);
         }

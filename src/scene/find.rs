@@ -149,7 +149,7 @@ fn everything_said<P: Portray>(detail: &Detail<P>, names: &Mentions<'_>) -> Stri
     }
     for effect in &detail.effects {
         if let Some(node) = detail.party.and_then(Address::node) {
-            say(&names::phrase(names, &|names| narration::reason::<P>(&effect.why, node, names)));
+            say(&names::phrase(names, &|names| narration::reason(&effect.why, node, detail, names)));
         }
         say(P::reason_source(&effect.why));
         if let crate::protocol::EffectBody::Send { message, .. } = &effect.body {

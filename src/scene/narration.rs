@@ -112,8 +112,13 @@ pub(crate) fn operation<P: Portray>(operation: &P::Operation, names: &dyn Names)
     named(P::operation_text(operation), names)
 }
 
-pub(crate) fn reason<P: Portray>(why: &P::Reason, node: NodeId, names: &dyn Names) -> String {
-    named(P::named_reason(why, node, names), names)
+pub(crate) fn reason<P: Portray>(
+    why: &P::Reason,
+    node: NodeId,
+    step: &Detail<P>,
+    names: &dyn Names,
+) -> String {
+    named(P::reason_in_step(why, step, names).unwrap_or_else(|| P::named_reason(why, node, names)), names)
 }
 
 pub(crate) fn step<P: Portray>(detail: &Detail<P>, names: &dyn Names) -> Option<String> {

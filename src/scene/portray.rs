@@ -359,6 +359,17 @@ pub trait Portray: Presets {
         Self::reason_text(why, node, names.lang())
     }
 
+    /// Replaces [`Portray::named_reason`] where the node's state says more than the reason does. Reasons are part of a run's
+    /// digest, so a released one cannot gain a field.
+    #[doc(hidden)]
+    fn reason_in_step(
+        _why: &Self::Reason,
+        _step: &super::detail::Detail<Self>,
+        _names: &dyn Names,
+    ) -> Option<String> {
+        None
+    }
+
     /// [`Portray::message_text`] with these names for nodes.
     #[doc(hidden)]
     fn named_message(message: &Self::Message, names: &dyn Names) -> String {
@@ -608,6 +619,12 @@ pub trait Portray: Presets {
     #[doc(hidden)]
     fn is_starting(&self) -> bool {
         false
+    }
+
+    /// A timer that the node only sets again while it has not finished starting. A script waits before it fires that timer.
+    #[doc(hidden)]
+    fn deferred_timer(&self) -> Option<Self::Timer> {
+        None
     }
 
     /// Whether this reason, in the step of an operator's request, means that the node does not execute the request.

@@ -15,16 +15,16 @@ pub(crate) fn refusal<P: Portray>(step: &Detail<P>, setup: &ClusterSetup<P>, lan
     let refusal = step.effects.iter().find(|effect| P::refuses_operation(&effect.why));
     let is_ignored = step.effects.is_empty() && step.before == step.after;
     (refusal.is_some() || is_ignored).then(|| {
-        names::sentence(&Roles::in_cluster(setup, lang), &|names| match refusal {
-            Some(effect) => narration::reason::<P>(&effect.why, node, names),
-            None => {
+        names::sentence(&Roles::in_cluster(setup, lang), &|names| {
+            let reason = || refusal.map(|effect| narration::reason(&effect.why, node, step, names));
+            narration::step(step, names).or_else(reason).unwrap_or_else(|| {
                 say!(
                     lang,
                     "{} ignores it in its current state.",
                     "{} 在当前状态下忽略该命令。",
                     names.of(node)
                 )
-            }
+            })
         })
     })
 }

@@ -39,7 +39,8 @@ pub(crate) fn named_sentence<P: Portray>(detail: &Detail<P>, names: &dyn Names) 
     let text = names::sentence(names, &|names| {
         let gap = word!(names.lang(), " ", "");
         let node = detail.party.and_then(Address::node);
-        let reason = leading.zip(node).map(|(effect, node)| narration::reason::<P>(&effect.why, node, names));
+        let reason =
+            leading.zip(node).map(|(effect, node)| narration::reason(&effect.why, node, detail, names));
         let text = narration::step::<P>(detail, names).unwrap_or_else(|| match (&detail.happening, reason) {
             (Happening::Input { .. } | Happening::Boot, Some(reason)) => reason,
             (Happening::Answered { command, .. }, _) if detail.cause.is_none() => {

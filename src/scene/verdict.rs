@@ -112,7 +112,11 @@ pub(crate) fn named_review<P: Portray>(recording: &Recording<P>, steps: u32, nam
     }
     Review {
         verdicts,
-        undecided: findings.gaps.into_iter().map(|gap| wording::gap_text(gap, lang)).collect(),
+        undecided: findings
+            .gaps
+            .into_iter()
+            .map(|gap| named_evidence(&wording::gap_text(gap, lang), setup.nodes, names))
+            .collect(),
         hazards: watch.hazards(),
     }
 }

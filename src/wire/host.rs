@@ -357,7 +357,8 @@ impl Host {
         slowdown: Option<u32>,
         lang: Lang,
     ) -> Result<Opening, Refused> {
-        let report = registry::run_script(self.protocols, text, seed, lang);
+        let mut report = registry::run_script(self.protocols, text, seed, lang);
+        report.run_forks(lang);
         match (report.run, report.error) {
             (Some(mut bench), None) => {
                 bench.seek(bench.nodes().into());

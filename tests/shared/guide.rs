@@ -125,3 +125,28 @@ fn the_poster_of_a_figure_with_controls_draws_its_command_box() {
     assert!(svg(true).contains(">put cat tom<"));
     assert!(!svg(false).contains("You (c1)"));
 }
+
+#[test]
+fn a_what_if_stops_at_its_total_budget() {
+    let mut report = run(include_str!("../field/protocols/long-what-if.lamp"));
+    report.run_forks(Lang::En);
+    let error = report.error.unwrap();
+    assert!(error.line == 9 && error.message.contains("budget"), "{}", error.text);
+}
+
+#[test]
+fn a_name_may_be_or_start_with_a_word_of_the_conditions() {
+    for name in ["A", "The Hague", "Time server", "No 1", "A side"] {
+        let report = run(&format!(
+            "protocol raft\nnodes 3\nname n1 \"{name}\"
+            fire election timer of n1
+            expect sends PreVote from {name}
+            expect {name} leads and {name}.term = 1 and the leader.term = 1
+            expect a majority.commit_index = 1 and time > 0ms and no node is down"
+        ));
+        assert_eq!(report.error, None, "{name}");
+        assert_eq!(report.expectations.iter().filter(|it| it.holds).count(), 3, "{name}");
+    }
+    let error = run("protocol raft\nnodes 3\nname n1 \"A\"\nexpect A.trem = 1").error.unwrap();
+    assert!(error.text.contains("term"), "{}", error.text);
+}

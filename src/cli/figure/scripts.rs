@@ -100,7 +100,11 @@ impl Figure {
             return Ok(still);
         };
         let mut report = run_script(PROTOCOLS, script, seed, Lang::En);
+        report.run_forks(Lang::En);
         let has_stops = report.tour.is_some();
+        if let Some(error) = report.error.take().filter(|_| has_stops) {
+            return Err(error.text);
+        }
         let is_strict = has_stops || self.is_fence || self.get("src").is_some();
         if let Some(failed) = report.expectations.iter().find(|expectation| is_strict && !expectation.holds) {
             return Err(failed.message.clone());

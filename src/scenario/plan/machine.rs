@@ -77,6 +77,9 @@ pub trait Machine {
     /// Whether the node would refuse an operation only because it has not finished starting.
     fn is_starting(&self, node: NodeId) -> bool;
 
+    /// Whether the node would only set this timer again, because it has not finished starting.
+    fn defers_timer(&self, node: NodeId, timer: &str) -> bool;
+
     /// The pending events from this ID on. An event keeps its ID here, although a timed action renumbers it in the run.
     fn pending(&self, first: u32) -> Vec<Pending>;
 

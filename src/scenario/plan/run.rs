@@ -2,7 +2,7 @@
 
 use std::cell::LazyCell;
 
-use super::{Action, Machine, Party, Pattern, Plan, STEPS_MAX, Statement, Treatment};
+use super::{Action, Machine, Party, Pattern, Pending, Plan, STEPS_MAX, Statement, Treatment};
 use crate::condition::Condition;
 use crate::lang::Lang;
 use crate::protocol::{NodeId, NodeSet};
@@ -30,6 +30,8 @@ pub struct Outcome {
     pub stops: Vec<(u32, Vec<Address>)>,
     /// Why the plan did not run to its end.
     pub halt: Option<Halt>,
+    /// About how many steps were simulated, including those that were repeated.
+    pub work: u32,
 }
 
 /// The result of one expectation.
@@ -103,6 +105,8 @@ impl Plan {
             unseen: 0,
             clock_us: 0,
             replayed: 0,
+            work: 0,
+            is_at_named_step: false,
             labels: Vec::new(),
             observations: Vec::new(),
             refusals: Vec::new(),
@@ -121,6 +125,7 @@ impl Plan {
             near_misses: runner.near_misses,
             stops: runner.stops,
             halt,
+            work: runner.work,
         }
     }
 }
@@ -138,6 +143,9 @@ struct Runner<'m> {
     /// The end of the last timed wait, in µs. It can be later than the last step.
     clock_us: u64,
     replayed: u32,
+    work: u32,
+    /// Whether the previous statement has named the step for this one, as in the plan of a saved run.
+    is_at_named_step: bool,
     /// The node of each label.
     labels: Vec<NodeId>,
     observations: Vec<Observation>,
@@ -159,7 +167,9 @@ impl Runner<'_> {
             if index == 0 && !matches!(first, Some(Statement::UntilStep(_))) {
                 self.execute(Statement::UntilStep(self.machine.names().nodes.into()))?;
             }
+            let names_step = matches!(statement, Statement::UntilStep(_));
             self.execute(statement)?;
+            self.is_at_named_step = names_step;
             if self.replayed > REPLAYED_MAX {
                 return Err(HaltCause::TooManyReplays);
             }
@@ -310,8 +320,10 @@ impl Runner<'_> {
             if !self.machine.step(deadline_us).map_err(HaltCause::Limit)? {
                 self.clock_us = deadline_us.min(limits::TIME_US_MAX);
                 self.replayed += REWIND_STEPS;
+                self.work = self.work.saturating_add(REWIND_STEPS);
                 return Ok(false);
             }
+            self.work = self.work.saturating_add(1);
             (self.on_step)();
         }
         Ok(true)
@@ -364,6 +376,7 @@ impl Runner<'_> {
         let position = self.machine.position();
         if at_us > position.now_us {
             self.replayed = self.replayed.saturating_add(position.steps);
+            self.work = self.work.saturating_add(position.steps);
         }
         self.machine.act(action, at_us, self.lang).map_err(HaltCause::Impossible)
     }
@@ -376,11 +389,16 @@ impl Runner<'_> {
         deadline_us: u64,
     ) -> Executed<()> {
         self.enforce()?;
+        let may_wait = matches!(treatment, Treatment::Deliver | Treatment::Choose) && !self.is_at_named_step;
         let mut found = None;
         self.advance(deadline_us, &mut |machine| {
             let events = machine.pending(0);
             let mut matching = events.iter().filter(|event| pattern.matches(event) && treatment.suits(event));
-            found = matching.nth(position).map(|event| (event.id, event.is_held, event.due_us));
+            let is_ready = |event: &&Pending| {
+                !(may_wait && event.to.node().is_some_and(|node| machine.defers_timer(node, event.kind)))
+            };
+            found =
+                matching.nth(position).filter(is_ready).map(|event| (event.id, event.is_held, event.due_us));
             found.is_some()
         })?;
         let (id, is_held, due_us) = found.ok_or(HaltCause::NoEvent)?;

@@ -3,7 +3,7 @@
 use std::ops::Range;
 
 use super::guide::{Guide, Text, first_quoted, quoted};
-use super::report::Parsed;
+use super::report::{Parsed, ScriptError};
 use super::statement::Parser;
 use super::words::{Line, Words, echo};
 use crate::lang::Lang;
@@ -12,6 +12,8 @@ use crate::{say, word};
 
 /// The most steps after which a block is tried.
 pub(super) const STEPS_MAX: u32 = 200;
+/// The most steps that all forks of a block simulate together.
+const WORK_MAX: u32 = 1_000_000;
 const ALTERNATIVES_MAX: usize = 12;
 const STATEMENTS_MAX: usize = 64;
 const ROWS_MAX: usize = 2;
@@ -108,6 +110,26 @@ impl WhatIf {
             Trial { plan: Plan { timed: Vec::new(), sequence }, checks }
         };
         (0..count).map(trial).collect()
+    }
+
+    /// Whether its forks may simulate this many steps together.
+    pub fn affords(&self, work: u32) -> bool {
+        work <= WORK_MAX
+    }
+
+    /// The error for a block whose forks take more steps than it [affords](WhatIf::affords).
+    pub fn budget_error(&self, lang: Lang) -> ScriptError {
+        let cause = say!(
+            lang,
+            "This `whatif` exceeds its budget: its forks may simulate at most {WORK_MAX} steps in total.",
+            "这条 `whatif` 超出了预算：它的所有分支合计最多模拟 {WORK_MAX} 步。"
+        );
+        let remedy = say!(
+            lang,
+            "Wait for a shorter time, use fewer alternatives, or cover fewer steps with `since` and `through`.",
+            "请缩短等待时间、减少备选操作，或用 `since` 和 `through` 缩小覆盖范围。"
+        );
+        *ScriptError::new(self.line, 1, cause, remedy, lang)
     }
 
     pub fn verdict(&self, VerdictId { row, place }: VerdictId) -> Option<&Verdict> {

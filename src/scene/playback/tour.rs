@@ -71,9 +71,9 @@ impl Tour {
         &self.guide
     }
 
-    /// Runs the forks of its `whatif`, and says what is wrong with their results.
-    pub(crate) fn strip_hint(&self, lang: Lang) -> Option<String> {
-        self.forks.as_ref()?.1.hint(lang)
+    /// The forks of its `whatif`.
+    pub(crate) fn forks(&self) -> Option<&Forks> {
+        self.forks.as_ref().map(|(_, forks)| forks.as_ref())
     }
 
     /// Every sentence of the author that may be shown, without emphasis.
@@ -322,7 +322,7 @@ impl Tour {
     }
 
     fn strip(&self, positions: &[TrackPosition], lang: Lang) -> Option<StripView> {
-        let (first, forks) = self.forks.as_ref()?;
+        let (first, forks) = self.forks.as_ref().filter(|(_, forks)| !forks.verdicts().is_empty())?;
         let last = first + forks.block.to_stop;
         let position = |index: usize| u32::from(positions.get(index).copied().unwrap_or(TRACK_END));
         let on_track = |cursor: u32| {

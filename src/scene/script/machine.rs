@@ -268,6 +268,12 @@ impl<P: Portray> Machine for MachineOf<P> {
         !self.is_paused(node) && self.recording.head().node(node).is_some_and(P::is_starting)
     }
 
+    fn defers_timer(&self, node: NodeId, timer: &str) -> bool {
+        let deferred = self.recording.head().node(node).and_then(P::deferred_timer);
+        let name = deferred.and_then(|timer| P::TIMERS.get(usize::from(P::timer_index(timer))));
+        !self.is_paused(node) && name == Some(&timer)
+    }
+
     fn pending(&self, first: u32) -> Vec<Pending> {
         let mut all = plan::pending(self.recording.head(), first + self.timed);
         all.iter_mut().for_each(|event| event.id.0 -= self.timed);
@@ -290,7 +296,8 @@ impl<P: Portray> Machine for MachineOf<P> {
     }
 
     fn review(&self, lang: Lang) -> plan::Review {
-        let mut review = verdict::review(&self.recording, self.recording.steps(), lang);
+        let mut review =
+            verdict::named_review(&self.recording, self.recording.steps(), &self.roles.names(lang));
         let mut steps = (0..self.recording.steps()).filter_map(|index| self.recording.info(index));
         if !steps.any(|step| step.kind <= kind_code::REQUEST) {
             review.undecided.push(crate::say!(

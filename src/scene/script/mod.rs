@@ -64,19 +64,32 @@ pub struct Report {
     #[doc(hidden)]
     pub later_runs: Vec<Box<dyn Workbench>>,
     later_guides: Vec<Guide>,
+    /// How many of the expectations belong to the first run.
+    #[doc(hidden)]
+    pub first_run_expectations: usize,
 }
 
 impl Report {
+    /// Runs the forks of its `whatif`, which running the script leaves until a tour shows them. Sets the error if they
+    /// exceed their budget.
+    #[doc(hidden)]
+    pub fn run_forks(&mut self, lang: Lang) {
+        if self.error.is_none() {
+            self.error = self.tour.as_ref().and_then(|tour| tour.forks()?.error(lang));
+        }
+    }
+
     /// Its hints, and those that take too long for a reader to wait for: this searches every picture for the labels of the
     /// `word` lines, and runs every fork of the `whatif`.
     #[doc(hidden)]
     pub fn all_hints(&mut self, lang: Lang) -> Vec<String> {
+        self.run_forks(lang);
         let mut labels = labels::Search::default();
         let first = self.run.iter_mut().zip([&self.guide]);
         for (run, guide) in first.chain(self.later_runs.iter_mut().zip(&self.later_guides)) {
             labels.add(run.as_mut(), guide, lang);
         }
-        let strip = self.tour.as_ref().and_then(|tour| tour.strip_hint(lang));
+        let strip = self.tour.as_ref().and_then(|tour| tour.forks()?.hint(lang));
         self.hints.iter().cloned().chain(labels.hint(lang)).chain(strip).collect()
     }
 
@@ -108,6 +121,7 @@ pub(crate) fn run(
         report.warnings.extend_from_slice(&execution.warnings);
         report.hints.extend_from_slice(&execution.hints);
     }
+    report.first_run_expectations = executions.first().map_or(0, |first| first.expectations.len());
     report.hints.dedup();
     let failed = report.expectations.iter().filter(|expectation| !expectation.holds);
     // A host reads the notices of the run that it opens.

@@ -2,7 +2,7 @@
 
 use std::ops::RangeInclusive;
 
-use lamplight_scenario::script::{Guide, Trial, VerdictId, WhatIf};
+use lamplight_scenario::script::{Guide, ScriptError, Trial, VerdictId, WhatIf};
 
 use super::machine::Started;
 use crate::lang::Lang;
@@ -18,8 +18,17 @@ pub(crate) struct Forks {
     /// The cursor positions at which it forks.
     pub(crate) cursors: RangeInclusive<u32>,
     base: Started,
-    /// For each of those positions, the verdict of each row that has one.
-    verdicts: std::cell::OnceCell<Vec<Vec<VerdictId>>>,
+    /// For each of those positions, the verdict of each row that has one. `None` if the block exceeds its budget.
+    verdicts: std::cell::OnceCell<Option<Vec<Vec<VerdictId>>>>,
+}
+
+/// One way through the block, from one cursor position.
+struct Attempt {
+    fork: Started,
+    /// What it has found in each row that it has reached.
+    rows: Vec<Option<Finding>>,
+    /// About how many steps it has simulated.
+    work: u32,
 }
 
 /// What one way through the block has found in a row, and at which cursor position.
@@ -38,7 +47,18 @@ impl Forks {
 
     /// They are computed when they are first needed, because only a tour shows them.
     pub(crate) fn verdicts(&self) -> &[Vec<VerdictId>] {
-        self.verdicts.get_or_init(|| self.cursors.clone().map(|cursor| self.judge(cursor)).collect())
+        self.verdicts_within_budget().unwrap_or_default()
+    }
+
+    /// Runs the forks, unless they exceed the block's budget.
+    pub(crate) fn error(&self, lang: Lang) -> Option<ScriptError> {
+        self.verdicts_within_budget().is_none().then(|| self.block.budget_error(lang))
+    }
+
+    fn verdicts_within_budget(&self) -> Option<&[Vec<VerdictId>]> {
+        let mut work = 0;
+        let all = || self.cursors.clone().map(|cursor| self.judge(cursor, &mut work)).collect();
+        self.verdicts.get_or_init(all).as_deref()
     }
 
     /// Tells the author if some forks end without a verdict, which leaves a hole in the strip.
@@ -55,9 +75,14 @@ impl Forks {
     }
 
     /// A row has a verdict only if every alternative has one there. An alternative that is impossible has none.
-    fn judge(&self, cursor: u32) -> Vec<VerdictId> {
-        let found: Vec<Vec<Option<Finding>>> =
-            self.block.trials(cursor).iter().map(|trial| self.attempt(cursor, trial).1).collect();
+    /// Adds to `work`, and returns `None` once that exceeds the budget.
+    fn judge(&self, cursor: u32, work: &mut u32) -> Option<Vec<VerdictId>> {
+        let rows_of = |trial: &Trial| {
+            let attempt = self.attempt(cursor, trial);
+            *work = work.saturating_add(attempt.work);
+            self.block.affords(*work).then_some(attempt.rows)
+        };
+        let found: Vec<_> = self.block.trials(cursor).iter().map(rows_of).collect::<Option<_>>()?;
         let of_row = |row: usize| {
             let all: Vec<VerdictId> =
                 found.iter().map(|rows| (*rows.get(row)?)?.verdict).collect::<Option<_>>()?;
@@ -70,11 +95,10 @@ impl Forks {
         let mut verdicts: Vec<VerdictId> = (0..self.block.rows.len()).filter_map(of_row).collect();
         // A later row adds nothing if it repeats the first.
         verdicts.dedup_by_key(|id| self.block.verdict(*id).map(|verdict| verdict.label.get(Lang::En)));
-        verdicts
+        Some(verdicts)
     }
 
-    /// Runs a fork, and returns it with what it has found in each row that it has reached.
-    fn attempt(&self, cursor: u32, trial: &Trial) -> (Started, Vec<Option<Finding>>) {
+    fn attempt(&self, cursor: u32, trial: &Trial) -> Attempt {
         let mut fork = self.base.fork(cursor);
         let outcome = trial.plan.run(fork.as_mut(), None, Lang::En);
         let mut rows: Vec<Option<Finding>> = vec![None; self.block.rows.len()];
@@ -85,15 +109,16 @@ impl Forks {
                 finding.verdict = finding.verdict.or(seen.is_met.then_some(*id));
             }
         }
-        (fork, rows)
+        Attempt { fork, rows, work: outcome.work }
     }
 
     /// The fork of the first alternative at one of the cells, and its verdicts.
     pub(crate) fn run(&self, cell: usize) -> Option<(Box<dyn Workbench>, Vec<PlacedVerdict>)> {
         let cursor = self.cursors.clone().nth(cell)?;
-        let (fork, rows) = self.attempt(cursor, self.block.trials(cursor).first()?);
+        let ids = self.verdicts().get(cell)?;
+        let Attempt { fork, rows, .. } = self.attempt(cursor, self.block.trials(cursor).first()?);
         let place = |id: &VerdictId| Some(((*rows.get(id.row)?)?.cursor, *id));
-        let verdicts = self.verdicts().get(cell)?.iter().filter_map(place).collect();
+        let verdicts = ids.iter().filter_map(place).collect();
         let mut run = fork.finish(Vec::new(), None);
         run.seek(cursor);
         Some((run, verdicts))

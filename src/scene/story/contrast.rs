@@ -35,7 +35,7 @@ impl Account {
         let node = detail.party?.node()?;
         let (mut reasons, mut usual_reasons, mut outputs) = (Vec::new(), Vec::new(), Vec::new());
         for effect in &detail.effects {
-            let write = |names: &dyn Names| narration::reason::<P>(&effect.why, node, names);
+            let write = |names: &dyn Names| narration::reason(&effect.why, node, detail, names);
             reasons.push((P::reason_weight(&effect.why), names::sentence(names, &write)));
             usual_reasons.push((P::reason_weight(&effect.why), names::sentence(usual, &write)));
             if matches!(

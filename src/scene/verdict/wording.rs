@@ -1,5 +1,6 @@
 //! What the checkers other than the monitor find, in words. Replays and counterexamples share them.
 
+use lamplight_check::fault_watch::{FaultKind, ForeignFault};
 use lamplight_check::liveness::Liveness;
 use lamplight_check::replay::{Checker, Gap, OPERATIONS_MAX, STEPS_MAX};
 use lamplight_check::rule::{CheckedRule, RuleKind};
@@ -91,11 +92,14 @@ pub fn gap_text(gap: Gap, lang: Lang) -> String {
             "The client history is undecided: its checker reached the work limit.",
             "无法判定客户端历史：检查器达到了计算量上限。"
         ),
-        Gap::ForeignFault => say!(
-            lang,
-            "The run has a fault outside the protocol's fault model. From there on, only the invariants and the client history were checked.",
-            "本次运行中有超出协议故障模型的故障，此后只检查了不变式和客户端历史。"
-        ),
+        Gap::ForeignFault(ForeignFault { step, kind }) => {
+            let fault = fault_name(kind, lang);
+            say!(
+                lang,
+                "At step {step}, {fault} takes the run outside the protocol's fault model. From there on, only the invariants and the client history were checked.",
+                "第 {step} 步，{fault}使本次运行超出了协议的故障模型，此后只检查了不变式和客户端历史。"
+            )
+        }
         Gap::NoChecker => say!(
             lang,
             "The protocol has no checker, so only its invariants were checked.",
@@ -106,5 +110,24 @@ pub fn gap_text(gap: Gap, lang: Lang) -> String {
             "A checker of the protocol's rules lost track of a node or its data, so some steps were not checked.",
             "协议规则的某个检查器无法继续跟踪某个节点或其数据，因此部分步骤未经检查。"
         ),
+    }
+}
+
+fn fault_name(kind: FaultKind, lang: Lang) -> String {
+    match kind {
+        FaultKind::LostDisk(node) => say!(lang, "the loss of {node}'s disk", "{node} 的磁盘丢失"),
+        FaultKind::CorruptDisk(node) => say!(lang, "the corruption of {node}'s disk", "{node} 的磁盘损坏"),
+        FaultKind::Crash(node) => say!(lang, "the crash of {node}", "{node} 的崩溃"),
+        FaultKind::Pause(node) => say!(lang, "the pause of {node}", "{node} 的暂停"),
+        FaultKind::Clock(node) => say!(lang, "the error of {node}'s clock", "{node} 的时钟误差"),
+        FaultKind::Partition => say!(lang, "a partition", "网络分区"),
+        FaultKind::Cut => say!(lang, "a cut link", "链路中断"),
+        FaultKind::Drop => say!(lang, "a dropped message", "消息丢弃"),
+        FaultKind::Hold => say!(lang, "a held message", "消息扣留"),
+        FaultKind::Delay => say!(lang, "a delayed event", "事件延迟"),
+        FaultKind::Duplicate => say!(lang, "a duplicated message", "消息重复"),
+        FaultKind::DiskSpeed => say!(lang, "a change of fsync time", "fsync 耗时的变化"),
+        FaultKind::Link => say!(lang, "a change to a link", "链路的变化"),
+        FaultKind::Reordering => say!(lang, "an event out of turn", "提前处理的事件"),
     }
 }

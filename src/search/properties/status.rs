@@ -292,7 +292,7 @@ impl Reporter<'_> {
             .checked
             .gaps
             .iter()
-            .find(|gap| matches!(gap, Gap::ForeignFault | Gap::PausedChecker));
+            .find(|gap| matches!(gap, Gap::ForeignFault(_) | Gap::PausedChecker));
         let unchecked = gap.map(|gap| Observed::Unchecked(gap_text(*gap, lang)));
         let observed = self.violation(Checker::Steps).or(unchecked).unwrap_or(Observed::Nothing);
         // This checker makes the same assumptions as the guarantee to clients.

@@ -48,6 +48,12 @@ impl<T> Syncs<T> {
         self.finished < self.replaced
     }
 
+    /// Whether the sync that a process starts with has yet to finish.
+    #[cfg(feature = "scene")]
+    pub(crate) fn awaits_first(&self) -> bool {
+        self.finished == 0 && self.issued > 0
+    }
+
     /// Whether everything that was written is durable.
     pub fn is_settled(&self) -> bool {
         self.finished >= self.issued

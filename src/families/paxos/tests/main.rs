@@ -11,6 +11,7 @@
 mod check_paxos;
 mod conformance;
 mod field_paxos;
+mod first_timer;
 mod headlines;
 mod paxos_exhaustive;
 mod paxos_extremes;

@@ -3,7 +3,7 @@
 use lamplight_check::FaultModel;
 use lamplight_protocol::{NodeId, NodeSet};
 use lamplight_sim::random::Stream;
-use lamplight_sim::{ClusterSetup, Intervention};
+use lamplight_sim::{Cluster, ClusterSetup, Intervention, InterventionOf};
 
 use crate::group::{Configuration, Operation, ReadPolicy, Server};
 
@@ -50,6 +50,28 @@ pub(super) fn adapt_faults(setup: &Setup, faults: &mut FaultModel) {
         // Random clock faults ignore the bound on drift. The script has the drift that leases tolerate.
         faults.chaos.clock = 0;
     }
+}
+
+/// [`adapt_faults`] must suit every configuration that `check` might draw. A run that exists has only its own.
+pub(super) fn tolerates(cluster: &Cluster<Server>, fault: &InterventionOf<Server>) -> Option<bool> {
+    let options = &cluster.setup().options;
+    match *fault {
+        Intervention::LoseDisk { .. } | Intervention::CorruptTail { .. } => Some(keeps_quorum(cluster)),
+        Intervention::Clock { drift_ppm, .. } => Some(
+            options.reads != ReadPolicy::Lease || drift_ppm.unsigned_abs() <= options.clock_drift_ppm_max,
+        ),
+        _ => None,
+    }
+}
+
+/// Whether the nodes with an intact disk can still commit in the newest cluster, which readmitting the others takes.
+fn keeps_quorum(cluster: &Cluster<Server>) -> bool {
+    let is_intact = |node: &NodeId| cluster.host(*node).is_some_and(|host| !host.harmed);
+    let intact: NodeSet = NodeSet::all(cluster.setup().nodes).iter().filter(is_intact).collect();
+    let (newest, committed) = cluster.monitor().newest_configuration();
+    let members = intact.iter().filter_map(|node| cluster.node(node)).filter(|node| node.cluster() == newest);
+    let mut uncommitted = members.filter(|node| node.is_leader()).map(Server::configuration);
+    committed.is_quorum(intact) && uncommitted.all(|configuration| configuration.is_quorum(intact))
 }
 
 /// Gives about a third of the runs membership changes, a fifth lease reads, and a fifth follower reads.

@@ -19,15 +19,16 @@ use lamplight_check::{Checkable, FaultModel, Judgement, Tolerance, evidence, key
 use lamplight_protocol::key_value::{Command, Outcome, Store};
 use lamplight_protocol::{ClientId, Commands, Watched};
 
+use crate::group::monitor::recovery::Recovery;
 use crate::group::server::Answer;
-use crate::group::{Group, LogPayload, Operation, Options, Payload, Server};
+use crate::group::{ClusterId, Group, LogPayload, Operation, Options, Payload, Server};
 
 pub use crate::compat::check::RaftJudge;
 pub use crate::compat::measure;
 pub use judge::JudgeOf;
 
 use lamplight_sim::random::Stream;
-use lamplight_sim::{Cluster, ClusterSetup, Workload};
+use lamplight_sim::{Cluster, ClusterSetup, InterventionOf, Workload};
 
 /// In one run of four, logs that earlier leaders have left: the same beginning for all, and behind it entries of one of
 /// a few terms, more or less of them. Nothing of that is committed, so it is for the leaders to come to settle it
@@ -93,6 +94,10 @@ impl Checkable for Server {
         let mut model = FaultModel::asynchronous(setup.nodes);
         membership::adapt_faults(setup, &mut model);
         model
+    }
+
+    fn tolerates(cluster: &Cluster<Self>, fault: &InterventionOf<Self>) -> Option<bool> {
+        membership::tolerates(cluster, fault)
     }
 
     /// Whoever is readmitted is as good as before, so in some runs any number of disks is lost, a minority at a time.
@@ -187,11 +192,15 @@ impl Checkable for Server {
     ) {
         key_value::count_shapes(history, outcome, audit);
         judge.configurations.audit(audit);
-        let monitor = cluster.monitor();
-        let lossy = monitor.recoveries().filter(|recovery| recovery.lost_write.is_some());
-        audit.hazard("forced recoveries that lost committed writes", lossy.count() as u64);
-        let split = monitor.recoveries().filter(|recovery| monitor.old_cluster_continues(recovery));
-        audit.hazard("forced recoveries after which the old cluster continued", split.count() as u64);
+        let mut count = |hazard, has_it: fn(&Recovery<Payload<Store>>) -> bool| {
+            audit.hazard(hazard, cluster.monitor().recoveries().filter(|it| has_it(it)).count() as u64);
+        };
+        count("forced recoveries that lost committed writes", |it| it.lost_write().is_some());
+        count("forced recoveries that lost writes in flight", |it| it.has_lost_write_in_flight);
+        count("forced recoveries after which the old cluster continued", |it| it.rival.is_some());
+        count("forced recoveries that diverged from another recovery", |it| {
+            it.rival.is_some_and(|rival| rival != ClusterId::ORIGINAL)
+        });
     }
 
     fn remedy(&self) -> Option<Operation> {

@@ -121,7 +121,8 @@ fn draw_slow_newcomer(setup: &mut Setup, stream: &mut Stream) {
 }
 
 /// An operator mistakes a partition for the loss of the other nodes, and recovers from the one that is cut off. Sometimes a
-/// second operator does the same elsewhere, or an old member is wiped and added to the new cluster.
+/// second operator does the same elsewhere, or an old member is wiped and added to the new cluster. A write can be in flight
+/// at each recovery.
 fn draw_forced_recovery(setup: &mut Setup, stream: &mut Stream) {
     let timeout_us = setup.options.election_timeout_us_max;
     setup.options.check_quorum = true;
@@ -147,5 +148,9 @@ fn draw_forced_recovery(setup: &mut Setup, stream: &mut Stream) {
     for act in acts {
         at_us += stream.between(0, 2 * timeout_us);
         setup.script.push(Scripted { at_us, from_leader: false, act });
+    }
+    // The old cluster acknowledges a write that the survivor lacks only if the recovery falls within its round trip.
+    if let Some(workload) = setup.workload.as_mut().filter(|_| stream.chance(250_000)) {
+        workload.think_us_mean = setup.network.latency_us_min;
     }
 }

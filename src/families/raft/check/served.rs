@@ -11,8 +11,9 @@ use lamplight_protocol::key_value::{Outcome, Store};
 use lamplight_protocol::{ClientId, RequestId};
 
 use super::outcome;
+use crate::group::monitor::recovery::recovered_store;
 use crate::group::server::Answer;
-use crate::group::{ClusterId, Group, LogPayload, PayloadRef, Server, StateMachine};
+use crate::group::{ClusterId, Group, LogPayload, Server};
 
 type Call = (ClientId, RequestId);
 
@@ -45,13 +46,7 @@ impl Served {
                 self.latest.iter().map(|(client, request)| (ClusterId::ORIGINAL, (*client, *request))),
             );
         }
-        let mut store = survivor.store().clone();
-        for (index, entry) in survivor.log().iter_from(survivor.applied_index() + 1) {
-            if let PayloadRef::Command(origin, command) = entry.payload.view() {
-                StateMachine::apply(&mut store, index, origin, command);
-            }
-        }
-        self.initial.insert(survivor.cluster(), store);
+        self.initial.insert(survivor.cluster(), recovered_store(survivor));
     }
 
     pub(super) fn received(&mut self, cluster: ClusterId, (client, request): Call) {

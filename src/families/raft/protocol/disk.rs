@@ -260,6 +260,12 @@ impl<M: StateMachine, P: LogPayload<M>> Group<M, P> {
         self.disk.held.hold(until, Action::Campaign { term: self.term, began_us, leadership_transfer });
     }
 
+    /// Whether a new log file waits for its sync.
+    #[cfg(feature = "scene")]
+    pub(crate) fn is_replacing_log_file(&self) -> bool {
+        self.disk.is_being_replaced()
+    }
+
     /// Whether an election that is not a leadership transfer waits for the disk.
     #[cfg(feature = "scene")]
     pub(crate) fn holds_ordinary_campaign(&self) -> bool {

@@ -2,13 +2,15 @@
 //!
 //! Raft cannot continue without a majority, so real systems have a way around it: etcd's `--force-new-cluster`, and
 //! `peers.json` in Consul and Vault. The survivor keeps its whole log, as in HashiCorp's `RecoverCluster`, because an entry
-//! that it holds may have been committed without its knowledge. This gives up two guarantees:
+//! that it holds may have been committed without its knowledge. etcd instead discards the entries above the commit index that
+//! it knows. Either way, recovery gives up two guarantees:
 //!
 //! * A committed entry that the survivor lacks is lost.
 //! * Old members know nothing of it. If a majority of them returns, they continue as a second cluster.
 //!
 //! The two clusters have different entries with the same index and term, so neither may act on the other's messages. Every
-//! message therefore names its cluster, like etcd's cluster ID. An old member must be wiped before it can join the new one.
+//! message therefore names its cluster, and an old member must be wiped before it can join the new one. That is Lamplight's
+//! own design: etcd's recovery keeps the old cluster ID, and HashiCorp's library has none.
 
 use std::sync::Arc;
 

@@ -81,7 +81,7 @@ pub enum Operation {
         /// The new voters. Those that are not voters yet catch up as learners first.
         voters: Vec<NodeId>,
     },
-    /// Makes this node the only voter of a new cluster, with the log that it has, like etcd's `--force-new-cluster`. It is
+    /// Makes this node the only voter of a new cluster, with its whole log, like HashiCorp's `RecoverCluster`. It is
     /// for a cluster whose majority is permanently gone: committed writes that this node lacks are lost, and old members that
     /// return form a separate cluster.
     ForceNewCluster,

@@ -5,6 +5,7 @@
 //! Nodes that are kept out are not members, so nothing is asked of them.
 
 mod forks;
+pub(crate) mod recovery;
 
 use std::sync::Arc;
 

@@ -234,7 +234,7 @@ added_rules! {
     change_before_own_commit => ChangeBeforeOwnCommit,
     /// A node resets its election timer on every request, including those that it rejects (violates Raft Figure 2).
     reset_timer_on_every_request => ResetTimerOnEveryRequest,
-    /// After a forced recovery, a node accepts messages from another cluster (violates etcd's check of the cluster ID).
+    /// After a forced recovery, a node accepts messages from another cluster (violates Lamplight's own check of the cluster ID).
     ignore_cluster_id => IgnoreClusterId,
 }
 

@@ -159,10 +159,8 @@ impl Reason {
                 "Ongaro, raft-dev 2015"
             }
             Reason::TimerResetAgainstRule { .. } => "Raft Figure 2",
-            Reason::ForcedNewCluster { .. }
-            | Reason::NothingToRecover
-            | Reason::JoinedCluster { .. }
-            | Reason::OtherCluster { .. } => "etcd, “Disaster recovery”",
+            Reason::ForcedNewCluster { .. } | Reason::NothingToRecover => "HashiCorp Raft, RecoverCluster",
+            Reason::JoinedCluster { .. } | Reason::OtherCluster { .. } => "Lamplight",
             Reason::JointVoteReceived { .. }
             | Reason::JointElected { .. }
             | Reason::JointCommitted { .. }

@@ -200,8 +200,8 @@ pub(super) fn text(headline: &ServerHeadline, lang: Lang) -> String {
         }
         ServerHeadline::TwoClusters { old, new } => say!(
             lang,
-            "{old} leads the old cluster, and {new} leads the recovered one.",
-            "{old} 领导旧集群，{new} 领导恢复出的新集群。"
+            "After a forced recovery, {old} and {new} lead separate clusters.",
+            "强制恢复之后，{old} 和 {new} 各自领导一个集群。"
         ),
         ServerHeadline::StandsAsNonVoter { candidate } => say!(
             lang,

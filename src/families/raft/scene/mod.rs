@@ -13,6 +13,7 @@ mod option_labels;
 mod picture;
 mod properties;
 mod reasons;
+mod reasons_in_step;
 mod recovery;
 mod rule_groups;
 mod story;
@@ -286,7 +287,14 @@ impl Portray for Server {
             .unwrap_or_else(|| Self::reason_text(why, node, lang))
     }
 
+    fn reason_in_step(why: &Reason, step: &Detail<Self>, names: &dyn Names) -> Option<String> {
+        reasons_in_step::text(why, step, names)
+    }
+
     fn step_text(detail: &Detail<Self>, names: &dyn Names) -> Option<String> {
+        if let Some(text) = reasons_in_step::repeated_operation(detail, names.lang()) {
+            return Some(text);
+        }
         // The reason has the timeout that was set, which has not elapsed if the timer was fired.
         let Reason::Base(BaseReason::ElectionTimedOut { .. }) = leading_effect(&detail.effects)?.why else {
             return None;
@@ -392,6 +400,7 @@ impl Portray for Server {
                 | Reason::Base(
                     BaseReason::TransferNeedsLeader { .. }
                         | BaseReason::TransferImpossible { .. }
+                        | BaseReason::NoLaterTerm { .. }
                         | BaseReason::IsMember
                         | BaseReason::ReadmissionImpossible { .. }
                 )

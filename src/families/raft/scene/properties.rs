@@ -219,7 +219,7 @@ pub(super) fn rule_text(name: &str, lang: Lang) -> Option<&'static str> {
             chinese("节点收到任何请求都重置选举定时器，包括它拒绝的请求（违反 Raft 图 2）。")
         }
         "ignore_cluster_id" => {
-            chinese("强制恢复之后，节点仍接受另一个集群的消息（违反 etcd 的集群 ID 检查）。")
+            chinese("强制恢复之后，节点仍接受另一个集群的消息（违反 Lamplight 自行设计的集群 ID 检查）。")
         }
         _ => None,
     }

@@ -565,9 +565,11 @@ pub(super) fn text(why: &BaseReason, node: NodeId, lang: Lang) -> String {
             "{node} cannot transfer leadership to {to}: it is not the leader.",
             "{node} 不是领导者，无法把领导权移交给 {to}。"
         ),
-        R::TransferImpossible { to } => {
-            say!(lang, "{node} cannot transfer leadership to {to}.", "{node} 无法把领导权移交给 {to}。")
-        }
+        R::TransferImpossible { to } => say!(
+            lang,
+            "{node} cannot transfer leadership to {to}: only another voter that is not quarantined can take over.",
+            "{node} 无法把领导权移交给 {to}：只有未被隔离停用的其他投票成员才能接任。"
+        ),
         R::TellsToTimeOutNow { to, .. } => say!(
             lang,
             "{to}'s log has caught up, so {node} sends it TimeoutNow.",
@@ -589,7 +591,11 @@ pub(super) fn text(why: &BaseReason, node: NodeId, lang: Lang) -> String {
                 "{node} 被隔离停用：{loss}。它可能丢失了投票记录或已确认的条目，因此在被重新接纳之前不能计入法定人数。"
             )
         }
-        R::IsMember => say!(lang, "{node} is not quarantined.", "{node} 并未被隔离停用。"),
+        R::IsMember => say!(
+            lang,
+            "{node} is not quarantined, so it needs no readmission.",
+            "{node} 并未被隔离停用，无需重新接纳。"
+        ),
         R::ReadmissionImpossible { nodes } => say!(
             lang,
             "{node} cannot be readmitted: a {nodes}-node cluster has no majority without it. Its disk must be restored from a copy.",

@@ -32,10 +32,10 @@ pub(super) const CLUSTER_FACTS: &[ClusterFactOf<Server>] = &[ClusterFactOf {
 }];
 
 pub(super) fn hazard(monitor: &<Server as Participant>::Monitor, lang: Lang) -> Option<String> {
-    if monitor.recoveries().any(|recovery| monitor.old_cluster_continues(recovery)) {
+    if monitor.recoveries().any(|recovery| recovery.rival.is_some()) {
         return Some(say!(lang, "Two clusters have diverged", "两个集群已经分叉"));
     }
-    let has_lost = monitor.recoveries().any(|recovery| recovery.lost_write.is_some());
+    let has_lost = monitor.recoveries().any(|recovery| recovery.lost_write().is_some());
     has_lost.then(|| say!(lang, "Forced recovery lost a committed write", "强制恢复丢失了已提交的写入"))
 }
 

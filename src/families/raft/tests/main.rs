@@ -11,6 +11,7 @@
 mod check_raft;
 mod compat;
 mod conformance;
+mod fault_model;
 mod field_raft;
 mod group;
 mod guarantees;

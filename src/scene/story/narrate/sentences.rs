@@ -43,7 +43,7 @@ impl<P: Portray> Narrator<'_, P> {
             // What a node finds on its disk is often the point of the restart.
             Happening::Intervention { act: Intervention::Restart { node }, .. } => {
                 let reason = telling::leading_effect(&detail.effects).map(|it| {
-                    names::sentence(&self.names, &|names| narration::reason::<P>(&it.why, *node, names))
+                    names::sentence(&self.names, &|names| narration::reason(&it.why, *node, detail, names))
                 });
                 let restart = names::sentence(&self.names, &|names| {
                     say!(lang, "{} restarts.", "{} 重启。", telling::machine(*node, names))
@@ -110,7 +110,7 @@ impl<P: Portray> Narrator<'_, P> {
         let sends = detail.effects.iter().filter(|effect| matches!(effect.body, EffectBody::Send { .. }));
         let send = sends.max_by_key(|effect| P::reason_weight(&effect.why));
         let Some((send, node)) = send.zip(detail.party.and_then(Address::node)) else { return };
-        let more = names::sentence(&self.names, &|names| narration::reason::<P>(&send.why, node, names));
+        let more = names::sentence(&self.names, &|names| narration::reason(&send.why, node, detail, names));
         if *sentence != more && narration::step::<P>(detail, &self.names).is_none() {
             sentence.extend([word!(self.names.lang(), " ", ""), &more]);
         }

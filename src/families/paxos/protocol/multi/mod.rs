@@ -202,6 +202,18 @@ impl MultiPaxos {
         self.waiting.held()
     }
 
+    /// Whether any sync has yet to finish.
+    #[cfg(feature = "scene")]
+    pub(crate) fn awaits_sync(&self) -> bool {
+        !self.waiting.is_settled()
+    }
+
+    /// Whether the sync that it started with has yet to finish.
+    #[cfg(feature = "scene")]
+    pub(crate) fn awaits_first_sync(&self) -> bool {
+        self.waiting.awaits_first()
+    }
+
     fn on_message(&mut self, from: NodeId, message: Message, turn: &mut Turn<'_, '_>) {
         if !message.is_plausible(turn.setup.nodes) {
             return;

@@ -28,7 +28,7 @@ use lamplight_scene::story::Hints;
 use lamplight_scene::{Lang, Topic, key_value, trace};
 use lamplight_scene::{meaning, say, word};
 use lamplight_sim::step::Body;
-use lamplight_sim::{Cluster, ClusterSetup};
+use lamplight_sim::{Cluster, ClusterSetup, Happening, InputKind};
 use serde_json::{Value as Json, json};
 
 use self::headline::Headline;
@@ -248,6 +248,23 @@ impl Portray for MultiPaxos {
             Reason::Accepted { slot, ballot } => Some(reply.accepted(ballot, Some(slot), names.lang())),
             _ => None,
         }
+    }
+
+    fn reason_in_step(why: &Reason, step: &Detail<Self>, names: &dyn Names) -> Option<String> {
+        let is_timeout = matches!(step.happening, Happening::Input { kind: InputKind::Timer(_), .. });
+        let is_only_effect = matches!(why, Reason::AwaitLeader { .. }) && step.effects.len() == 1;
+        let node = step
+            .party
+            .filter(|_| is_timeout && is_only_effect && step.after.as_ref().is_some_and(Self::awaits_sync))?;
+        Some(say!(
+            names.lang(),
+            "{node} sets its election timer again instead of starting a ballot, because an fsync is still pending.",
+            "还有 fsync 尚未完成，因此 {node} 不发起新的提案编号，只是重新设置选举定时器。"
+        ))
+    }
+
+    fn deferred_timer(&self) -> Option<Timer> {
+        self.awaits_first_sync().then_some(Timer::Election)
     }
 
     fn broken_rules(options: &Options) -> RuleSet {

@@ -1,6 +1,6 @@
 //! A monitor for each cluster that a forced recovery creates.
 //!
-//! Every property holds within each cluster. What a recovery gives up between two of them is recorded as a hazard.
+//! Every property holds within each cluster. What a recovery gives up between them is recorded as a hazard.
 
 use std::sync::Arc;
 
@@ -8,10 +8,11 @@ use lamplight_protocol::NodeId;
 use lamplight_protocol::chunked::Chunked;
 use lamplight_protocol::key_value::Store;
 
+use super::recovery::{Progress, Recovery};
 use super::{MonitorOf, Violation};
-use crate::group::log::{EntryOf, Index};
-use crate::group::observed::StepEffects;
-use crate::group::{ClusterId, Group, LogPayload, PayloadRef};
+use crate::group::observed::{Observed, StepEffects};
+use crate::group::server::Answer;
+use crate::group::{ClusterId, Group, LogPayload};
 
 /// With more clusters than this, the oldest one that has no node left is forgotten.
 const FORKS_MAX: usize = 64;
@@ -27,17 +28,6 @@ pub(super) struct Forks<P> {
 struct Fork<P> {
     monitor: MonitorOf<P>,
     recovery: Recovery<P>,
-}
-
-/// One forced recovery.
-#[derive(Clone, PartialEq, Debug)]
-pub(crate) struct Recovery<P> {
-    pub(crate) cluster: ClusterId,
-    pub(crate) old_cluster: ClusterId,
-    /// The last write that the old cluster had committed and the survivor lacked.
-    pub(crate) lost_write: Option<(Index, Arc<EntryOf<P>>)>,
-    /// The end of the old cluster's longest log at that time.
-    old_end: Index,
 }
 
 impl<P: LogPayload<Store>> MonitorOf<P> {
@@ -58,20 +48,26 @@ impl<P: LogPayload<Store>> MonitorOf<P> {
             let left = self.of_cluster_mut(old_cluster)?;
             left.check_member(id, Some(node).filter(|node| node.is_out()), effects.clone());
             if self.of_cluster(cluster).is_none() && !node.is_blank() && cluster.survivor() == Some(id) {
-                self.fork(old_cluster, node);
+                self.fork(node);
             }
         }
-        self.of_cluster_mut(cluster)?.check_member(id, node, effects)
+        let has_served = effects
+            .clone()
+            .any(|(effect, _)| matches!(effect, Observed::Reply { answer: Answer::Done(_), .. }));
+        let monitor = self.of_cluster_mut(cluster)?;
+        let committed = monitor.committed_index();
+        let violation = monitor.check_member(id, node, effects);
+        if let Some(progress) = Progress::of(cluster, monitor, committed, has_served) {
+            let forks = &mut Arc::make_mut(self.forks.as_mut()?).all;
+            forks.iter_mut().for_each(|fork| fork.recovery.observe(&progress));
+        }
+        violation
     }
 
-    fn fork(&mut self, old_cluster: ClusterId, survivor: &Group<Store, P>) {
-        let Some(old) = self.of_cluster(old_cluster) else { return };
-        let recovery = Recovery {
-            cluster: survivor.cluster(),
-            old_cluster,
-            lost_write: old.last_write_missing_from(survivor),
-            old_end: old.known.end().saturating_sub(1),
-        };
+    fn fork(&mut self, survivor: &Group<Store, P>) {
+        let recovered = self.forks().map(|fork| (fork.recovery.cluster, &fork.monitor));
+        let recovery =
+            Recovery::new(survivor, std::iter::once((ClusterId::ORIGINAL, &*self)).chain(recovered));
         let configuration = (survivor.configuration_index(), *survivor.configuration());
         let monitor = MonitorOf {
             known: Chunked::starting_at(survivor.log().base_index() + 1),
@@ -85,22 +81,6 @@ impl<P: LogPayload<Store>> MonitorOf<P> {
             all.remove(empty);
         }
         all.push(Fork { monitor, recovery });
-    }
-
-    fn last_write_missing_from(&self, survivor: &Group<Store, P>) -> Option<(Index, Arc<EntryOf<P>>)> {
-        let log = survivor.log();
-        for index in (log.base_index() + 1..=self.committed_index()).rev() {
-            let term = self.committed.get(index)?.term;
-            // The survivor's last entry is the recovery's own.
-            if index < log.last_index() && log.term(index) == Some(term) {
-                break;
-            }
-            let entry = &self.find(index, term)?.entry;
-            if matches!(entry.payload.view(), PayloadRef::Command(..)) {
-                return Some((index, entry.clone()));
-            }
-        }
-        None
     }
 
     /// The monitor of one cluster, from that of the original one.
@@ -134,9 +114,11 @@ impl<P: LogPayload<Store>> MonitorOf<P> {
         self.forks().rev().filter(|fork| !fork.monitor.leaders.is_empty()).map(|fork| &fork.recovery)
     }
 
-    /// Whether the old cluster has committed an entry that it appended after this recovery.
-    #[cfg(any(feature = "check", feature = "scene"))]
-    pub(crate) fn old_cluster_continues(&self, recovery: &Recovery<P>) -> bool {
-        self.of_cluster(recovery.old_cluster).is_some_and(|old| old.committed_index() > recovery.old_end)
+    /// The latest committed configuration of the newest cluster that a node belongs to, and that cluster.
+    #[cfg(feature = "check")]
+    pub(crate) fn newest_configuration(&self) -> (ClusterId, &crate::group::Configuration) {
+        let clusters = self.forks.iter().flat_map(|forks| &forks.clusters);
+        let newest = clusters.max().copied().unwrap_or_default();
+        (newest, &self.of_cluster(newest).unwrap_or(self).configuration.1)
     }
 }

@@ -8,6 +8,7 @@ use super::situation::{Situation, is_foreign};
 use super::verdict::{Verdict, reaches_quorum};
 use crate::Server;
 use crate::group::LogPayload;
+use crate::group::monitor::recovery::Write;
 
 pub(super) fn split_brain(now: &Situation<'_>, leader: &Server) -> Option<Verdict> {
     let other = now.other_leader.filter(|other| reaches_quorum(now, other) && reaches_quorum(now, leader))?;
@@ -35,7 +36,7 @@ pub(super) fn foreign_learner(now: &Situation<'_>, leader: &Server) -> Option<Ve
 
 pub(super) fn lost_write(now: &Situation<'_>, leader: &Server) -> Option<Verdict> {
     let recovery = now.moment.cluster.monitor().recoveries().find(|it| it.cluster == leader.cluster())?;
-    let (index, entry) = recovery.lost_write.as_ref()?;
+    let Write { index, entry, .. } = recovery.lost_write()?;
     let (lang, id) = (now.lang, now.name(leader.id()));
     let write =
         assignment(entry.payload.view()).unwrap_or_else(|| say!(lang, "in entry {index}", "条目 {index}"));

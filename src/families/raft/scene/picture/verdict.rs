@@ -13,7 +13,7 @@ use super::situation::{Situation, holders, needs_snapshot};
 use crate::Server;
 use crate::group::quorum::majority;
 use crate::group::server::Answer;
-use crate::group::{AddedRule, Index, LogPayload, PayloadRef, Role};
+use crate::group::{AddedRule, Index, LogPayload, PayloadRef, Role, Tally};
 use crate::scene::membership::listed;
 
 pub(super) type Verdict = (String, Tone);
@@ -53,6 +53,7 @@ fn progress(now: &Situation<'_>, leader: &Server) -> Verdict {
     rival(now, leader)
         .or_else(|| earlier_term(now, leader))
         .or_else(|| recovery::foreign_learner(now, leader))
+        .or_else(|| stalled_change(now, leader))
         .or_else(|| membership(now, leader))
         .or_else(|| lagging(now, leader))
         .or_else(|| retry(now, leader))
@@ -101,6 +102,33 @@ fn held_change(now: &Situation<'_>, leader: &Server) -> Option<Verdict> {
         "{id} must commit an entry of term {term} before it changes the voters.",
         "{id} 必须先提交一个任期 {term} 的条目，才能变更投票成员。"
     );
+    Some((text, Tone::Contender))
+}
+
+/// A change of voters begins only once every newcomer and a majority of the new voters respond (thesis §4.2.1).
+fn stalled_change(now: &Situation<'_>, leader: &Server) -> Option<Verdict> {
+    let voters = leader.configuration().voters;
+    let target = leader.requested_configuration().filter(|target| target.voters != voters)?;
+    let reached = reachable(now, leader);
+    let id = now.name(leader.id());
+    let text = if let Some(newcomer) = target.voters.without(voters).without(reached).first() {
+        let obstacle = now.obstacle(leader.id(), newcomer)?;
+        let newcomer = now.name(newcomer);
+        say!(
+            now.lang,
+            "The change of voters waits, because {newcomer} ({obstacle}) must catch up first.",
+            "成员变更等待中：{newcomer}（{obstacle}）必须先追上日志。"
+        )
+    } else if !target.is_quorum(reached) {
+        let Tally { count, voters, .. } = target.tally(reached);
+        say!(
+            now.lang,
+            "The change of voters waits, because {id} reaches only {count} of the {voters} new voters.",
+            "成员变更等待中：新配置的 {voters} 个投票成员中，{id} 只能联系到 {count} 个。"
+        )
+    } else {
+        return None;
+    };
     Some((text, Tone::Contender))
 }
 
