@@ -9,7 +9,8 @@ use lamplight_scenario::attachment::Attachment;
 use serde_json::Value;
 
 /// The folders of `stored/`. `link-3` has the first links of version 3, which freeze its dictionary and fingerprint.
-pub(super) const RELEASES: [&str; 6] = ["5588e95", "d06d5f3", "link-3", "ebd6c69", "f286690f", "a3181632"];
+pub(super) const RELEASES: [&str; 7] =
+    ["5588e95", "d06d5f3", "link-3", "ebd6c69", "f286690f", "a3181632", "09c41c5b"];
 
 /// The runs of d06d5f3 that contained a wrong result, and so take other steps today: a name and the reason.
 const CORRECTED: &str = include_str!("stored/d06d5f3/corrected.tsv");
@@ -52,6 +53,11 @@ fn links_and_files_of_f286690f_replay_to_their_digests() {
 #[test]
 fn links_and_files_of_a3181632_replay_to_their_digests() {
     assert_eq!(replay("a3181632"), 117 + 8);
+}
+
+#[test]
+fn links_and_files_of_09c41c5b_replay_to_their_digests() {
+    assert_eq!(replay("09c41c5b"), 77 + 4);
 }
 
 /// Replays the runs of a release that saved fingerprints, and returns their number.
