@@ -68,6 +68,11 @@ fn commands_of_a3181632_keep_their_flags_status_and_output() {
     replay("cli-a3181632");
 }
 
+#[test]
+fn commands_of_09c41c5b_keep_their_flags_status_and_output() {
+    replay("cli-09c41c5b");
+}
+
 fn replay(name: &str) {
     let recording = fs::read_to_string(format!("tests/compat/{name}.json")).unwrap();
     let folder = Path::new(env!("CARGO_TARGET_TMPDIR")).join("compat").join(name);

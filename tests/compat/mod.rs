@@ -7,6 +7,7 @@ mod bounds;
 mod cli;
 #[macro_use]
 mod rust_api;
+mod rust_api_09c41c5b;
 mod rust_api_5588e95;
 mod stored;
 mod stored_cli;
