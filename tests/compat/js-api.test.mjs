@@ -1,4 +1,4 @@
-// The package keeps everything that releases d06d5f3, ebd6c69, f286690f and a3181632 offered. It may add to it. PACKAGE names another build to test.
+// The package keeps everything that releases d06d5f3, ebd6c69, f286690f, a3181632 and 09c41c5b offered. It may add to it. PACKAGE names another build to test.
 // The element's events, parts and CSS properties need a browser: tests/e2e/specs/compat*.spec.js.
 
 import assert from "node:assert/strict";
@@ -7,12 +7,12 @@ import { createRequire } from "node:module";
 import { resolve } from "node:path";
 import { test } from "node:test";
 import { pathToFileURL } from "node:url";
-import { describeLatestApi } from "./js-api-a3181632.mjs";
+import { describeApiWithTours } from "./js-api-09c41c5b.mjs";
 import { describeApi } from "./js-api.mjs";
 
 const folder = resolve(process.env.PACKAGE ?? "target/package");
 const STORED = "tests/compat/stored/d06d5f3";
-const LATER = ["ebd6c69", "f286690f", "a3181632"];
+const LATER = ["ebd6c69", "f286690f", "a3181632", "09c41c5b"];
 const lines = (path) => readFileSync(path, "utf8").trim().split("\n");
 
 const { Cluster } = await import(pathToFileURL(resolve(folder, "package.js")));
@@ -27,7 +27,7 @@ for (const area of new Set(released.map(areaOf))) {
 }
 
 test("nothing that a later release added is removed or retyped", async () => {
-  const additions = new Set(await describeLatestApi(folder));
+  const additions = new Set(await describeApiWithTours(folder));
   const recorded = LATER.flatMap((release) => lines(`tests/compat/js-api-${release}.txt`));
   assert.deepEqual(recorded.filter((line) => !additions.has(line)), []);
 });
@@ -68,7 +68,7 @@ test("stored files open at the same step with the same digest", async () => {
   for (const name of files) await assertOpens(name.replace(/\.json$/, ""), { file: readFileSync(`${STORED}/${name}`, "utf8") });
 });
 
-for (const [release, count] of [["ebd6c69", 202 + 35 + 35], ["f286690f", 36 + 11], ["a3181632", 117 + 8]]) {
+for (const [release, count] of [["ebd6c69", 202 + 35 + 35], ["f286690f", 36 + 11], ["a3181632", 117 + 8], ["09c41c5b", 77 + 4]]) {
   test(`the saved runs of ${release} replay to their digests without a notice`, async () => {
     const stored = `tests/compat/stored/${release}`;
     const changed = lines(`${stored}/corrected.tsv`).map((line) => line.split("\t")[0]);
@@ -88,32 +88,34 @@ for (const [release, count] of [["ebd6c69", 202 + 35 + 35], ["f286690f", 36 + 11
   });
 }
 
-test("the scripts of a3181632 keep their steps, stops and met expectations, and their links open at the same end", async () => {
-  const table = (name) => lines(`tests/compat/stored/a3181632/${name}.tsv`).map((line) => line.split("\t"));
-  const changed = table("corrected").map(([name]) => name);
-  const links = new Map(table("links"));
-  const scripts = table("scripts");
-  assert.equal(scripts.length, 29 + 18 + 1);
-  for (const [path, steps, digest, met, stops] of scripts) {
-    const script = readFileSync(`tests/compat/stored/a3181632/${path}`, "utf8");
-    const cluster = await Cluster.open({ protocol: /^protocol (.+)/m.exec(script)[1] });
-    const report = await cluster.runScript(script);
-    assert.equal(report.error, null, `${path}: ${report.error?.text}`);
-    await cluster.load({ link: report.link });
-    const metNow = report.expectations.filter(({ holds }) => holds).map(({ line }) => String(line));
-    // An expectation that failed in the release may come to hold.
-    const unmet = met.split(" ").filter((line) => line !== "-" && !metNow.includes(line));
-    const found = [path, report.steps, await cluster.digest(), unmet, report.stops.map(({ step }) => step).join(" ") || "-"];
-    assert[changed.includes(path) ? "notDeepEqual" : "deepEqual"](found, [path, Number(steps), digest, [], stops]);
+for (const [release, count] of [["a3181632", 29 + 18 + 1], ["09c41c5b", 51 + 9 + 3]]) {
+  test(`the scripts of ${release} keep their steps, stops and met expectations, and their links open at the same end`, async () => {
+    const table = (name) => lines(`tests/compat/stored/${release}/${name}.tsv`).map((line) => line.split("\t"));
+    const changed = table("corrected").map(([name]) => name);
+    const links = new Map(table("links"));
+    const scripts = table("scripts");
+    assert.equal(scripts.length, count);
+    for (const [path, steps, digest, met, stops] of scripts) {
+      const script = readFileSync(`tests/compat/stored/${release}/${path}`, "utf8");
+      const cluster = await Cluster.open({ protocol: /^(?:protocol|scenario) ([\w-]+)/m.exec(script)[1] });
+      const report = await cluster.runScript(script);
+      assert.equal(report.error, null, `${path}: ${report.error?.text}`);
+      await cluster.load({ link: report.link });
+      const metNow = report.expectations.filter(({ holds }) => holds).map(({ line }) => String(line));
+      // An expectation that failed in the release may come to hold.
+      const unmet = met.split(" ").filter((line) => line !== "-" && !metNow.includes(line));
+      const found = [path, report.steps, await cluster.digest(), unmet, report.stops.map(({ step }) => step).join(" ") || "-"];
+      assert[changed.includes(path) ? "notDeepEqual" : "deepEqual"](found, [path, Number(steps), digest, [], stops]);
 
-    const name = /^scripts\/(.+)\.lamp$/.exec(path)?.[1];
-    if (name && !changed.includes(name)) {
-      await cluster.load({ link: links.get(name) });
-      assert.deepEqual([name, cluster.state().place.step, await cluster.digest()], [name, Number(steps), digest]);
+      const name = /^scripts\/(.+)\.lamp$/.exec(path)?.[1];
+      if (name && !changed.includes(name)) {
+        await cluster.load({ link: links.get(name) });
+        assert.deepEqual([name, cluster.state().place.step, await cluster.digest()], [name, Number(steps), digest]);
+      }
+      cluster.close();
     }
-    cluster.close();
-  }
-});
+  });
+}
 
 test("a link opens when its checksum looks like a quoted name", async () => {
   const cluster = await Cluster.open({ link: "#run=2.ASYA2f-0CSIwInJhZnQiClsiY2FsbSIsMzA4NjAxMzA2NF0KMTcKMTQ4Cg" });

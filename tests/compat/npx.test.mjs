@@ -1,4 +1,4 @@
-// The commands, flags, exit statuses and output of `npx lamplight` in releases f286690f and a3181632. PACKAGE names another build to test.
+// The commands, flags, exit statuses and output of `npx lamplight` in releases f286690f, a3181632 and 09c41c5b. PACKAGE names another build to test.
 // Compiling an engine takes minutes, so tests/installs.mjs and tests/sdk/ cover `build` and `--engine` beyond their arguments.
 
 import assert from "node:assert/strict";
@@ -15,6 +15,7 @@ const { bin, version } = readJson(folder, "package.json");
 const COMMAND = join(folder, bin.lamplight);
 const LABS = "tests/compat/stored/f286690f/labs";
 const LATER = resolve("tests/compat/stored/a3181632");
+const TOURS = resolve("tests/compat/stored/09c41c5b");
 /** Grading takes seconds for each program, so only `make soak` grades every lab. labs.test.mjs opens all of the links. */
 const isSampled = (lab) => Boolean(process.env.SOAK) || lab === "paxos";
 /** Other sites link to these. */
@@ -85,6 +86,17 @@ test("site updates a copy that the release recorded, and refuses to overwrite th
   for (const page of ["manual/index.html", "learn/review.html"]) assert.ok(existsSync(join(site, page)), page);
 });
 
+test("site writes every page of 09c41c5b, with its anchors", (context) => {
+  const site = temporary(context);
+  lamplight(0, "site", site);
+  const pages = readFileSync(join(TOURS, "pages.txt"), "utf8").trim().split("\n").map((line) => line.split(" "));
+  assert.deepEqual(pages.map(([path]) => path).filter((path) => !existsSync(join(site, path))), []);
+  for (const [path, ...anchors] of pages.filter((words) => words.length > 1)) {
+    const html = readFileSync(join(site, path), "utf8");
+    assert.deepEqual(anchors.filter((id) => !html.includes(` id="${id}"`)), [], path);
+  }
+});
+
 test("figures updates a copy that the release recorded, with the engines in use and a poster", (context) => {
   const out = temporary(context);
   writeFileSync(join(out, "lamplight.js"), "old");
@@ -94,6 +106,13 @@ test("figures updates a copy that the release recorded, with the engines in use 
   assert.deepEqual(written.filter((path) => path.endsWith(".wasm")).sort(), ["paxos", "raft", "two-phase-commit"].map((name) => `engines/${name}_bg.wasm`));
   assert.ok(written.includes("lamplight.css") && written.some((path) => path.endsWith(".svg")), written.join());
   assert.notEqual(readFileSync(join(out, "lamplight.js"), "utf8"), "old");
+});
+
+test("figures finds the code blocks that 09c41c5b added, and --steps lists the steps before each stop", (context) => {
+  const out = temporary(context);
+  const output = lamplight(0, "figures", join(TOURS, "site"), "--out", out, "--steps");
+  assert.deepEqual(readdirSync(join(out, "engines")).filter((name) => name.endsWith(".wasm")).sort(), ["paxos", "raft", "two-phase-commit"].map((name) => `${name}_bg.wasm`));
+  assert.match(output, /page\.md:5: No value is chosen yet\.\n( *\d+ .*\n)+.*page\.md:8: Tea is chosen\.$/m);
 });
 
 test("a false claim makes figures and render exit with 1 and write nothing", (context) => {
@@ -112,6 +131,14 @@ test("render draws an animation with the author's captions, and a still", (conte
   const file = join(temporary(context), "still.svg");
   assert.equal(lamplight(0, "render", "paxos/calm", "--step", "5", "--output", file), "");
   for (const still of [readFileSync(file, "utf8"), lamplight(0, "render", "paxos/calm", "--until", "step >= 5", "--poster")]) assert.match(still, /^<svg /);
+});
+
+test("render animates every run of a tour in the given time, with the author's Chinese captions", () => {
+  const script = join(TOURS, "inputs/tour.lamp");
+  const animation = lamplight(0, "render", script, "--animate", "--seconds", "12", "--lang", "zh");
+  for (const text of ["写入已确认。", "Another run has another leader."]) assert.ok(animation.includes(text), text);
+  assert.match(animation, /\b(12s|12000ms)\b/);
+  lamplight(2, "render", script, "--animate", "--seconds", "1");
 });
 
 test("grade passes an exported draft, and names its checks", () => {

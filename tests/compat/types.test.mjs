@@ -107,7 +107,7 @@ test("real facts and files have the declared types, also with exactOptionalPrope
     lines.push(`(${await cluster.file()}) satisfies ScenarioFile;`);
     cluster.close();
   }
-  for (const stored of ["d06d5f3", "ebd6c69", "f286690f", "a3181632"].map((release) => `tests/compat/stored/${release}`)) {
+  for (const stored of ["d06d5f3", "ebd6c69", "f286690f", "a3181632", "09c41c5b"].map((release) => `tests/compat/stored/${release}`)) {
     for (const name of readdirSync(stored).filter((name) => name.endsWith(".json"))) lines.push(`await Cluster.open({ file: ${read(join(stored, name))} });`);
   }
   for (const [, id] of read("tests/compat/js-api.txt").matchAll(/^package file: posters\/([\w-]+\/[\w-]+)\.en\.svg$/gm)) lines.push(`await Cluster.open({ scenario: "${id}" });`);
