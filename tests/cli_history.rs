@@ -48,7 +48,8 @@ fn a_tests_folder_is_reported_as_json() {
 
 #[test]
 fn flags_decide_the_exit_status() {
-    let input = "0 :invoke :read nil\n0 :ok :read nil\n0 :invoke :cas [nil 1]\n0 :fail :cas [nil 1]\n";
+    let input = "0 :invoke :read nil\n0 :ok :read nil\n0 :invoke :cas [nil 1]\n0 :fail :cas [nil 1]\n\
+                 0 :invoke :write 2\n0 :ok :write 2\n0 :invoke :read nil\n0 :ok :read 2\n";
     for (flags, status) in [
         ("", 0),
         ("--strict-cas", 1),
@@ -72,6 +73,13 @@ fn an_exhausted_budget_is_undecided() {
     );
     let (status, output, _) = history(&["-", "--budget", "100"], &input);
     assert_eq!((status, output.lines().next()), (1, Some("Undecided")));
+}
+
+#[test]
+fn a_history_in_which_nothing_completed_is_undecided() {
+    let (status, output, _) = history(&["-"], "0 :invoke :write 1\n0 :info :write 1\n1 :invoke :read nil\n");
+    assert_eq!((status, output.lines().next()), (1, Some("Undecided")));
+    assert!(output.contains("No operation succeeded"), "{output}");
 }
 
 #[test]

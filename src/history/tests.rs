@@ -155,13 +155,16 @@ fn info_may_take_effect_later_and_fail_never_does() {
 fn each_option_changes_the_verdict_that_it_should() {
     let plain = Options::default;
     let strict = Options { strict_cas: true, ..plain() };
-    let failed_cas = "0 :invoke :cas [nil 1]|0 :fail :cas [nil 1]";
+    let failed_cas = "0 :invoke :read nil|0 :ok :read nil|0 :invoke :cas [nil 1]|0 :fail :cas [nil 1]";
     assert!(is_valid(failed_cas, &plain()) && !is_valid(failed_cas, &strict));
     assert!(is_valid(&format!("{failed_cas} :no-leader"), &strict));
     let zero = "0 :invoke :read nil|0 :ok :read 0";
     assert!(!is_valid(zero, &plain()) && is_valid(zero, &Options { initial: Some("0".into()), ..plain() }));
     let lost = "0 :invoke :write 1|0 :ok :write 1|0 :invoke :read nil|0 :ok :read nil";
-    assert!(!is_valid(lost, &plain()) && is_valid(lost, &Options { ignore_nil_reads: true, ..plain() }));
+    let (found, lenient) =
+        (format!("{lost}|0 :invoke :read nil|0 :ok :read 1"), Options { ignore_nil_reads: true, ..plain() });
+    assert!(!is_valid(&found, &plain()) && is_valid(&found, &lenient));
+    assert!(!is_valid(lost, &lenient), "an ignored read is no evidence");
     let pairs = "0 :invoke :write [1 1]|0 :ok :write [1 1]|0 :invoke :write [2 2]|0 :ok :write [2 2]|0 :invoke :read nil|0 :ok :read [1 1]";
     assert_eq!(
         [Model::Kv, Model::Register].map(|model| is_valid(pairs, &Options { model: Some(model), ..plain() })),
@@ -303,4 +306,45 @@ fn a_history_with_only_faults_is_no_pass() {
     let file = "{:process :nemesis, :type :info, :f :start}\n{:process :nemesis, :type :info, :f :stop}";
     assert!(!is_valid(file, &Options::default()));
     assert!(report(file).contains("no client operations"));
+}
+
+#[test]
+fn no_model_passes_if_no_operation_succeeded() {
+    for (model, write, read) in [
+        (Model::Register, ":write 1", ":read nil"),
+        (Model::Kv, ":write [1 1]", ":read [1 nil]"),
+        (Model::ListAppend, ":txn [[:append 1 1]]", ":txn [[:r 1 nil]]"),
+        (Model::RwRegister, ":txn [[:w 1 1]]", ":txn [[:r 1 nil]]"),
+        (Model::Set, ":add 1", ":read nil"),
+        (Model::Counter, ":add 1", ":read nil"),
+    ] {
+        for calls in [&[write, read][..], &[write]] {
+            for end in [None, Some("info"), Some("fail")] {
+                let lines = |(process, call)| {
+                    let completion = end.map(|end| format!("{process} :{end} {call}\n")).unwrap_or_default();
+                    format!("{process} :invoke {call}\n{completion}")
+                };
+                let file = String::from_iter(calls.iter().enumerate().map(lines));
+                let options = Options { model: Some(model), ..Options::default() };
+                let history = crate::read(file.as_bytes(), &options).unwrap();
+                let report = check(&history, BUDGET_DEFAULT, Lang::En).to_string();
+                assert!(report.starts_with("Undecided\n"), "{file}{report}");
+            }
+        }
+    }
+}
+
+#[test]
+fn a_register_passes_only_if_both_its_reads_and_its_writes_worked() {
+    for (write, read, part) in [
+        (":ok :write 1", ":info :read nil", "No successful read or cas"),
+        (":info :write 1", ":ok :read nil", "No write is known"),
+        (":fail :write 1", ":ok :read nil", "No write is known"),
+        (":info :write 1", ":ok :read 1", "Linearizable"),
+        (":ok :write 1", ":ok :read 1", "Linearizable"),
+    ] {
+        let report = report(format!("0 :invoke :write 1\n0 {write}\n1 :invoke :read nil\n1 {read}"));
+        assert!(report.contains(part), "{report}");
+        assert_eq!(report.starts_with("Undecided"), part != "Linearizable", "{report}");
+    }
 }

@@ -13,7 +13,7 @@ use serde::Serialize;
 
 use self::explanation::Explanation;
 use self::transactions::CitedAnomaly;
-use crate::history::{Fault, History, Moment, Operation, Outcome, Workload};
+use crate::history::{Action, Fault, History, Moment, Operation, Outcome, Workload};
 use crate::options::Model;
 use crate::transactions::Consistency;
 use crate::value::Value;
@@ -120,6 +120,9 @@ pub fn check(history: &History, budget: u32, lang: Lang) -> Report {
 fn linearizability(history: &History, budget: u32, lang: Lang) -> Report {
     match verdict::decide(history, budget) {
         Verdict::Linearizable => {
+            if let Some(text) = missing_evidence(history, lang) {
+                return Report::new(history, Conclusion::Undecided, text, lang);
+            }
             let text = say!(
                 lang,
                 "Every result fits one order in which each operation takes effect between its invocation and its completion.",
@@ -133,6 +136,43 @@ fn linearizability(history: &History, budget: u32, lang: Lang) -> Report {
             ..Report::new(history, Conclusion::Undecided, why_undecided(history, &keys, limit, lang), lang)
         },
     }
+}
+
+/// Why even a broken system would have produced a linearizable history, if that is so.
+fn missing_evidence(history: &History, lang: Lang) -> Option<String> {
+    let operations = || history.operations.iter();
+    if !operations().any(|it| it.outcome == Outcome::Ok) {
+        return Some(say!(
+            lang,
+            "No operation succeeded, so there is nothing to check.",
+            "没有任何操作成功，因此没有可检查的内容。"
+        ));
+    }
+    let is_ignored = |it: &&Operation| history.ignores_nil_reads && it.action == Action::Read(Value::Nil);
+    let seen = || operations().filter(|it| !is_ignored(it)).filter_map(Operation::saw);
+    if seen().next().is_none() {
+        return Some(say!(
+            lang,
+            "No successful read or cas shows what a register held, so a lost write would go unnoticed.",
+            "没有成功的读或 cas 能反映寄存器的值，因此即使写入丢失也无法发现。"
+        ));
+    }
+    // A cas that fails may only have seen another value.
+    let is_write = |it: &&Operation| match it.action {
+        Action::Read(_) => false,
+        Action::Cas { .. } => it.may_write(),
+        _ => true,
+    };
+    let writes = || operations().filter(is_write);
+    let has_written =
+        writes().any(|it| it.outcome == Outcome::Ok) || seen().any(|value| *value != history.initial);
+    (writes().next().is_some() && !has_written).then(|| {
+        say!(
+            lang,
+            "No write is known to have taken effect, so the reads show only the initial value.",
+            "没有任何写入确定已生效，因此读取只反映了初始值。"
+        )
+    })
 }
 
 impl Report {
@@ -299,16 +339,7 @@ fn notes(history: &History, lang: Lang) -> Vec<String> {
     let caveats = &history.caveats;
     let (skipped, s) = (caveats.skipped_lines, plural(caveats.skipped_lines));
     let fields = Vec::from_iter(caveats.ignored_fields.iter().map(String::as_str)).join(", ");
-    let is_vacuous = matches!(history.workload, Workload::Registers)
-        && history.operations.iter().all(|operation| operation.saw().is_none());
     let notes = [
-        is_vacuous.then(|| {
-            say!(
-                lang,
-                "No read or cas succeeded, so this history says little about the system.",
-                "没有任何读或 cas 成功，因此这份历史记录几乎不能说明系统的行为。"
-            )
-        }),
         caveats.unwritten_read.map(|line| {
             say!(
                 lang,
