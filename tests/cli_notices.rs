@@ -182,10 +182,50 @@ fn hash_reads_every_line_end_and_skips_blank_lines() {
         (b"caf\xe9", "not UTF-8"),
         (b"one\t1", "tab"),
         (b"\"one\"", "quotation marks"),
+        (b" 9) one", "are numbered"),
+        (b"1. one", "are numbered"),
+        (b"'one'", "quotation marks"),
+        (b"b'one'", "quotation marks"),
+        (b"- one", "a space"),
+        (b"ITEM one [3 b; 0 s]", "a space"),
+        (b"one;1", "whole row"),
+        (b"one|1", "whole row"),
+        ("one\u{200b}".as_bytes(), "invisible"),
+        (b"#keys", "comment"),
+        (b"[\"one\"]", "JSON"),
+        (b"+-----+", "border"),
+        (b"Key", "header"),
     ] {
         let done = hash(keys);
         assert!(done.stdout.starts_with(String::from_utf8_lossy(keys).trim_end_matches('\n')));
         assert!(done.stderr.contains(warning), "{}", done.stderr);
+    }
+    let numbered = hash(include_bytes!("field/protocols/numbered-keys.txt"));
+    assert!(numbered.stderr.contains("(3, first at line 1) are numbered"), "{}", numbered.stderr);
+    assert_eq!(hash("user:1\n{user}:2\n1.5\n42\n-1\no'brien\n/a/b?c=d#e\n键\n".as_bytes()).stderr, "");
+}
+
+#[test]
+fn hash_warns_about_a_pasted_server_line() {
+    let warnings = |algorithm, name| {
+        with_input(&["hash", "--algorithm", algorithm, "--node", "first", "--node", name], b"session:9\n")
+            .stderr
+    };
+    for (name, advice) in [
+        ("10.0.0.1:11211 600", "write --node 10.0.0.1:11211=600"),
+        ("a:11211,b:11211", "is one node"),
+        ("a:11211 b:11211", "one bare name"),
+        ("server a:11211 weight=5", "one bare name"),
+        ("a:11211\r", "one bare name"),
+        ("'a:11211'", "one bare name"),
+        ("memcached://a:11211", "only host:port"),
+    ] {
+        let said = warnings("ketama", name);
+        assert!(said.contains("warning") && said.contains(advice), "{name}: {said}");
+    }
+    assert!(warnings("ketama-libmemcached", "a:11211").contains("write --node a\n"));
+    for name in ["a:11211", "10.0.0.1:11211=600", "[::1]:11211", "fe80::1:2", "eu/cache-1"] {
+        assert_eq!(warnings("ketama", name), "", "{name}");
     }
 }
 

@@ -4,7 +4,7 @@ use std::io::{self, BufRead, Write};
 
 use clap::Args;
 
-use super::keys::Keys;
+use super::keys::{Keys, is_invisible, is_quoted};
 use super::notices::warn;
 use super::values;
 use crate::protocol::NodeId;
@@ -180,26 +180,46 @@ fn warn_about_flags(args: &HashArgs) {
             ));
         }
     }
-    if let [NodeArg { name, .. }] = args.nodes.as_slice()
-        && name.contains(',')
-    {
-        warn(format_args!("{name:?} is one node; repeat the flag for several, such as --node a --node b"));
-    }
-    let mut weighted = args.nodes.iter().filter_map(|node| Some((&node.name, twemproxy_server(&node.name)?)));
-    if let Some((name, (address, weight))) = weighted.next() {
-        warn(format_args!(
-            "all of {name:?} is hashed as a name; to give a weight, write --node {address}={weight}"
-        ));
+    if let Some(doubt) = args.nodes.iter().find_map(|node| doubt_about_name(&node.name, args.algorithm)) {
+        warn(doubt);
     }
 }
 
-/// The address and the weight of `host:port:weight`, which an alias may follow.
-fn twemproxy_server(name: &str) -> Option<(&str, u32)> {
-    let (address, weight) = name.split_whitespace().next()?.rsplit_once(':')?;
-    let (host, port) = address.rsplit_once(':')?;
-    // An IPv6 address can end in two numbers too.
-    let is_address = port.parse::<u16>().is_ok() && (!host.contains(':') || host.ends_with(']'));
-    Some((address, weight.parse().ok().filter(|_| is_address)?))
+/// What a node's name was probably meant as, if not as a name.
+fn doubt_about_name(name: &str, algorithm: Algorithm) -> Option<String> {
+    let advice = if let Some((address, weight)) = weighted_server(name) {
+        format!("to give a weight, write --node {address}={weight}")
+    } else if name.contains([',', ';', '\n']) {
+        return Some(format!("{name:?} is one node; repeat the flag for several, such as --node a --node b"));
+    } else if name.contains(|it: char| it.is_whitespace() || is_invisible(it)) || is_quoted(name) {
+        "give each --node one bare name, as NAME or NAME=WEIGHT".to_owned()
+    } else if name.contains("://") {
+        "clients usually hash only host:port".to_owned()
+    } else if algorithm == Algorithm::KetamaLibmemcached {
+        format!("libmemcached leaves out its default port, so write --node {}", name.strip_suffix(":11211")?)
+    } else {
+        return None;
+    };
+    Some(format!("all of {name:?} is hashed as a name; {advice}"))
+}
+
+/// The address and the weight in libketama's `host:port weight`, twemproxy's `host:port:weight alias`, libmemcached's
+/// `host:port/?weight`, or a CSV row.
+fn weighted_server(name: &str) -> Option<(&str, u32)> {
+    let mut words = name
+        .split(|it: char| it.is_whitespace() || matches!(it, ',' | ';' | '/' | '?'))
+        .filter(|it| !it.is_empty());
+    let first = words.next()?;
+    let port_of = |address: &str| {
+        let (host, port) = address.rsplit_once(':')?;
+        // An IPv6 address can end in two numbers too.
+        port.parse::<u16>().ok().filter(|_| !host.contains(':') || host.ends_with(']'))
+    };
+    let (address, weight) = match port_of(first) {
+        Some(_) => (first, words.next()?),
+        None => first.rsplit_once(':').filter(|(address, _)| port_of(address).is_some())?,
+    };
+    Some((address, weight.parse().ok()?))
 }
 
 fn write_line(
@@ -252,14 +272,17 @@ mod tests {
         }
     }
 
-    /// ⌈1.01 × 100 / 2⌉ = 51: the bound holds over all lines, also for those that came first.
     #[test]
     fn a_weight_after_the_port_is_recognized() {
-        assert_eq!(twemproxy_server("10.0.0.1:11212:2 cache1"), Some(("10.0.0.1:11212", 2)));
-        assert_eq!(twemproxy_server("[::1]:11212:2"), Some(("[::1]:11212", 2)));
-        assert_eq!(["10.0.0.1:11212", "fe80::1:2", "eu:cache:2"].map(twemproxy_server), [None; 3]);
+        for rest in [":2 cache1", " 2", "\t2\r", "/?2", ",2"] {
+            for address in ["10.0.0.1:11212", "[::1]:11212"] {
+                assert_eq!(weighted_server(&format!("{address}{rest}")), Some((address, 2)), "{rest}");
+            }
+        }
+        assert_eq!(["10.0.0.1:11212", "fe80::1:2", "eu:cache:2", "a:1,b:2"].map(weighted_server), [None; 4]);
     }
 
+    /// ⌈1.01 × 100 / 2⌉ = 51: the bound holds over all lines, also for those that came first.
     #[test]
     fn bounded_loads_bound_the_lines_of_each_node() {
         let keys: String = (0..100).map(|key| format!("key-{key}\n")).collect();

@@ -11,23 +11,54 @@ const BYTE_ORDER_MARK: &[u8] = "\u{feff}".as_bytes();
 /// Ctrl-Z, with which old Windows tools end a file.
 const END_OF_FILE: &[u8] = b"\x1a";
 
-type Doubt = (fn(&[u8]) -> bool, &'static str);
+type Doubt = (fn(&str) -> bool, &'static str);
 
-/// Keys that are hashed as they are, although the user probably meant something else.
-const DOUBTS: [Doubt; 6] = [
+/// Keys that are hashed as they are, although the user probably meant something else. A line counts for its first match.
+const DOUBTS: [Doubt; 13] = [
     (
-        |key| key.contains(&0),
+        |key| key.contains('\0'),
         "contain NUL bytes; if the input is UTF-16, save it as UTF-8 or with a byte order mark",
     ),
-    (|key| str::from_utf8(key).is_err(), "are not UTF-8; their bytes are hashed as they are"),
+    (|key| key.contains(char::REPLACEMENT_CHARACTER), "are not UTF-8; their bytes are hashed as they are"),
+    (is_numbered, "are numbered, and the number is hashed as part of the key; with redis-cli, use --raw"),
+    (|key| key.trim() != key, "begin or end with white space, which is hashed as part of the key"),
+    (|key| key.contains('\t'), "contain a tab; the whole line is hashed as one key"),
+    (|key| key.contains(','), "contain a comma; a whole CSV row is hashed as one key"),
+    (is_quoted, "are in quotation marks, which are hashed as part of the key"),
+    (|key| key.contains(char::is_whitespace), "contain a space; the whole line is hashed as one key"),
+    (|key| key.contains([';', '|']), "contain ; or |; a whole row is hashed as one key"),
+    (|key| key.contains(is_invisible), "contain invisible characters, which are hashed as part of the key"),
+    (|key| key.starts_with('#'), "begin with #; a comment is hashed as a key"),
     (
-        |key| str::from_utf8(key).is_ok_and(|key| key.trim() != key),
-        "begin or end with white space, which is hashed as part of the key",
+        |key| {
+            ["[\"", "['", "{\""].iter().any(|start| key.starts_with(start))
+                || key.chars().all(|it| "[]{}+-=".contains(it))
+        },
+        "look like JSON or the border of a table, which is hashed as a key",
     ),
-    (|key| key.trim_ascii().contains(&b'\t'), "contain a tab; the whole line is hashed as one key"),
-    (|key| key.contains(&b','), "contain a comma; a whole CSV row is hashed as one key"),
-    (|key| matches!(key, [b'"', .., b'"']), "are in quotation marks, which are hashed as part of the key"),
+    (
+        |key| ["key", "keys"].iter().any(|header| key.eq_ignore_ascii_case(header)),
+        "look like a column header, which is hashed as a key",
+    ),
 ];
+
+/// `1) "a"` from redis-cli, or `1. a` from a list.
+fn is_numbered(line: &str) -> bool {
+    let line = line.trim_start();
+    let rest = line.trim_start_matches(|it: char| it.is_ascii_digit());
+    rest.len() < line.len() && [") ", ". "].iter().any(|mark| rest.starts_with(mark))
+}
+
+/// The prefix is that of Python's `b'key'`.
+pub(super) fn is_quoted(text: &str) -> bool {
+    const QUOTES: [char; 7] = ['"', '\'', '`', '“', '”', '‘', '’'];
+    text.strip_prefix('b').unwrap_or(text).strip_prefix(QUOTES).is_some_and(|rest| rest.ends_with(QUOTES))
+}
+
+/// A terminal's color codes, or a zero-width character from a web page.
+pub(super) fn is_invisible(letter: char) -> bool {
+    letter.is_control() || matches!(letter, '\u{200b}'..='\u{200f}' | '\u{2060}' | '\u{feff}')
+}
 
 /// How many lines have something in common, and the first of them.
 #[derive(Clone, Copy, Default)]
@@ -83,10 +114,11 @@ impl<R: Read> Keys<R> {
                 self.blank.add(self.line_number);
                 continue;
             }
-            for ((applies, _), tally) in DOUBTS.iter().zip(&mut self.doubtful) {
-                if applies(&self.line) {
-                    tally.add(self.line_number);
-                }
+            let text = String::from_utf8_lossy(&self.line);
+            if let Some((_, tally)) =
+                DOUBTS.iter().zip(&mut self.doubtful).find(|((applies, _), _)| applies(&text))
+            {
+                tally.add(self.line_number);
             }
             return Ok(Some((self.line_number, &self.line)));
         }
