@@ -5,6 +5,7 @@ mod broken_rules;
 pub mod multi;
 mod picture;
 mod properties;
+mod refusals;
 mod released_reply;
 pub mod synod;
 

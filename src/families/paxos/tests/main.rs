@@ -19,6 +19,7 @@ mod paxos_multi;
 mod paxos_run;
 mod paxos_synod;
 mod pictures;
+mod refusals;
 mod scenarios_multi;
 mod scenarios_synod;
 mod sentences;

@@ -242,7 +242,9 @@ impl Portray for MultiPaxos {
     }
 
     fn step_text(detail: &Detail<Self>, names: &dyn Names) -> Option<String> {
-        let reply = ReleasedReply::of(detail)?;
+        let Some(reply) = ReleasedReply::of(detail) else {
+            return super::refusals::of_multi_paxos(detail, names.lang());
+        };
         match reply.why {
             Reason::Promised { ballot, .. } => Some(reply.promise(ballot, names.lang())),
             Reason::Accepted { slot, ballot } => Some(reply.accepted(ballot, Some(slot), names.lang())),

@@ -274,7 +274,9 @@ impl Portray for Synod {
     }
 
     fn step_text(detail: &Detail<Self>, names: &dyn Names) -> Option<String> {
-        let reply = ReleasedReply::of(detail)?;
+        let Some(reply) = ReleasedReply::of(detail) else {
+            return super::refusals::of_synod(detail, names.lang());
+        };
         let is_promise_dropped =
             names.broken_rules().iter().any(|rule| rule == u8::from(Rule::ShortenPromise));
         match reply.why {
