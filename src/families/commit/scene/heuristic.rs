@@ -1,6 +1,7 @@
 //! Heuristic decisions in words: the operator's commands, the narration and the captions.
 
-use lamplight_protocol::NodeId;
+use lamplight_protocol::{Input, NodeId};
+use lamplight_scene::detail::Detail;
 use lamplight_scene::facts::{ClusterFactOf, FactKind, FactName, FactValue};
 use lamplight_scene::lang::Caption;
 use lamplight_scene::model::Prompt;
@@ -8,13 +9,14 @@ use lamplight_scene::names::Names;
 use lamplight_scene::playback::{Because, Decision, Parties};
 use lamplight_scene::story::{Clue, Kind, Topic};
 use lamplight_scene::{Lang, say, word};
+use lamplight_sim::Happening;
 
 use super::beats::{self, transaction_name, transaction_text};
 use super::causes::{ended_text, guess_text};
-use super::{because, roles, story};
+use super::{because, refusals, roles, story};
 use crate::protocol::monitor::Member;
 use crate::protocol::server::{Operation, Reason, Rejection, Server};
-use crate::protocol::{CommitMonitor, Duty, Outcome, TransactionId};
+use crate::protocol::{CommitMonitor, Duty, Message, Outcome, TransactionId};
 
 pub(super) const CLUSTER_FACTS: &[ClusterFactOf<Server>] = &[ClusterFactOf {
     name: FactName {
@@ -79,18 +81,23 @@ fn read_transaction(name: &str) -> Option<TransactionId> {
 
 /// The commands that this node would execute now.
 pub(super) fn prompts(server: &Server, lang: Lang) -> Vec<Prompt> {
-    let Some(site) = server.site().filter(|_| server.duty() == Duty::TakesPart) else { return Vec::new() };
+    if server.duty() != Duty::TakesPart {
+        return Vec::new();
+    }
     let mut prompts = Vec::new();
     let mut offer = |label: &str, operation| {
         prompts.push(Prompt { label: label.to_owned(), example: operation_text(&operation) });
     };
     let transaction = None;
-    if site.in_doubt().next().is_some() {
+    if server.site().is_some_and(|site| site.in_doubt().next().is_some()) {
         offer(word!(lang, "commit by hand", "手动提交"), Operation::CommitPrepared { transaction });
         offer(word!(lang, "roll back by hand", "手动回滚"), Operation::RollbackPrepared { transaction });
     }
-    if site.damaged().next().is_some() {
+    if server.site().is_some_and(|site| site.damaged().next().is_some()) {
         offer(word!(lang, "forget the wrong guess", "遗忘错误的猜测"), Operation::Forget { transaction });
+    }
+    if server.coordinator().is_some_and(|coordinator| !coordinator.damage.is_empty()) {
+        offer(word!(lang, "drop the damage report", "删除不一致报告"), Operation::Forget { transaction });
     }
     prompts
 }
@@ -165,16 +172,32 @@ pub(super) fn text(why: &Reason, id: NodeId, names: &dyn Names) -> String {
             "An operator tells {node} to forget the wrong guess on {t}. {node} logs the real decision and stops reporting, but its data stays as it is.",
             "运维人员让 {node} 遗忘对 {t} 的错误猜测。{node} 记录真正的决定并停止报告，但它的数据保持不变。"
         ),
-        Reason::Rejects { why } => {
-            let why = rejection_text(why, lang);
-            say!(
-                lang,
-                "{node} rejects the operator's command because {why}.",
-                "{node} 拒绝运维命令，因为{why}。"
-            )
-        }
+        Reason::ForgetsReport { site, .. } => say!(
+            lang,
+            "An operator tells {node} to drop the damage report on {t}. It returns unless {} is also told to forget.",
+            "运维人员让 {node} 删除关于 {t} 的不一致报告。除非也向 {} 发送 forget，否则报告会再次出现。",
+            names.of(site)
+        ),
+        Reason::Rejects { why } => refusals::sentence(id, rejection_text(why, lang), names),
         Reason::Base(_) => String::new(),
     }
+}
+
+/// The sentence of a step in which an acknowledgment makes the coordinator drop a report. That has no effect of its own, so
+/// that saved runs keep their digests.
+pub(super) fn closed_report(detail: &Detail<Server>, names: &dyn Names) -> Option<String> {
+    let Happening::Input { input: Some(Input::Message { from, message }), .. } = &detail.happening else {
+        return None;
+    };
+    let Message::Acknowledge { transaction } = *message else { return None };
+    let coordinator = detail.before.as_ref()?;
+    coordinator.coordinator()?.damage.get(&(transaction, *from))?;
+    let (node, site, t) = (names.of(coordinator.id()), names.of(*from), transaction_text(transaction, names));
+    Some(say!(
+        names.lang(),
+        "{site} acknowledges the decision on {t} after forgetting its guess, so {node} drops the damage report.",
+        "{site} 遗忘猜测后确认了 {t} 的决定，{node} 于是删除不一致报告。"
+    ))
 }
 
 fn rejection_text(why: Rejection, lang: Lang) -> &'static str {
@@ -216,6 +239,9 @@ pub(super) fn outcome(why: &Reason, who: &Parties, lang: Lang) -> Option<String>
         Reason::LearnsOfDamage { .. } => {
             say!(lang, "{who} learn{s} that {t} is damaged.", "{who} 得知 {t} 的数据不一致。")
         }
+        Reason::ForgetsReport { .. } => {
+            say!(lang, "{who} drop{s} the report on {t}.", "{who} 删除关于 {t} 的报告。")
+        }
         Reason::ForgetsHeuristic { .. } => say!(lang, "{who} stop{s} reporting {t}.", "{who} 停止报告 {t}。"),
         _ => return None,
     })
@@ -234,7 +260,7 @@ pub(super) fn because(decision: &Decision<'_, Server>) -> Option<Because> {
         Reason::LearnsOfDamage { site, .. } => {
             say!(lang, "{} guessed wrong", "{} 猜错了", decision.name(*site))
         }
-        Reason::ForgetsHeuristic { .. } => {
+        Reason::ForgetsHeuristic { .. } | Reason::ForgetsReport { .. } => {
             say!(lang, "An operator has seen the damage", "运维人员已知晓问题")
         }
         Reason::WithholdsHeuristic { .. } | Reason::ReportsDamageAgain { .. } => return None,

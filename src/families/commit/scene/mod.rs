@@ -19,6 +19,7 @@ mod portray;
 mod properties;
 mod reasons;
 mod records;
+mod refusals;
 mod roles;
 mod story;
 mod tables;

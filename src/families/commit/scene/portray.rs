@@ -23,7 +23,8 @@ use super::headline::{self, Headline};
 use super::view::{View, views};
 use super::{
     TAIL_CELLS, badge, beats, because, broken_reasons, commands, fields, heuristic, messages, option_labels,
-    picture, portrait, properties, quorums, reasons, records, roles, story, tables, trace, violations,
+    picture, portrait, properties, quorums, reasons, records, refusals, roles, story, tables, trace,
+    violations,
 };
 use crate::describe;
 use crate::protocol::monitor::Member;
@@ -202,10 +203,6 @@ macro_rules! shared_items {
             Self::named_reason(why, node, &lang)
         }
 
-        fn step_text(detail: &Detail<Self>, names: &dyn Names) -> Option<String> {
-            reasons::released_no_vote(detail, &WithArticles(names))
-        }
-
         fn fields(&self, options: &Self::Options, lang: Lang) -> Vec<Field> {
             fields(self.into(), &Roles::<Self>::new(options, lang))
         }
@@ -318,6 +315,12 @@ impl<V: Staged> Portray for Node<V> {
         broken_reasons::text(why, node, &names).unwrap_or_else(|| reasons::text(why, node, &names))
     }
 
+    fn step_text(detail: &Detail<Self>, names: &dyn Names) -> Option<String> {
+        let names = &WithArticles(names);
+        reasons::released_no_vote(detail, names)
+            .or_else(|| refusals::of_checkpoint(detail, Self::duty, names))
+    }
+
     fn broken_rules(options: &Self::Options) -> RuleSet {
         V::settings(options).break_rules.rule_set()
     }
@@ -376,6 +379,14 @@ impl Portray for Server {
             server::Reason::Base(why) => TwoPhaseCommit::named_reason(why, node, names),
             _ => heuristic::text(why, node, &WithArticles(names)),
         }
+    }
+
+    fn step_text(detail: &Detail<Self>, names: &dyn Names) -> Option<String> {
+        let names = &WithArticles(names);
+        reasons::released_no_vote(detail, names)
+            .or_else(|| refusals::of_checkpoint(detail, Self::duty, names))
+            .or_else(|| refusals::of_heuristic(detail, names))
+            .or_else(|| heuristic::closed_report(detail, names))
     }
 
     fn broken_rules(options: &Self::Options) -> RuleSet {

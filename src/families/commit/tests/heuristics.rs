@@ -10,7 +10,9 @@ use lamplight_testkit::{open, picture_when};
 
 /// The coordinator crashes with both banks in doubt. Its commit record is durable only if `is_committed`.
 fn blocked(presumption: &str, is_committed: bool) -> String {
-    let moment = if is_committed { "coordinator.phase = completing-commit" } else { "2 nodes are in doubt" };
+    // Under presumed commit, the coordinator forgets a transaction as soon as it has committed.
+    let moment =
+        if presumption == "commit" { "c1 was answered" } else { "coordinator.phase = completing-commit" };
     format!(
         "protocol two-phase-commit
         nodes 3
@@ -85,6 +87,50 @@ fn a_wrong_guess_survives_checkpoints_and_restarts_until_it_is_forgotten() {
     let picture = picture_when(PROTOCOLS, &script, "coordinator.damaged >= 1");
     for part in ["but bank A rolled it back by hand", "has received the report", "manual abort"] {
         assert!(picture.contains(part), "{part}: {picture}");
+    }
+}
+
+#[test]
+fn the_coordinator_takes_forget_for_the_damage_that_it_lists() {
+    let run = passes::<TwoPhaseServer>(include_str!("field/forget.lamp"));
+    let narration = format!("{:?}", run.sentences(1, run.cursor(), Lang::En));
+    assert!(
+        narration.contains("unless bank B is also told to forget") && !narration.contains("rejects"),
+        "{narration}"
+    );
+}
+
+#[test]
+fn the_coordinator_lists_damage_until_the_participant_forgets_it() {
+    for presumption in ["nothing", "abort", "commit"] {
+        for (is_committed, guess) in [(true, "rollback"), (false, "commit")] {
+            let reported = format!(
+                "{}
+                n2 {guess} prepared
+                wait 50ms
+                heal
+                restart n1
+                wait until coordinator.damaged >= 1",
+                blocked(presumption, is_committed)
+            );
+            let cleared = "wait 2s\nexpect now n1.damaged = none and n1.open = 0 and not violated";
+            let run = passes::<TwoPhaseServer>(&format!("{reported}\nn2 forget\n{cleared}"));
+            let sentences = run.sentences(1, run.cursor(), Lang::En);
+            assert!(sentences.iter().any(|it| it.text.ends_with("the coordinator drops the damage report.")));
+            passes::<TwoPhaseServer>(&format!(
+                "{reported}
+                n1 forget
+                expect now n1.damaged = none
+                expect n1.damaged >= 1
+                wait 20ms
+                cut n2 to n1
+                n2 forget
+                wait 50ms
+                heal
+                n1 forget
+                {cleared}"
+            ));
+        }
     }
 }
 

@@ -26,6 +26,7 @@ mod heuristics;
 mod narration;
 mod paxos_commit;
 mod pictures;
+mod refusals;
 mod scenarios;
 mod step_checkers;
 mod tour;

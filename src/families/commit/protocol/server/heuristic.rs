@@ -2,7 +2,7 @@
 //!
 //! An operator commits or rolls back an in-doubt transaction at one participant, which frees its locks. That is a guess.
 //! The participant remembers it until it learns the real decision, and reports a wrong guess to the coordinator until an
-//! operator tells it to forget.
+//! operator tells it to forget. The commands have PostgreSQL's names, but PostgreSQL keeps no such record and reports nothing.
 
 use lamplight_protocol::{Effects, NodeId};
 
@@ -125,12 +125,25 @@ impl Server {
         }
     }
 
+    /// A participant that has reported damage acknowledges the decision only after it has forgotten its guess.
+    pub(super) fn close_report(&mut self, site: NodeId, message: &Message) {
+        if let Message::Acknowledge { transaction } = *message {
+            self.node.coordinator.damage.remove(&(transaction, site));
+        }
+    }
+
     pub(super) fn forget(
         &mut self,
         options: &Options,
         wanted: Option<TransactionId>,
         effects: &mut Effects<Server>,
     ) {
+        // A report outlives the guess if the acknowledgment is lost, or if a late copy of the report follows it.
+        let reports = &mut self.node.coordinator.damage;
+        if let Some((transaction, site)) = reports.keys().copied().find(|(it, _)| is_meant(*it, wanted)) {
+            reports.remove(&(transaction, site));
+            return effects.note(Reason::ForgetsReport { transaction, site });
+        }
         let found = self.node.site.damaged().find(|(transaction, _)| is_meant(*transaction, wanted));
         let Some((transaction, guessed)) = found else {
             return effects.note(Reason::Rejects { why: Rejection::NoDamage });
@@ -153,10 +166,12 @@ impl Server {
         why: Reason,
         effects: &mut Effects<Server>,
     ) {
-        self.node.site.heuristics.remove(&transaction);
+        let heuristic = self.node.site.heuristics.remove(&transaction);
+        let was_reported = heuristic.is_some_and(|it| it.state == HeuristicState::Damaged);
         self.node.site.end(transaction, outcome.into());
         effects.cancel_timer(Timer::Decision(transaction), why);
-        let then = match options.presumption.acknowledges(outcome) {
+        // Even a presumed outcome is acknowledged after a report, so that the coordinator drops the report.
+        let then = match was_reported || options.presumption.acknowledges(outcome) {
             true => Then::Acknowledge(transaction),
             false => Then::Nothing,
         };

@@ -38,19 +38,20 @@ pub struct Server {
 pub enum Operation {
     /// Write a checkpoint and compact the log.
     Checkpoint,
-    /// Commit an in-doubt transaction without its decision, as PostgreSQL's `COMMIT PREPARED` does.
+    /// Commit an in-doubt transaction without its decision. The name is PostgreSQL's, but the report of a wrong guess is XA's.
     CommitPrepared {
         /// The oldest one, if left out.
         #[serde(default)]
         transaction: Option<TransactionId>,
     },
-    /// Roll back an in-doubt transaction without its decision, as PostgreSQL's `ROLLBACK PREPARED` does.
+    /// Roll back an in-doubt transaction without its decision. The name is PostgreSQL's, but the report of a wrong guess is XA's.
     RollbackPrepared {
         /// The oldest one, if left out.
         #[serde(default)]
         transaction: Option<TransactionId>,
     },
-    /// Stop reporting a wrong heuristic decision, as XA's `xa_forget` does. It repairs no data.
+    /// Stop reporting a wrong heuristic decision, as XA's `xa_forget` does. The coordinator drops only its own copy of the
+    /// report. It repairs no data.
     Forget {
         /// The oldest one, if left out.
         #[serde(default)]
@@ -104,7 +105,10 @@ impl Server {
                 Some(guessed) if self.is_ready() => {
                     self.on_report(from, message.transaction(), guessed, effects)
                 }
-                _ => return Some(Input::Message { from, message }),
+                _ => {
+                    self.close_report(from, &message);
+                    return Some(Input::Message { from, message });
+                }
             },
             Input::Timer(Timer::Decision(transaction)) if is_heuristic(transaction) => {
                 inquire(options, transaction, effects);
@@ -259,6 +263,7 @@ impl Watched for Server {
             | Reason::FindsDamage { .. }
             | Reason::HidesDamage { .. }
             | Reason::LearnsOfDamage { .. }
+            | Reason::ForgetsReport { .. }
             | Reason::ForgetsHeuristic { .. } => true,
             Reason::AsksAfterHeuristic { .. }
             | Reason::WithholdsHeuristic { .. }

@@ -33,6 +33,8 @@ pub enum Reason {
     ForgetsHeuristic { transaction: TransactionId },
     /// The node does not execute an operator's command.
     Rejects { why: Rejection },
+    /// An operator tells the coordinator to drop the report of `site`.
+    ForgetsReport { transaction: TransactionId, site: NodeId },
     /// A reason of the protocol itself.
     #[serde(untagged)]
     Base(protocol::Reason),
@@ -72,6 +74,7 @@ impl Reason {
             | Reason::ReportsDamageAgain { transaction }
             | Reason::HidesDamage { transaction, .. }
             | Reason::LearnsOfDamage { transaction, .. }
+            | Reason::ForgetsReport { transaction, .. }
             | Reason::ForgetsHeuristic { transaction } => Some(*transaction),
             Reason::Rejects { .. } => None,
             Reason::Base(why) => why.transaction(),

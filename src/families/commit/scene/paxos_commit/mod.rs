@@ -33,7 +33,7 @@ use lamplight_sim::{Address, Cluster, ClusterSetup};
 use serde_json::Value;
 
 pub use self::headline::PaxosCommitHeadline;
-use super::{commands, option_labels};
+use super::{commands, option_labels, refusals};
 use crate::describe::paxos_commit as describe;
 use crate::protocol::paxos_commit::{
     Message, PaxosCommit, PaxosCommitOptions, Reason, Record, Timer, Violation,
@@ -217,6 +217,7 @@ impl Portray for PaxosCommit {
 
     fn step_text(detail: &Detail<Self>, names: &dyn Names) -> Option<String> {
         reasons::delayed_report(detail, names)
+            .or_else(|| refusals::of_checkpoint(detail, |node| node.duty, names))
     }
 
     fn named_reason(why: &Reason, node: NodeId, names: &dyn Names) -> String {
