@@ -6,23 +6,13 @@ use lamplight_protocol::NodeId;
 use lamplight_protocol::sorted::SortedSet;
 use lamplight_scene::circle::{Circle, Key, Members, Owners, Placed, Point, Range, turn_of};
 
+use super::location::Locator;
 use crate::protocol::store::{Place, ServerOptions, Status, Store, StoreOptions};
-use crate::protocol::{Algorithm, Ketama, Placement, measure};
+use crate::protocol::{Algorithm, Placement, measure};
 
 /// Whether the keys of a range of the circle belong to the point at its end.
 pub(super) fn has_ranges(algorithm: Algorithm) -> bool {
     matches!(algorithm, Algorithm::Ring | Algorithm::Ketama | Algorithm::KetamaLibmemcached)
-}
-
-/// Where an algorithm places a key on the circle.
-pub(super) fn position_of(place: &Place, options: &ServerOptions) -> u64 {
-    let topology = &options.topology;
-    match options.algorithm {
-        Algorithm::Ketama | Algorithm::KetamaLibmemcached => {
-            u64::from(Ketama::key_point(place.key.as_bytes())) << 32
-        }
-        _ => topology.token_of(&place.key).map_or(place.position, |token| topology.position(token)),
-    }
 }
 
 /// The members as the node knows them that has heard the latest.
@@ -126,7 +116,7 @@ fn place(places: Vec<Place>, members: &Members, nodes: u16, options: &ServerOpti
     let then = placement(&members.then, nodes, options).unwrap_or_else(|| now.clone());
     let algorithm = options.algorithm;
     let mut by_turn: Vec<(u64, Place)> =
-        places.into_iter().map(|place| (position_of(&place, options), place)).collect();
+        places.into_iter().map(|place| (Locator::new(options).position(&place), place)).collect();
     by_turn.sort();
     let replicas = usize::from(options.replicas).min(members.now.len());
     let coming_replicas = usize::from(options.replicas).min(members.then.len().max(1));

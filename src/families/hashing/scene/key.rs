@@ -6,9 +6,10 @@ use lamplight_scene::model::{Field, Inspection};
 use lamplight_scene::names::Names;
 use lamplight_scene::{say, word};
 
-use super::{position_text, siblings_text, tables};
+use super::location::Locator;
+use super::{siblings_text, tables};
 use crate::protocol::store::storage::{COUNT_MAX, START_SHIFT};
-use crate::protocol::store::{Dot, Options, Place, Store, StoreOptions, VersionVector};
+use crate::protocol::store::{Dot, Place, ServerOptions, Store, StoreOptions, VersionVector};
 
 /// A version vector as the paper writes it: `[n1: 3, n2: 1]`. A counter holds the writer's incarnation in its upper bits,
 /// which is shown after a restart: `2.1` is the first write of the second incarnation.
@@ -28,7 +29,7 @@ pub(super) fn dot_text(dot: Dot, names: &dyn Names) -> String {
 /// A key's hash, its owners, and who holds which versions of it.
 pub(super) fn inspection<O: StoreOptions>(
     nodes: &[Option<Store<O>>],
-    options: &Options,
+    options: &ServerOptions,
     circle: &Circle,
     position: u64,
     lang: Lang,
@@ -45,8 +46,9 @@ pub(super) fn inspection<O: StoreOptions>(
     ));
     first.before = owners.moves().then(|| owners.before.to_string());
     let (read, write, replicas) = (options.read_quorum, options.write_quorum, options.replicas);
+    let locator = Locator::new(options);
     let mut fields = vec![
-        Field::shown(word!(lang, "hash", "哈希"), position_text(position)),
+        Field::shown(locator.label(lang), locator.text(&place, lang)),
         Field::shown(word!(lang, "algorithm", "算法"), tables::algorithm_text(options.algorithm, lang)),
         first,
         Field::shown(word!(lang, "replicas", "副本节点"), placed.walk_text(index)).hint(word!(

@@ -6,7 +6,7 @@ use lamplight_scene::lang::plural;
 use lamplight_scene::model::Field;
 use lamplight_scene::{say, word};
 
-use super::{position_text, siblings_text};
+use super::siblings_text;
 use crate::protocol::store::{Dynamo, Message, Place};
 
 /// A larger chunk's token counts its keys instead of naming them.
@@ -47,8 +47,7 @@ pub(super) fn text(message: &Message, lang: Lang) -> String {
         Message::Handoff { items, .. } => keys_text(kind, items.len(), lang),
         Message::Fetch { after, .. } => {
             let Some(after) = after else { return kind.to_owned() };
-            let after = position_text(after.position);
-            say!(lang, "{kind} keys after {after}", "{kind}：{after} 之后的键")
+            say!(lang, "{kind} keys after {}", "{kind}：{} 之后的键", after.key)
         }
         Message::Range { items, is_last: false, .. } => keys_text(kind, items.len(), lang),
         Message::Range { items, is_last: true, .. } => {
@@ -109,10 +108,7 @@ fn keys_text(kind: &str, keys: usize, lang: Lang) -> String {
 }
 
 fn place_fields(place: &Place, lang: Lang) -> Vec<Field> {
-    vec![
-        Field::shown(word!(lang, "key", "键"), &*place.key),
-        Field::shown(word!(lang, "hash", "哈希"), position_text(place.position)),
-    ]
+    vec![Field::shown(word!(lang, "key", "键"), &*place.key)]
 }
 
 pub(super) fn fields(message: &Message, lang: Lang) -> Vec<Field> {

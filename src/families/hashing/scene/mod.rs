@@ -11,12 +11,15 @@ mod facts;
 mod findings;
 pub mod headline;
 mod key;
+mod location;
 mod messages;
+mod obstacles;
 mod option_labels;
 mod picture;
 mod properties;
 mod reasons;
 mod released_gossip;
+mod routing;
 mod story;
 mod tables;
 
@@ -49,6 +52,7 @@ use serde_json::{Value, json};
 
 use self::compat::SceneOptions;
 use self::headline::Headline;
+use self::location::Locator;
 use crate::describe::status_text;
 use crate::protocol::store::{
     Answer, Command, Entry, Message, Operation, Reason, Record, Siblings, Status, Store, Timer, Version,
@@ -296,7 +300,9 @@ impl<O: SceneOptions> Portray for Store<O> {
     }
 
     fn step_text(detail: &Detail<Self>, names: &dyn Names) -> Option<String> {
-        released_gossip::text(detail, names.lang())
+        obstacles::step_text(detail, names)
+            .or_else(|| routing::step_text(detail, names.lang()))
+            .or_else(|| released_gossip::text(detail, names.lang()))
     }
 
     fn broken_rules(options: &O) -> RuleSet {
@@ -371,10 +377,7 @@ impl<O: SceneOptions> Portray for Store<O> {
     }
 
     fn extra_tables(_: &[Option<Store<O>>], options: &O, circle: Option<&Circle>, lang: Lang) -> Vec<Table> {
-        circle
-            .map(|circle| tables::placement(&circle.placed, options.base().algorithm, lang))
-            .into_iter()
-            .collect()
+        circle.map(|circle| tables::placement(&circle.placed, &options.whole(), lang)).into_iter().collect()
     }
 
     fn circle_tables(
@@ -387,7 +390,7 @@ impl<O: SceneOptions> Portray for Store<O> {
         vec![
             tables::loads(nodes, circle, shown == 0, lang),
             comparison::table(&circle.placed, nodes.len() as u16, &options.whole(), shown == 1, lang),
-            tables::keys(nodes, circle, shown == 2, lang),
+            tables::keys(nodes, circle, Locator::new(&options.whole()), shown == 2, lang),
         ]
     }
 
@@ -398,7 +401,7 @@ impl<O: SceneOptions> Portray for Store<O> {
         position: u64,
         lang: Lang,
     ) -> Option<Inspection> {
-        key::inspection(nodes, options.base(), circle, position, lang)
+        key::inspection(nodes, &options.whole(), circle, position, lang)
     }
 
     fn time_lookups(circle: &Circle, clock: &dyn Fn() -> f64) -> bool {
@@ -441,12 +444,6 @@ impl<O: SceneOptions> Portray for Store<O> {
             Command::Update { key, value } if is_hidden(value) => format!("update {key}"),
             _ => command_text(command),
         }
-    }
-
-    fn command_note(command: &Command, lang: Lang) -> Option<String> {
-        let key = command.key();
-        let position = position_text(crate::protocol::store::Place::of(key).position);
-        Some(say!(lang, "The key {key} hashes to {position}.", "键 {key} 的哈希值为 {position}。"))
     }
 
     fn parse_command(text: &str, lang: Lang) -> Result<Command, String> {
@@ -608,7 +605,8 @@ impl<O: SceneOptions> Portray for Store<O> {
         let durable = self.lately_durable().iter().map(|place| {
             let versions = self.on_disk(place);
             let values: Vec<&str> = versions.iter().map(version_text).collect();
-            json!({ "key": place.key, "position": position_text(place.position), "values": values })
+            let position = Locator::of_ring(self.ring()).position(place);
+            json!({ "key": place.key, "position": position_text(position), "values": values })
         });
         json!({
             "status": self.entry().status,

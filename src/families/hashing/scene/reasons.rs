@@ -5,7 +5,7 @@ use lamplight_scene::Lang;
 use lamplight_scene::lang::plural;
 use lamplight_scene::{say, word};
 
-use super::position_text;
+use super::routing;
 use crate::describe::status_text;
 use crate::protocol::store::{DiskLoss, Dynamo, Reason, Violation};
 
@@ -41,12 +41,13 @@ pub(super) fn weight(why: &Reason) -> u8 {
         R::Stores { .. } | R::StoredDurably { .. } | R::AnswersRead { .. } | R::TakesOver { .. } => 6,
         R::ReplicaRead { .. } | R::ReplicaWrote { .. } | R::OffersKeys { .. } | R::AnswersOffer { .. } => 5,
         R::TreesDiffer { .. } | R::TreesAgree { .. } | R::AsksReplica { .. } | R::Started { .. } => 5,
+        R::FetchesAgain => 5,
         R::ComparesTrees { .. } | R::Gossips { .. } | R::GossipsBack { .. } => 4,
         R::Durable { .. } | R::SyncBeforeAcknowledging { .. } => 2,
         R::WaitsToGossip | R::WaitsToCompare | R::WaitsForReplicas | R::WaitsForCoordinator { .. } => 1,
         R::TornTailCut { .. } | R::RemembersStarts { .. } | R::LogCompacted { .. } | R::NothingToJoin => 3,
         R::NothingToLeave | R::NothingToRemove { .. } | R::DiskNotReady { .. } => 3,
-        R::VectorTruncated { .. } | R::FetchesNext { .. } | R::FetchesAgain | R::IsNoSource { .. } => 3,
+        R::VectorTruncated { .. } | R::FetchesNext { .. } | R::IsNoSource { .. } => 3,
         R::AnswerPassedBack { .. } | R::RequestUnderWay { .. } | R::NotReady | R::AsksOthers { .. } => 3,
         R::AllReplicasAnswered | R::LateAnswer { .. } | R::KeepsForItself { .. } => 3,
         R::WritesToJoining { .. } | R::HasKeysOfOthers | R::OfferedKeysOfOthers { .. } => 3,
@@ -58,7 +59,6 @@ pub(super) fn weight(why: &Reason) -> u8 {
 #[expect(clippy::too_many_lines, reason = "one sentence for each rule, side by side")]
 pub(super) fn text(why: &Reason, node: NodeId, lang: Lang) -> String {
     use Reason as R;
-    let at = position_text;
     match *why {
         R::Started { keys, .. } => {
             let s = plural(keys);
@@ -187,7 +187,11 @@ pub(super) fn text(why: &Reason, node: NodeId, lang: Lang) -> String {
             )
         }
         R::NothingToLeave => {
-            say!(lang, "{node} cannot leave in its current state.", "{node} 在当前状态下不能离开。")
+            say!(
+                lang,
+                "{node} cannot leave: only a member that has started and has all its keys can.",
+                "{node} 不能离开：只有已完成启动且数据完整的成员才能离开。"
+            )
         }
         R::TransferBegins { sources } => {
             let s = plural(sources);
@@ -310,18 +314,9 @@ pub(super) fn text(why: &Reason, node: NodeId, lang: Lang) -> String {
             let s = plural(keys);
             say!(lang, "{node} garbage-collects {keys} tombstone{s}.", "{node} 回收 {keys} 个墓碑。")
         }
-        R::PassesOn { position, to, owners } => say!(
-            lang,
-            "{node} forwards the request for the key at {} to {to} (N = {owners}).",
-            "{node} 把请求（键位于 {}）转发给 {to}（N = {owners}）。",
-            at(position)
-        ),
-        R::ReadSpread { position, to, load, bound, under_way, .. } => say!(
-            lang,
-            "{node} assigns the read of the key at {} to {to}, which will have {load} of {under_way} in-flight reads. Its bound is {bound}.",
-            "{node} 把读请求（键位于 {}）分配给 {to}。{under_way} 个在途读请求中它将占 {load} 个，上限为 {bound}。",
-            at(position)
-        ),
+        R::PassesOn { .. } | R::ReadSpread { .. } | R::Coordinates { .. } => {
+            routing::text(why, node, "", lang).unwrap_or_default()
+        }
         R::WaitsForCoordinator { to } => say!(
             lang,
             "{node} will try another node if {to} times out.",
@@ -349,12 +344,6 @@ pub(super) fn text(why: &Reason, node: NodeId, lang: Lang) -> String {
             lang,
             "{node} rejects the request: it is starting, overloaded, or does not know the ring.",
             "{node} 拒绝请求：它正在启动、过载或没有成员视图。"
-        ),
-        R::Coordinates { position, client } => say!(
-            lang,
-            "{node} coordinates {client}'s request for the key at {}.",
-            "{node} 协调 {client} 的请求（键位于 {}）。",
-            at(position)
         ),
         R::WaitsForReplicas => {
             say!(lang, "{node} starts the replica timer.", "{node} 启动定时器，等待副本响应。")
@@ -596,69 +585,61 @@ pub(super) fn text(why: &Reason, node: NodeId, lang: Lang) -> String {
 
 /// A violation: the property's name, and the facts that contradict each other.
 pub(super) fn violation(violation: &Violation, lang: Lang) -> (String, String) {
-    let at = position_text;
     match *violation {
-        Violation::ReplicasOnDistinctNodes { position, disks, needed } => (
+        Violation::ReplicasOnDistinctNodes { disks, needed, .. } => (
             word!(lang, "Replicas on distinct nodes", "副本在不同节点上").to_owned(),
             say!(
                 lang,
-                "A write at {} was acknowledged while durable on only {disks} of the {needed} required nodes.",
-                "{} 处的写入已确认，却只在 {disks} 个节点上持久化（需 {needed} 个）。",
-                at(position)
+                "A write was acknowledged while durable on only {disks} of the {needed} required nodes.",
+                "一次写入已确认，却只在 {disks} 个节点上持久化（需 {needed} 个）。"
             ),
         ),
-        Violation::KeyAlwaysOwned { position, owner, by } if owner == by => (
+        Violation::KeyAlwaysOwned { owner, by, .. } if owner == by => (
             word!(lang, "A key is always owned", "键始终有节点负责").to_owned(),
             say!(
                 lang,
-                "{owner} took over the key at {} without a version that other nodes have on disk.",
-                "{owner} 接管了 {} 处的键，却缺少其他节点磁盘上已有的一个版本。",
-                at(position)
+                "{owner} took over a key without a version that other nodes have on disk.",
+                "{owner} 接管了一个键，却缺少其他节点磁盘上已有的一个版本。"
             ),
         ),
-        Violation::KeyAlwaysOwned { position, owner, by } => (
+        Violation::KeyAlwaysOwned { owner, by, .. } => (
             word!(lang, "A key is always owned", "键始终有节点负责").to_owned(),
             say!(
                 lang,
-                "{by} gave up the key at {} before {owner}, which is now one of its replicas, had stored all its versions durably.",
-                "{by} 放弃了 {} 处的键，而现任副本 {owner} 尚未将它的所有版本持久化。",
-                at(position)
+                "{by} gave up a key before {owner}, which is now one of its replicas, had stored all its versions durably.",
+                "{by} 放弃了一个键，而现任副本 {owner} 尚未将它的所有版本持久化。"
             ),
         ),
-        Violation::MinimalDisruption { position, changed, from, to } => (
+        Violation::MinimalDisruption { changed, from, to, .. } => (
             word!(lang, "Minimal disruption", "最小扰动").to_owned(),
             say!(
                 lang,
-                "{changed} joined or left, but the key at {} moved from {from} to {to}.",
-                "加入或离开的是 {changed}，{} 处的键却从 {from} 迁到 {to}。",
-                at(position)
+                "{changed} joined or left, but a key moved from {from} to {to}.",
+                "加入或离开的是 {changed}，却有一个键从 {from} 迁到 {to}。"
             ),
         ),
-        Violation::AcknowledgedWriteLost { position, dot, lost, needed } if dot.is_initial() => (
+        Violation::AcknowledgedWriteLost { dot, lost, needed, .. } if dot.is_initial() => (
             word!(lang, "No acknowledged write is lost", "已确认的写入不丢失").to_owned(),
             say!(
                 lang,
-                "The initial value at {} is gone, although W = {needed} disks should have held it and only {lost} failed.",
-                "{} 处的初始值丢失，而存有它的磁盘只丢失了 {lost} 块（W = {needed}）。",
-                at(position)
+                "A key's initial value is gone, although W = {needed} disks should have held it and only {lost} failed.",
+                "一个键的初始值丢失，而存有它的磁盘只丢失了 {lost} 块（W = {needed}）。"
             ),
         ),
-        Violation::AcknowledgedWriteLost { position, lost, needed, .. } => (
+        Violation::AcknowledgedWriteLost { lost, needed, .. } => (
             word!(lang, "No acknowledged write is lost", "已确认的写入不丢失").to_owned(),
             say!(
                 lang,
-                "No disk holds the acknowledged write at {}. It had to be durable on W = {needed} disks, and only {lost} failed.",
-                "{} 处已确认的写入不在任何磁盘上：本应存于 W = {needed} 块，而只丢失了 {lost} 块。",
-                at(position)
+                "An acknowledged write is on no disk. It had to be durable on W = {needed} disks, and only {lost} failed.",
+                "一次已确认的写入不在任何磁盘上：本应存于 W = {needed} 块，而只丢失了 {lost} 块。"
             ),
         ),
-        Violation::AcknowledgementKept { position, node, .. } => (
+        Violation::AcknowledgementKept { node, .. } => (
             word!(lang, "What was acknowledged is on disk", "确认的写入已持久化").to_owned(),
             say!(
                 lang,
-                "{node} treated a write at {} as durable, but it is missing from {node}'s intact disk after a restart.",
-                "{node} 曾把 {} 处的写入视为已持久化，重启后完好的磁盘上却没有它。",
-                at(position)
+                "{node} treated a write as durable, but it is missing from {node}'s intact disk after a restart.",
+                "{node} 曾把一次写入视为已持久化，重启后完好的磁盘上却没有它。"
             ),
         ),
         Violation::LoadBound { node, load, bound } => (

@@ -3,14 +3,15 @@
 use lamplight_protocol::NodeId;
 use lamplight_protocol::sorted::SortedSet;
 use lamplight_scene::Lang;
-use lamplight_scene::circle::{Circle, Placed, position_text, ratio_text};
+use lamplight_scene::circle::{Circle, Placed, ratio_text};
 use lamplight_scene::model::{Bar, Cell, Chart, Row, Table, Tone};
 use lamplight_scene::{say, word};
 use lamplight_sim::Address;
 
+use super::location::Locator;
 use super::siblings_text;
 use crate::protocol::Algorithm;
-use crate::protocol::store::{Held, Place, Store, StoreOptions};
+use crate::protocol::store::{Held, Place, ServerOptions, Store, StoreOptions};
 
 /// The most keys of the table of keys.
 const KEYS_SHOWN: usize = 40;
@@ -179,7 +180,7 @@ fn listed<O: StoreOptions>(nodes: &[Option<Store<O>>], placed: &Placed) -> Vec<u
         let is_written = |held: &Held| held.siblings.iter().any(|version| !version.dot.is_initial());
         fresh.extend(node.data().filter(|(_, held)| is_written(held)).map(|(place, _)| place.position));
     }
-    let all = placed.by_position.iter().map(|index| *index as usize);
+    let all = 0..placed.keys.len();
     let is_fresh = |index: &usize| placed.keys.get(*index).is_some_and(|key| fresh.contains(&key.position));
     let mut listed: Vec<usize> = all.clone().filter(is_fresh).take(KEYS_SHOWN).collect();
     listed.extend(all.filter(|index| !is_fresh(index)).take(KEYS_SHOWN - listed.len()));
@@ -190,6 +191,7 @@ fn listed<O: StoreOptions>(nodes: &[Option<Store<O>>], placed: &Placed) -> Vec<u
 pub(super) fn keys<O: StoreOptions>(
     nodes: &[Option<Store<O>>],
     circle: &Circle,
+    locator: Locator<'_>,
     with_rows: bool,
     lang: Lang,
 ) -> Table {
@@ -200,7 +202,7 @@ pub(super) fn keys<O: StoreOptions>(
         let place = Place { position: key.position, key: key.name.clone() };
         let owners = placed.owners_of(*index);
         let mut cells = vec![
-            cell(position_text(key.position), Tone::Plain, true, String::new()),
+            cell(locator.text(&place, lang), Tone::Plain, true, String::new()),
             cell(placed.walk_text(*index), Tone::Plain, true, String::new()),
         ];
         for (at, node) in nodes.iter().enumerate() {
@@ -216,8 +218,7 @@ pub(super) fn keys<O: StoreOptions>(
             cells,
         })
     };
-    let mut columns =
-        vec![word!(lang, "hash", "哈希").to_owned(), word!(lang, "replicas", "副本节点").to_owned()];
+    let mut columns = vec![locator.label(lang).to_owned(), word!(lang, "replicas", "副本节点").to_owned()];
     columns.extend((0..nodes.len()).map(|at| NodeId(at as u16).to_string()));
     Table {
         chart: None,
@@ -236,11 +237,12 @@ pub(super) fn keys<O: StoreOptions>(
 
 /// The primary of some keys, evenly spaced in hash order, before and after the membership change. For modulo placement each
 /// cell begins with the remainder that selects the node.
-pub(super) fn placement(placed: &Placed, algorithm: Algorithm, lang: Lang) -> Table {
-    let is_modulo = algorithm == Algorithm::Modulo;
+pub(super) fn placement(placed: &Placed, options: &ServerOptions, lang: Lang) -> Table {
+    let locator = Locator::new(options);
+    let is_modulo = options.algorithm == Algorithm::Modulo;
     let sizes = [placed.members.before.len(), placed.members.then.len()];
     let shown = 1 + usize::from(placed.has_change());
-    let mut columns = vec![word!(lang, "hash", "哈希").to_owned()];
+    let mut columns = vec![locator.label(lang).to_owned()];
     for size in sizes.iter().take(shown) {
         columns.push(if is_modulo {
             format!("hash mod {size}")
@@ -249,10 +251,9 @@ pub(super) fn placement(placed: &Placed, algorithm: Algorithm, lang: Lang) -> Ta
         });
     }
     let mut rows = Vec::new();
-    for index in placed.by_position.iter().step_by((placed.keys.len() / SAMPLE_KEYS).max(1)).take(SAMPLE_KEYS)
-    {
-        let Some(key) = placed.keys.get(*index as usize) else { continue };
-        let mut cells = vec![cell(position_text(key.position), Tone::Plain, true, String::new())];
+    for key in placed.keys.iter().step_by((placed.keys.len() / SAMPLE_KEYS).max(1)).take(SAMPLE_KEYS) {
+        let place = Place { position: key.position, key: key.name.clone() };
+        let mut cells = vec![cell(locator.text(&place, lang), Tone::Plain, true, String::new())];
         for (size, node) in sizes.into_iter().zip([key.owners.before, key.owners.then]).take(shown) {
             let remainder = key.position.checked_rem(size as u64).filter(|_| is_modulo);
             let text =

@@ -26,7 +26,7 @@ fn a_finding_is_in_both_languages() {
 fn a_key_that_was_given_up_is_not_said_to_be_deleted() {
     let violation = Violation::KeyAlwaysOwned { position: 0, owner: NodeId(1), by: NodeId(0) };
     let (_, facts) = Server::violation_text(&violation, Lang::En);
-    assert!(facts.starts_with("n1 gave up the key"), "{facts}");
+    assert!(facts.starts_with("n1 gave up a key"), "{facts}");
 }
 
 #[test]

@@ -23,6 +23,7 @@ mod hashing_properties;
 mod hashing_store;
 mod headlines;
 mod picture;
+mod refusals;
 mod released;
 mod ring;
 mod scenarios;

@@ -2,14 +2,16 @@
 
 use lamplight_check::range::check;
 use lamplight_check::run::{Plan, Subject};
-use lamplight_hashing::protocol::Algorithm;
 use lamplight_hashing::protocol::store::{KeyToken, KeyValue};
+use lamplight_hashing::protocol::{Algorithm, Ketama, key_hash};
 use lamplight_hashing::{Dynamo, PROTOCOLS, Server};
 use lamplight_protocol::NodeId;
+use lamplight_scene::circle::position_text;
 use lamplight_scene::parts::Parts;
 use lamplight_scene::scenario::Presets;
-use lamplight_scene::{Lang, registry};
+use lamplight_scene::{Lang, Selection, registry};
 use lamplight_sim::ClusterSetup;
+use lamplight_testkit::field::passes;
 
 const INGESTERS: &str = include_str!("field/tokens.lamp");
 
@@ -54,11 +56,53 @@ fn a_key_belongs_to_the_first_token_at_or_after_its_own() {
 }
 
 #[test]
+fn the_default_range_covers_the_tokens_of_keys() {
+    passes::<Server>(include_str!("field/token-range.lamp"));
+}
+
+#[test]
+fn no_text_gives_a_hash_that_does_not_place_the_key() {
+    let given = include_str!("field/key-token.lamp");
+    let broken = given.replace("c1 put", "set options.break_rules.two_replicas_on_one_node = true\nc1 put");
+    let ketama = "protocol consistent-hashing\nnodes 4\nset options.algorithm = ketama\nc1 put b 1\nexpect c1 was answered";
+    let md5 = format!("{:#010x}", Ketama::key_point(b"b"));
+    let hash = key_hash(b"b");
+    for (script, shown, traced) in [(given, "token 4", "0x66666666"), (ketama, &md5, &md5)] {
+        let mut run = passes::<Server>(script);
+        let narration = format!("{:?}", run.sentences(1, run.cursor(), Lang::En));
+        assert!(narration.contains(&format!("request for “b” at {shown}")), "{narration}");
+        let mut trace = String::new();
+        run.trace(&mut |line| {
+            trace.push_str(line);
+            true
+        });
+        assert!(trace.contains(&format!("\"position\":\"{traced}\"")), "{trace}");
+        let tables = format!("{:?}", run.tables(2, Lang::En));
+        let inspection = format!("{:?}", run.inspect(Selection::Key(hash), Lang::En));
+        assert!(tables.contains(shown) && inspection.contains(shown), "{tables}\n{inspection}");
+        let chinese = format!("{:?}", run.sentences(1, run.cursor(), Lang::Zh));
+        for text in [narration, chinese, trace, tables, inspection] {
+            assert!(!text.contains(&position_text(hash)), "{text}");
+        }
+    }
+    let run = registry::run_script(PROTOCOLS, &broken, None, Lang::En).run.unwrap();
+    let narration = format!("{:?}", run.sentences(1, run.cursor(), Lang::En));
+    assert!(narration.contains("is violated") && !narration.contains(&position_text(hash)), "{narration}");
+}
+
+#[test]
 fn wrong_names_and_tokens_are_refused_with_their_cause() {
     for (setting, cause) in [
         ("tokens = [1, 2]", "a token for each of the 3 nodes"),
         ("tokens = [1, 2, 2]", "has 2 twice"),
-        ("tokens = [1, 2, 9]\nset options.token_range = 9", "9 is not between 0 and 8"),
+        (
+            "tokens = [1, 2, 9]\nset options.token_range = 9",
+            "the token 9, but every token must be below `token_range`",
+        ),
+        (
+            "tokens = [1, 2, 3]\nset options.token_range = 10\nset options.key_tokens = [{key: a, token: 50}]",
+            "the token 50, but every token must be below `token_range`",
+        ),
         ("tokens = [1, 2, 18446744073709551615]", "is not between 0 and 4294967295"),
         ("tokens = [1, 2, 3]\nset options.algorithm = maglev", "needs the algorithm `ring`"),
         ("key_tokens = [{key: a, token: 1}]", "needs `tokens`"),

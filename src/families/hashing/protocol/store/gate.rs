@@ -118,6 +118,12 @@ impl<O> Store<O> {
         })
     }
 
+    /// The command that this node has forwarded under this number, until it has the response.
+    #[cfg(feature = "scene")]
+    pub(crate) fn forwarded(&self, number: RequestNumber) -> Option<&Command> {
+        self.passed_on.get(&number).map(|request| &request.command)
+    }
+
     /// The reads that this node has passed on and that are not answered, by the node they were given to.
     pub fn reads_under_way(&self) -> Vec<(NodeId, u64)> {
         let mut loads: Vec<(NodeId, u64)> = Vec::new();

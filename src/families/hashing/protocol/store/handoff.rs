@@ -155,6 +155,12 @@ impl Handoff {
         self.owed.is_empty()
     }
 
+    /// The nodes that have yet to acknowledge a key.
+    #[cfg(feature = "scene")]
+    pub(super) fn awaited(&self) -> Vec<NodeId> {
+        self.owed.keys().copied().collect()
+    }
+
     /// Whether anything is due to anybody.
     pub(super) fn is_any_due(&self) -> bool {
         !self.due.is_empty()

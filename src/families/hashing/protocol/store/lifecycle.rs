@@ -95,6 +95,21 @@ impl Rings {
     }
 }
 
+/// What keeps a leaving node in the ring.
+#[cfg(feature = "scene")]
+pub(crate) enum LeaveObstacle {
+    /// Its first fsync has not finished.
+    Starting,
+    /// It lacks keys that it has to hand off.
+    Fetching,
+    /// Every other member is leaving too.
+    NoSuccessor,
+    /// These nodes have not acknowledged its keys.
+    Handoff(Vec<NodeId>),
+    /// Fewer than W members are known to have heard of the leave.
+    Unannounced,
+}
+
 impl<O> Store<O> {
     pub(super) fn with(id: NodeId, found: Persistent, pool: &RingPool, cx: &mut Context) -> Store<O> {
         let begins_anew = found.starts > 0 && cx.breaks(Rule::StartsNotCounted);
@@ -408,6 +423,24 @@ impl<O> Store<O> {
         let gone = self.membership.nodes_with(|entry| entry.owns() && entry.refilling).len();
         let needed = usize::from(options.write_quorum).saturating_sub(gone).min(full.len());
         1 + self.know_of_leave.iter().filter(|node| full.contains(node)).count() >= needed
+    }
+
+    /// The first condition of [`Self::leave_if_handed_over`] that a leaving node does not meet.
+    #[cfg(feature = "scene")]
+    pub(crate) fn leave_obstacle(&self) -> Option<LeaveObstacle> {
+        (self.entry().status == Status::Leaving).then(|| {
+            if !self.is_ready {
+                LeaveObstacle::Starting
+            } else if self.entry().refilling || !self.unfilled.is_empty() {
+                LeaveObstacle::Fetching
+            } else if self.rings.staying.members().is_empty() {
+                LeaveObstacle::NoSuccessor
+            } else if !self.handoff.is_all_confirmed() {
+                LeaveObstacle::Handoff(self.handoff.awaited())
+            } else {
+                LeaveObstacle::Unannounced
+            }
+        })
     }
 
     /// The end of a departure: everybody who is going to own what it holds has it on disk.

@@ -60,6 +60,8 @@ use std::sync::Arc;
 #[doc(hidden)]
 pub use compat::StoreOptions;
 pub use coordinator::Request;
+#[cfg(feature = "scene")]
+pub(crate) use lifecycle::LeaveObstacle;
 pub use member::{Entry, Membership, Status};
 pub use message::{Answer, Command, Message, Operation, Timer, key_name};
 pub use monitor::{DynamoMonitor, Violation};

@@ -6,7 +6,7 @@ use serde::Serialize;
 use super::member::Status;
 use super::storage::DiskLoss;
 
-/// A rule, and the figures that it was applied to. A key is named by its position on the circle.
+/// A rule, and the figures that it was applied to. A `position` identifies a key, as [`Place`](super::Place)'s does.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize)]
 #[serde(rename_all = "snake_case")]
 pub enum Reason {

@@ -13,8 +13,8 @@ use super::options::Options;
 use super::topology::Topology;
 use crate::protocol::{Placement, PlacementError, key_hash};
 
-/// A key and its position on the circle. Keys are kept in the order of their positions, so that a range of the
-/// circle is a range of the map.
+/// A key and its hash, by which a node sorts its keys. The hash is also the key's position on the ring, except with ketama
+/// and for a key in `key_tokens`.
 #[derive(Clone, PartialEq, Eq, PartialOrd, Ord, Debug, Serialize, Deserialize)]
 pub struct Place {
     /// The hash of the key.
@@ -43,6 +43,8 @@ pub struct Ring {
 #[derive(Debug)]
 struct Tables {
     members: Vec<NodeId>,
+    #[cfg(feature = "scene")]
+    algorithm: crate::protocol::Algorithm,
     /// `None` without members, or if the options were not validated.
     placement: Option<Box<dyn Placement>>,
     /// Walks that were taken before. A walk from a key is always the same, and is asked for at nearly every step.
@@ -76,7 +78,13 @@ impl RingPool {
         let tables = same.unwrap_or_else(|| {
             let placement =
                 if members.is_empty() { None } else { topology.place(members, *nodes, options).ok() };
-            let tables = Rc::new(Tables { members: members.into(), placement, walks: RefCell::default() });
+            let tables = Rc::new(Tables {
+                members: members.into(),
+                #[cfg(feature = "scene")]
+                algorithm: options.algorithm,
+                placement,
+                walks: RefCell::default(),
+            });
             known.retain(|tables| tables.strong_count() > 0);
             known.push(Rc::downgrade(&tables));
             tables
@@ -121,6 +129,12 @@ impl Ring {
     /// The pool that this ring belongs to.
     pub(super) fn pool(&self) -> &RingPool {
         &self.pool
+    }
+
+    /// The options that decide where a key is on the ring.
+    #[cfg(feature = "scene")]
+    pub(crate) fn layout(&self) -> (crate::protocol::Algorithm, &Topology) {
+        (self.tables.algorithm, &self.pool.0.topology)
     }
 
     /// The members, by rising number.

@@ -31,7 +31,7 @@ pub struct Topology {
     #[cfg_attr(feature = "schema", schemars(length(max = TOKENS_MAX)))]
     pub tokens: Vec<u64>,
     /// Tokens run from 0 to this number minus 1, and a key's hash is scaled to that range. 0 selects the first power of ten
-    /// above all tokens.
+    /// above all of `tokens` and `key_tokens`.
     #[serde(skip_serializing_if = "is_zero")]
     #[cfg_attr(feature = "schema", schemars(range(max = TOKEN_RANGE_MAX)))]
     pub token_range: u64,
@@ -67,9 +67,10 @@ impl Topology {
 
     /// How many tokens go around the ring.
     pub(crate) fn range(&self) -> u64 {
-        let greatest = self.tokens.iter().copied().max().unwrap_or(0);
+        let of_keys = self.key_tokens.iter().map(|given| given.token);
+        let greatest = || self.tokens.iter().copied().chain(of_keys).max().unwrap_or(0);
         match self.token_range {
-            0 => 10u64.saturating_pow(greatest.checked_ilog10().unwrap_or(0) + 1),
+            0 => 10u64.saturating_pow(greatest().checked_ilog10().unwrap_or(0) + 1),
             range => range,
         }
     }
@@ -206,7 +207,16 @@ impl Topology {
     }
 
     fn range_problem(&self, token: u64) -> Option<Problem> {
-        Problem::of_range(token, 0, self.range().min(TOKEN_RANGE_MAX) - 1)
+        let range = self.token_range;
+        if (1..=token).contains(&range) {
+            return Some(Problem::custom(
+                &format!(
+                    "has the token {token}, but every token must be below `token_range`, which is {range}"
+                ),
+                &format!("中有令牌 {token}，但每个令牌都必须小于 `token_range`（当前为 {range}）"),
+            ));
+        }
+        Problem::of_range(token, 0, TOKEN_RANGE_MAX - 1)
     }
 }
 

@@ -77,6 +77,12 @@ impl Transfer {
         self.number
     }
 
+    /// The sources that have not sent all of their keys.
+    #[cfg(feature = "scene")]
+    pub(crate) fn awaited(&self) -> Vec<NodeId> {
+        self.sources.iter().filter(|source| !source.is_done).map(|source| source.node).collect()
+    }
+
     /// How many keys have arrived, how many members have sent all of theirs, and how many there are.
     pub fn progress(&self) -> (u32, usize, usize) {
         (self.keys, self.sources.iter().filter(|source| source.is_done).count(), self.sources.len())

@@ -13,7 +13,7 @@ use super::assignment::{Assignment, Replicas, virtual_nodes};
 use super::spread::{Focus, Spread};
 use super::walk::Walk;
 use super::{bars, requests, shares};
-use crate::protocol::store::Server;
+use crate::protocol::store::{LeaveObstacle, Server};
 use crate::scene::headline;
 
 const MANY_VIRTUAL_NODES: u32 = 50;
@@ -79,15 +79,25 @@ fn missing_keys(spread: &Spread<'_>) -> Option<String> {
 fn crashed_member(spread: &Spread<'_>) -> Option<String> {
     let (members, lang) = (&spread.placed.members, spread.moment.lang);
     let id = members.now.iter().chain(&members.then).find(|id| !spread.running.contains(**id))?;
+    let is_blocked = |node: &&Server| matches!(node.leave_obstacle(), Some(LeaveObstacle::Handoff(awaited)) if awaited.contains(id));
+    let blocked = spread.moment.cluster.nodes().iter().flatten().find(is_blocked);
     let id = spread.moment.names().of(*id);
-    match members.now == members.then {
+    match (members.now == members.then, blocked) {
         _ if matches!(spread.focus, Focus::Key { is_sent: false, .. }) => None,
-        true => Some(say!(
+        (_, Some(node)) => {
+            let node = spread.moment.names().of(node.id());
+            Some(say!(
+                lang,
+                "{node} cannot leave until {id} is back or removed.",
+                "{id} 恢复或被移除后，{node} 才能离开。"
+            ))
+        }
+        (true, None) => Some(say!(
             lang,
             "{id} is down, but its keys have live copies.",
             "{id} 已宕机，但它的键都有可用副本。"
         )),
-        false => {
+        (false, None) => {
             Some(say!(lang, "{id} is down during a membership change.", "成员变更尚未完成，{id} 已宕机。"))
         }
     }

@@ -12,7 +12,8 @@ use super::inputs;
 use super::spread::{Focus, Spread, typed_words};
 use crate::protocol::Algorithm;
 use crate::protocol::store::{Options, Place, ServerOptions};
-use crate::scene::circle::{has_ranges, position_of};
+use crate::scene::circle::has_ranges;
+use crate::scene::location::Locator;
 
 /// More servers have only their ranges and bars.
 pub(super) const SERVERS_MAX: u16 = 12;
@@ -129,7 +130,7 @@ fn keys(spread: &Spread<'_>) -> Vec<RingKey> {
 /// Dynamo §4.3: the walk skips a virtual node whose server it has met already.
 fn walk(own: &Assignment, name: &str) -> Option<RingWalk> {
     let replicas = usize::from(own.options.replicas.min(own.change.after.len()));
-    let position = position_of(&Place::of(&name.into()), &own.options);
+    let position = Locator::new(&own.options).position(&Place::of(&name.into()));
     let from = turn(position);
     let mut walk = RingWalk { name: name.to_owned(), from, to: from, hits: Vec::new(), skips: Vec::new() };
     let mut met = NodeSet::default();
@@ -149,7 +150,7 @@ pub(super) fn hash_note(own: &Assignment, name: &str, lang: Lang) -> Label {
     if let Some(token) = topology.token_of(name) {
         return say!(lang, "token {token}", "令牌 {token}").into();
     }
-    let position = position_of(&Place::of(&name.into()), &own.options);
+    let position = Locator::new(&own.options).position(&Place::of(&name.into()));
     let result = match own.options.algorithm {
         _ if !topology.tokens.is_empty() => {
             // Rounding up keeps a key that is just past a token from seeming to be on it.

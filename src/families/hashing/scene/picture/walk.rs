@@ -15,7 +15,7 @@ use super::assignment::{Assignment, Change, turn};
 use super::copies::{self, Copies, value};
 use super::{CLIENTS_MAX, clients, halves, headline, requests, ring, shares, spacing};
 use crate::protocol::store::{Place, Server, Version};
-use crate::scene::circle::position_of;
+use crate::scene::location::Locator;
 
 const STOPS_MAX: usize = 7;
 
@@ -151,7 +151,7 @@ impl Walk<'_> {
     /// are few, that is the one which the walk meets. `all` places the spares too.
     fn servers(&self, first: &Place, all: Option<&Assignment>) -> Vec<RingServer> {
         let circle = all.and_then(Assignment::circle);
-        let start = circle.map_or(0, |_| position_of(first, self.moment.options()));
+        let start = circle.map_or(0, |_| Locator::new(self.moment.options()).position(first));
         let own = |node: &NodeId| {
             let points = circle.into_iter().flat_map(|it| it.walk(start)).filter(|it| it.node == *node);
             Vec::from_iter(points.map(|point| turn(point.position).wrapping_sub(turn(start))))
