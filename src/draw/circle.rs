@@ -109,6 +109,13 @@ pub struct Key {
     pub owners: Owners,
 }
 
+impl Key {
+    /// Where the key is on the circle. That is not its hash under ketama, or if the scenario gives it a token.
+    pub(crate) fn place_text(&self) -> String {
+        position_text(((self.turn * 4_294_967_296.0) as u64) << 32)
+    }
+}
+
 /// What depends on the members and the names of the keys.
 #[derive(Debug, Default, Serialize, Deserialize)]
 pub struct Placed {
@@ -312,10 +319,10 @@ impl Circle {
         std::iter::once(figure.large).chain(figure.lines).collect::<Vec<_>>().join(", ")
     }
 
-    /// A key in one line: its name, its hash and its walk to the owners.
+    /// A key in one line: its name, its position and its walk to the owners.
     pub fn key_text(&self, key: usize) -> String {
         let Some(found) = self.placed.keys.get(key) else { return String::new() };
-        format!("{}, {}, {}", found.name, position_text(found.position), self.placed.walk_text(key))
+        format!("{}, {}, {}", found.name, found.place_text(), self.placed.walk_text(key))
     }
 
     /// How a key stands: `true` for one that moves and has not arrived.

@@ -8,7 +8,7 @@ use std::panic::Location;
 
 use super::portray::Portray;
 use super::telling::leading_effect;
-use crate::sim::{Address, Cluster, Happening, Recording, Step, Watcher};
+use crate::sim::{Address, Cluster, Happening, InputKind, Recording, Step, Watcher};
 
 /// Reasons below the default of [`Portray::reason_weight`] are bookkeeping.
 const WEIGHT_MIN: u8 = 5;
@@ -47,7 +47,8 @@ impl<P: Portray> Watcher<P> for Classifier<'_, P> {
         let Step { index, party, .. } = *step;
         let is_event = self.recording.info(index).is_some_and(|info| info.flags.is_worth_watching());
         self.seen.retain(|seen| !is_event && index.saturating_sub(seen.index) <= REMEMBERED_STEPS);
-        let mut is_new = P::PROGRAM.is_some() && !step.effects.is_empty();
+        let is_operation = matches!(step.happening, Happening::Input { kind: InputKind::Operation, .. });
+        let mut is_new = is_operation || (P::PROGRAM.is_some() && !step.effects.is_empty());
         if let Some(activity) = activity(step) {
             let is_light = matches!(activity, Activity::Effect { weight, .. } if weight < WEIGHT_PER_PARTY);
             let party = party.filter(|_| !is_light);

@@ -4,7 +4,7 @@ use std::f64::consts::TAU;
 
 use super::glyphs::{ORIGIN, SMALL, SMALL_BOLD, label};
 use crate::area::Area;
-use crate::circle::{Circle, Key, Owners, Placed, position_text};
+use crate::circle::{Circle, Key, Owners, Placed};
 use crate::circle_svg::{key_depth, names};
 use crate::list::{Font, Item, Layer};
 use crate::model::Party;
@@ -190,7 +190,7 @@ impl HashRing {
         if let Some((index, key)) = index.and_then(|index| Some((index, placed.keys.get(index)?))) {
             let name = |node| node_name(node, parties);
             let replicas = Vec::from_iter(placed.owners_of(index).iter().copied().map(name));
-            let mut lines = vec![position_text(key.position), replicas.join(" → ")];
+            let mut lines = vec![key.place_text(), replicas.join(" → ")];
             if key.owners.moves() {
                 let (from, to) = (name(key.owners.before), name(key.owners.then));
                 lines.push(say!(view.lang, "moves {from} → {to}", "迁移 {from} → {to}"));
