@@ -66,6 +66,11 @@ impl Disks {
         })
     }
 
+    /// Such a participant never votes Prepared, so its instance can only choose Aborted and a leader need not wait.
+    fn has_aborted_unprepared(&self, t: TransactionId, site: NodeId) -> bool {
+        self.votes.get(&(site, t)).map_or_else(|| self.ended.contains(&(site, t)), |vote| !vote.is_prepared())
+    }
+
     /// Whether a quorum has promised the ballot, and its highest earlier vote, if any, is this one.
     fn is_safe(&self, t: TransactionId, vote: &Accepted) -> bool {
         let earlier = self.tallies(t, vote.site).filter(|(ballot, _)| **ballot < vote.ballot);
@@ -105,10 +110,10 @@ impl Disks {
             Message::Decision { txn, outcome: Outcome::Commit } => {
                 txn.participants.iter().all(|site| self.is_chosen(txn.id, site, true))
             }
-            Message::Decision { txn, outcome: Outcome::Abort } => txn.participants.iter().any(|site| {
-                self.is_chosen(txn.id, site, false)
-                    || self.closed.get(&(site, client_of(txn.id))) >= Some(&txn.id)
-            }),
+            Message::Decision { txn, outcome: Outcome::Abort } => txn
+                .participants
+                .iter()
+                .any(|site| self.is_chosen(txn.id, site, false) || self.has_aborted_unprepared(txn.id, site)),
             _ => true,
         }
     }

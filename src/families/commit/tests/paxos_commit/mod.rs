@@ -4,6 +4,7 @@ mod costs;
 mod exhaustive;
 mod failures;
 mod headlines;
+mod quorums;
 
 use std::sync::Arc;
 
