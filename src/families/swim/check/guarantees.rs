@@ -2,7 +2,7 @@
 //!
 //! The list is the detector's output. The causes come from its messages, its disk and its host's clock.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, VecDeque};
 
 use lamplight_check::evidence::{language, quote};
 use lamplight_check::node_step::{NodeModel, NodeStep, Stop, Under, Verdict};
@@ -21,6 +21,9 @@ use crate::protocol::{Answer, Belief, Detector, Kind, Message, Operation, State,
 
 /// A timeout may be rounded to whole milliseconds.
 const ROUNDING_US: u64 = 1_000;
+/// How many pings are remembered. A process starts at one of 2^30 random sequence numbers, so each remembered ping adds
+/// a chance of 2^-30 that a restart of a correct node reuses a number.
+const PINGS_MAX: usize = 32;
 
 #[derive(Default)]
 pub(super) struct Guarantees {
@@ -30,7 +33,8 @@ pub(super) struct Guarantees {
     queued_sends: usize,
     /// The first sequence number of the latest process that has sent a ping.
     first_sequence: Option<u32>,
-    last_ping: Option<(u32, NodeId)>,
+    /// The sequence numbers of the latest pings, newest first. Only those of this process keep their target.
+    pings: VecDeque<(u32, Option<NodeId>)>,
     /// Whether the last of its operator's requests was to leave, and whether it has done so.
     must_leave: bool,
     has_left: bool,
@@ -204,15 +208,16 @@ impl Guarantees {
         let seen = std::mem::replace(&mut self.queued_sends, queue.len());
         for (to, message) in step.sends().chain(queue.iter().map(|(to, message)| (*to, message))).skip(seen) {
             let Kind::Ping(sequence) = message.kind else { continue };
-            let is_fresh = match self.last_ping.replace((sequence, to)) {
-                Some((last, target)) => sequence != last || to == target,
-                None => self.first_sequence.replace(sequence) != Some(sequence),
-            };
+            let is_first = self.pings.front().is_none_or(|(_, target)| target.is_none());
+            let repeats_first = is_first && self.first_sequence.replace(sequence) == Some(sequence);
             require!(
-                is_fresh,
+                !repeats_first
+                    && self.pings.iter().all(|(used, target)| *used != sequence || *target == Some(to)),
                 "reuses sequence number {sequence} for {to}, so a late Ack can complete the wrong probe",
                 "对 {to} 重复使用序列号 {sequence}，迟到的 Ack 因此可能结束另一次探测"
             );
+            self.pings.push_front((sequence, Some(to)));
+            self.pings.truncate(PINGS_MAX);
             let Some(peer) = self.peers.get_mut(to.index()) else { continue };
             if step.fired(Timer::Period) || peer.last_sequence.is_some() {
                 peer.last_sequence = Some(sequence);
@@ -278,9 +283,10 @@ impl NodeModel<Swim> for Guarantees {
         _: &mut Self::Shared,
     ) -> Result<Option<Self>, Stop> {
         let has_left = stored_entry(step).is_some_and(|entry| entry.state == State::Left);
-        let first_sequence = earlier.and_then(|earlier| earlier.first_sequence);
+        let Guarantees { first_sequence, pings, .. } = earlier.unwrap_or_default();
+        let pings = pings.into_iter().map(|(sequence, _)| (sequence, None)).collect();
         let peers = (0..step.nodes).map(|_| Peer::default()).collect();
-        Ok(Some(Guarantees { peers, first_sequence, has_left, ..Guarantees::default() }))
+        Ok(Some(Guarantees { peers, first_sequence, pings, has_left, ..Guarantees::default() }))
     }
 
     fn step(

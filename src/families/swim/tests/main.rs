@@ -12,6 +12,7 @@ mod rules;
 mod runs;
 mod scenarios;
 mod seeds;
+mod sequences;
 mod step_rules;
 mod tradeoff;
 
