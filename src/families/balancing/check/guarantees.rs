@@ -35,6 +35,14 @@ struct Call {
     results: Vec<Outcome>,
 }
 
+fn request_of(timer: Timer) -> Option<Request> {
+    match timer {
+        Timer::Timeout(id) => Some(id.request),
+        Timer::Backoff(request) | Timer::Hedge(request) => Some(request),
+        _ => None,
+    }
+}
+
 impl Guarantees {
     /// The monitor takes the retry budget from the node's settings, so this rule vouches for them.
     fn check_settings(&mut self, step: &NodeStep<'_, Balancing>) -> Verdict {
@@ -130,23 +138,30 @@ impl Guarantees {
             };
             self.check_response(request, outcome, ledger, step)?;
         }
-        let request = match step.input {
+        let subject = match step.input {
+            Some(&Input::Request { client, request, .. }) => Some(Request::Client(client, request)),
+            Some(&Input::Message { message: Message::Request(request, _), .. }) => Some(request),
             Some(&Input::Message { from, message: Message::Result(id, _) }) => {
                 self.used_us.insert(from, step.clock_us());
-                id.request
+                Some(id.request)
             }
             Some(&Input::Timer(Timer::Timeout(id))) => {
                 self.timed_out_us = step.clock_us();
-                id.request
+                Some(id.request)
             }
-            Some(
-                &(Input::Timer(Timer::Backoff(request) | Timer::Hedge(request))
-                | Input::Message { message: Message::Request(request, _), .. }),
-            ) => request,
-            _ => return Ok(()),
+            Some(&Input::Timer(timer)) => request_of(timer),
+            _ => None,
         };
-        // Any message can be lost, so only a timer makes a response certain. Any one will do, because this check repeats
-        // when it fires. The model rule `balancing/balancer` requires a timeout for each attempt.
+        let canceled = step.effects.iter().filter_map(|effect| match effect.body {
+            EffectBody::CancelTimer { timer } => request_of(timer),
+            _ => None,
+        });
+        subject.into_iter().chain(canceled).try_for_each(|request| self.check_timer(request, ledger, step))
+    }
+
+    /// Any message can be lost, so only a timer makes a response certain. Any one will do, because this check repeats
+    /// when it fires or is canceled. The model rule `balancing/balancer` requires a timeout for each attempt.
+    fn check_timer(&self, request: Request, ledger: &Ledger, step: &NodeStep<'_, Balancing>) -> Verdict {
         let attempts = self.calls.get(&request).into_iter().flat_map(|call| &call.attempts);
         let mut timers =
             attempts.map(|id| Timer::Timeout(*id)).chain([Timer::Backoff(request), Timer::Hedge(request)]);

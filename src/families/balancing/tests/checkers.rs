@@ -3,12 +3,12 @@
 use std::sync::Arc;
 
 use lamplight_balancing::Balancing;
-use lamplight_balancing::protocol::{AttemptKind, Failure, Message, Outcome, Reason, Timer};
+use lamplight_balancing::protocol::{AttemptKind, Failure, Message, Outcome, Reason, Request, Timer};
 use lamplight_check::Checkable;
 use lamplight_check::step_checker::StepChecker;
 use lamplight_protocol::{Effect, EffectBody};
 use lamplight_scene::scenario::Presets;
-use lamplight_sim::{Cluster, Scratch, Step, Watcher};
+use lamplight_sim::{Cluster, ClusterSetup, Scratch, Step, Watcher, Workload};
 
 /// Changes an effect, and returns whether the checkers get to see it.
 type Doctor = fn(&mut Effect<Balancing>) -> bool;
@@ -34,9 +34,12 @@ impl Watcher<Balancing> for Doctored {
 
 fn findings(scenario: &str, doctor: Doctor) -> Vec<String> {
     let preset = Balancing::presets().into_iter().find(|preset| preset.name == scenario).unwrap();
-    let setup = (preset.setup)();
+    findings_in((preset.setup)(), preset.seed, doctor)
+}
+
+fn findings_in(setup: ClusterSetup<Balancing>, seed: u64, doctor: Doctor) -> Vec<String> {
     let mut watcher = Doctored { doctor, checkers: Balancing::step_checkers(&setup), findings: Vec::new() };
-    let (mut cluster, mut scratch) = (Cluster::new(Arc::new(setup), preset.seed), Scratch::default());
+    let (mut cluster, mut scratch) = (Cluster::new(Arc::new(setup), seed), Scratch::default());
     while cluster.steps() < 3_000 && cluster.step(&mut scratch, &mut watcher).is_ok() {}
     watcher.findings
 }
@@ -133,6 +136,50 @@ fn each_guarantee_notices_a_doctored_effect() {
         }
         true
     });
+}
+
+#[test]
+fn a_request_from_a_client_needs_a_timer() {
+    let setup = || ClusterSetup { workload: Some(Workload::default()), ..ClusterSetup::default() };
+    assert_eq!(findings_in(setup(), 1, |_| true), [""; 0]);
+    let found = findings_in(setup(), 1, |it| {
+        !is_timer(
+            it,
+            |timer| matches!(timer, Timer::Timeout(id) if matches!(id.request, Request::Client(..))),
+        )
+    });
+    assert!(found.iter().any(|it| it.contains("without a response, a timeout")), "{found:#?}");
+}
+
+/// Shows the checkers a balancer that cancels the timeout of its previous attempt whenever it sends a new one.
+struct WrongCancel(Doctored, Option<Effect<Balancing>>);
+
+impl Watcher<Balancing> for WrongCancel {
+    fn wants_details(&self) -> bool {
+        true
+    }
+
+    fn step(&mut self, cluster: &Cluster<Balancing>, step: &Step<'_, Balancing>) {
+        let mut effects = step.effects.to_vec();
+        for effect in step.effects {
+            if let EffectBody::SetTimer { timer: timer @ Timer::Timeout(_), .. } = effect.body {
+                let cancel = Effect { body: EffectBody::CancelTimer { timer }, ..effect.clone() };
+                effects.extend(self.1.replace(cancel));
+            }
+        }
+        self.0.step(cluster, &Step { effects: &effects, ..*step });
+    }
+}
+
+#[test]
+fn a_step_must_not_cancel_the_last_timer_of_another_request() {
+    let setup = lamplight_testkit::step_checkers::preset::<Balancing>("round-robin");
+    let checkers = Balancing::step_checkers(&setup);
+    let mut watcher = WrongCancel(Doctored { doctor: |_| true, checkers, findings: Vec::new() }, None);
+    let (mut cluster, mut scratch) = (Cluster::new(Arc::new(setup), 1), Scratch::default());
+    while cluster.steps() < 3_000 && cluster.step(&mut scratch, &mut watcher).is_ok() {}
+    let found = watcher.0.findings;
+    assert!(found.iter().any(|it| it.contains("without a response, a timeout")), "{found:#?}");
 }
 
 #[test]
