@@ -1,7 +1,7 @@
 //! The database reveals no row and no log position before it is durable, and keeps each revealed row on its disk.
 //! It keeps each invalidation until every cache node has acknowledged it.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 
 use lamplight_check::rule::CheckedRule;
 use lamplight_check::step_checker::StepChecker;
@@ -17,6 +17,8 @@ pub(super) struct DurabilityChecker {
     /// The node whose disk holds commits.
     database: Option<NodeId>,
     versions: BTreeMap<Key, u32>,
+    /// Every key, version and value that has been durable. The simulator's limit on steps bounds them.
+    rows: BTreeSet<(Key, u32, u16)>,
     position: u64,
     /// The latest version of each row in a response, since the last disk fault.
     revealed: BTreeMap<Key, u32>,
@@ -38,6 +40,7 @@ impl StepChecker<Cache> for DurabilityChecker {
         if let Record::Commit(position, key, row) = *record {
             self.database = Some(node);
             self.versions.insert(key, row.version);
+            self.rows.insert((key, row.version, row.value));
             self.position = self.position.max(position);
         }
     }
@@ -48,6 +51,7 @@ impl StepChecker<Cache> for DurabilityChecker {
             self.is_rewritten = cause == Replacement::Rewritten;
             if !self.is_rewritten {
                 self.revealed.clear();
+                self.rows.clear();
             }
         }
     }
@@ -85,6 +89,12 @@ impl StepChecker<Cache> for DurabilityChecker {
         let mut judge = |key: Key, row: Row| {
             self.revealed.insert(key, row.version);
             let durable = self.versions.get(&key).copied().unwrap_or(0);
+            if (1..=durable).contains(&row.version) && !self.rows.contains(&(key, row.version, row.value)) {
+                return Some(evidence!(
+                    "{node} reveals {key} {row} with a value that is not on its disk",
+                    "{node} 对外给出了 {key} {row}，但它的值与磁盘上的不符"
+                ));
+            }
             (row.version > durable).then(|| match durable {
                 0 => evidence!(
                     "{node} reveals {key} {row}, but no version of it is durable",

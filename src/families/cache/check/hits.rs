@@ -1,5 +1,5 @@
-//! Every hit comes from a valid fill that has neither expired nor been deleted. This rule uses only messages and
-//! clocks, whereas the monitor takes the TTL and the age from the cache node.
+//! Every hit returns the row of a valid fill that has neither expired nor been deleted. This rule uses only messages
+//! and clocks, whereas the monitor takes the TTL and the age from the cache node.
 
 use std::collections::{BTreeMap, VecDeque};
 
@@ -9,14 +9,15 @@ use lamplight_check::rule::CheckedRule;
 use lamplight_protocol::{Input, NodeId};
 
 use super::rule_names::HITS;
-use crate::protocol::{Cache, Key, Lookup, Message, Mode, Operation};
+use crate::protocol::{Cache, Key, Lookup, Message, Mode, Operation, Row};
 
 const LEASES_MAX: usize = 1_024;
 
 #[derive(Default)]
 pub(super) struct Hits {
-    /// By a cache node's clock, when every fill of each key has expired.
-    filled_until_us: BTreeMap<Key, u64>,
+    /// The rows that each key was filled with since its last delete, and when each expires by the node's clock.
+    /// Without a TTL, only the simulator's limit on steps bounds them.
+    fills: BTreeMap<Key, Vec<(Row, u64)>>,
     /// Its latest leases, newest first, and whether a delete or a restart has revoked each.
     leases: VecDeque<(Key, u64, bool)>,
     invalidated: u64,
@@ -24,7 +25,7 @@ pub(super) struct Hits {
 
 impl Hits {
     fn delete(&mut self, key: Key) {
-        self.filled_until_us.remove(&key);
+        self.fills.remove(&key);
         self.leases.iter_mut().for_each(|(other, _, is_revoked)| *is_revoked |= *other == key);
     }
 }
@@ -57,10 +58,11 @@ impl NodeModel<Cache> for Hits {
             longest.entry(step.id).and_modify(|us| *us = lifetime_us(u64::from(ms) * 1_000).max(*us));
         }
         let now_us = step.clock_us();
-        let mut fill = |key: Key, filler: NodeId| {
-            let until_us = self.filled_until_us.entry(key).or_default();
-            *until_us =
-                now_us.saturating_add(longest.get(&filler).copied().unwrap_or(u64::MAX)).max(*until_us);
+        let longest_us = |filler: NodeId| longest.get(&filler).copied().unwrap_or(u64::MAX);
+        let mut fill = |key: Key, row: Row, for_us: u64| {
+            let (fills, expires_us) = (self.fills.entry(key).or_default(), now_us.saturating_add(for_us));
+            fills.retain(|&(other, until_us)| until_us >= now_us && (other != row || until_us > expires_us));
+            fills.push((row, expires_us));
         };
         match step.message() {
             Some((_, &Message::Delete(_, key, None))) => self.delete(key),
@@ -71,9 +73,13 @@ impl NodeModel<Cache> for Hits {
             Some((_, &Message::Set(key, _, Some(token), _))) if self.leases.contains(&(key, token, true)) => {
             }
             Some((_, Message::Set(_, _, None, _))) if step.options.leases => {}
-            Some((from, Message::Set(key, ..))) => fill(*key, from),
-            Some((_, Message::Row(_, key, ..))) => fill(*key, step.id),
-            Some((_, Message::Rows(_, rows))) => rows.iter().for_each(|(key, _)| fill(*key, step.id)),
+            Some((from, &Message::Set(key, row, _, ttl_us))) => {
+                fill(key, row, lifetime_us(ttl_us).min(longest_us(from)))
+            }
+            Some((_, &Message::Row(_, key, row, _))) => fill(key, row, longest_us(step.id)),
+            Some((_, Message::Rows(_, rows))) => {
+                rows.iter().for_each(|&(key, row)| fill(key, row, longest_us(step.id)))
+            }
             _ => {}
         }
         for (_, sent) in step.sends() {
@@ -87,10 +93,11 @@ impl NodeModel<Cache> for Hits {
                 self.leases.truncate(LEASES_MAX);
             }
             if let Message::Lookup(_, key, Lookup::Hit(row)) | Message::Row(_, key, row, true) = sent {
+                let mut fills = self.fills.get(key).into_iter().flatten();
                 require!(
-                    self.filled_until_us.get(key) >= Some(&now_us),
-                    "serves {key} {row}, although it has received no valid fill of that key within the TTL and since its last delete",
-                    "返回了缓存的 {key} {row}，但它在 TTL 之内、上次删除之后没有收到过该键的有效回填"
+                    fills.any(|(filled, until_us)| filled == row && *until_us >= now_us),
+                    "serves {key} {row}, although it has received no valid fill of that row within the TTL and since the key's last delete",
+                    "返回了缓存的 {key} {row}，但它在 TTL 之内、上次删除之后没有收到过该行的有效回填"
                 );
             }
         }

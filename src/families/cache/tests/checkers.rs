@@ -3,10 +3,12 @@
 use std::sync::Arc;
 
 use lamplight_cache::Cache;
-use lamplight_cache::protocol::{Message, Reason, Record, Timer};
-use lamplight_protocol::{Effect, EffectBody};
+use lamplight_cache::protocol::{Lookup, Message, Mode, Reason, Record, Row, Timer};
+use lamplight_check::Checkable;
+use lamplight_check::step_checker::StepChecker;
+use lamplight_protocol::{Effect, EffectBody, Input};
 use lamplight_scene::scenario::Presets;
-use lamplight_sim::{Cluster, Scratch};
+use lamplight_sim::{Cluster, Happening, Scratch, Step, Watcher};
 use lamplight_testkit::step_checkers::{Doctor, Doctored};
 
 fn findings(scenario: &str, doctor: Doctor<Cache>) -> Vec<String> {
@@ -83,6 +85,16 @@ fn only_durable_rows_are_revealed() {
 }
 
 #[test]
+fn a_revealed_row_has_its_durable_value() {
+    assert_found("calm", "a value that is not on its disk", |effect| {
+        if let EffectBody::Send { message: Message::Row(_, _, row, _), .. } = &mut effect.body {
+            row.value ^= 1;
+        }
+        true
+    });
+}
+
+#[test]
 fn the_statistics_must_agree_with_a_recount() {
     // The missing timer silences the application server's checker, whose finding would otherwise come first.
     assert_found("calm", "the monitor has", |it| {
@@ -118,6 +130,67 @@ fn a_hit_needs_a_recent_fill() {
     let mut watcher = Doctored::new(&cluster, |_| true);
     while cluster.steps() < 3_000 && cluster.step(&mut scratch, &mut watcher).is_ok() {}
     assert!(watcher.findings.iter().any(|it| it.contains("within the TTL")), "{:?}", watcher.findings);
+}
+
+/// The findings under a steady load of reads and writes, if the checkers see the row of each hit changed.
+fn findings_with_hits(mode: Mode, change: fn(&mut Row)) -> String {
+    let mut setup = lamplight_testkit::step_checkers::preset::<Cache>("calm");
+    (setup.options.mode, setup.options.rate, setup.options.write_percent) = (mode, 20, 20);
+    let (mut cluster, mut scratch) = (Cluster::new(Arc::new(setup), 1), Scratch::default());
+    let mut watcher = Doctored::new(&cluster, |effect: &mut Effect<Cache>| {
+        if let EffectBody::Send { message, .. } = &mut effect.body
+            && let Message::Lookup(_, _, Lookup::Hit(row)) | Message::Row(_, _, row, true) = message
+        {
+            change(row);
+        }
+        true
+    });
+    while cluster.steps() < 3_000 && cluster.step(&mut scratch, &mut watcher).is_ok() {}
+    watcher.findings.join("\n")
+}
+
+#[test]
+fn a_hit_returns_the_row_of_a_fill() {
+    for mode in [Mode::CacheAside, Mode::WriteThrough] {
+        assert_eq!(findings_with_hits(mode, |_| {}), "");
+        assert!(findings_with_hits(mode, |row| row.value ^= 1).contains("no valid fill"), "{mode:?}");
+        assert!(findings_with_hits(mode, |row| row.version += 1).contains("no valid fill"), "{mode:?}");
+    }
+}
+
+#[test]
+fn a_new_fill_does_not_excuse_a_hit_on_a_deleted_row() {
+    let found = findings_with_hits(Mode::CacheAside, |row| *row = Row::default().updated(0));
+    assert!(found.contains("no valid fill"), "{found}");
+}
+
+/// Tells the checker of hits that every set has a TTL of 1 µs, which is far below the configured one.
+struct ShortTtl(Box<dyn StepChecker<Cache>>, Vec<String>);
+
+impl Watcher<Cache> for ShortTtl {
+    fn wants_details(&self) -> bool {
+        true
+    }
+
+    fn step(&mut self, cluster: &Cluster<Cache>, step: &Step<'_, Cache>) {
+        let mut happening = step.happening.clone();
+        if let Happening::Input { input: Some(Input::Message { message, .. }), .. } = &mut happening
+            && let Message::Set(.., ttl_us) = message
+        {
+            *ttl_us = 1;
+        }
+        self.1.extend(self.0.step(cluster, &Step { happening: &happening, ..*step }));
+    }
+}
+
+#[test]
+fn a_row_expires_after_the_ttl_of_its_own_set() {
+    let setup = lamplight_testkit::step_checkers::preset::<Cache>("calm");
+    let checker = Cache::step_checkers(&setup).into_iter().find(|it| it.rule().name == "cache/hits");
+    let mut watcher = ShortTtl(checker.unwrap(), Vec::new());
+    let (mut cluster, mut scratch) = (Cluster::new(Arc::new(setup), 1), Scratch::default());
+    while cluster.steps() < 3_000 && cluster.step(&mut scratch, &mut watcher).is_ok() {}
+    assert!(watcher.1.iter().any(|it| it.contains("within the TTL")), "{:?}", watcher.1);
 }
 
 #[test]
