@@ -12,6 +12,7 @@ mod options;
 mod oracle;
 mod pictures;
 mod regressions;
+mod retry_cache;
 mod scenarios;
 mod seeds;
 
