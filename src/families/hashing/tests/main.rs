@@ -28,4 +28,5 @@ mod released;
 mod ring;
 mod scenarios;
 mod step_rules;
+mod suspicion;
 mod topology;
