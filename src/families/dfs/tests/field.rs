@@ -24,6 +24,11 @@ fn bytes_without_a_replica_count_as_lost() {
 }
 
 #[test]
+fn recovery_does_not_finalize_a_replica_that_a_crash_has_shortened() {
+    passes::<Hdfs>(include_str!("field/hdfs-short-replica-recovered.lamp"));
+}
+
+#[test]
 fn a_heal_copies_the_largest_source() {
     passes::<Gluster>(include_str!("field/gluster-heal-source.lamp"));
 }

@@ -95,11 +95,13 @@ impl DataNodeContract {
             }
             Message::UpdateReplica(result @ Block { id, stamp, length }) => {
                 let rule = evidence_word!(
-                    "a replica is finalized by exactly the latest recovery that has stopped it",
-                    "副本应恰好由最近一次停止其写入的恢复来定稿"
+                    "a replica is finalized by exactly the latest recovery that has stopped it, and only if it has the chosen length",
+                    "副本应恰好由最近一次停止其写入的恢复来定稿，且必须达到所选的长度"
                 );
                 self.due.rule = rule;
-                if let Some(own) = self.replicas.get_mut(&id).filter(|own| own.recovery_id == Some(stamp)) {
+                if let Some(own) = self.replicas.get_mut(&id).filter(|own| own.recovery_id == Some(stamp))
+                    && own.replica.chunks.len() >= length.into()
+                {
                     let chunks = own.replica.chunks.iter().take(length.into()).copied().collect();
                     *own = Tracked::new(Replica { id, stamp, state: Finalized, chunks });
                     self.changed(id, rule);

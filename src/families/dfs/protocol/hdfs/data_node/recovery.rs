@@ -77,6 +77,10 @@ impl DataNode {
                 else {
                     return;
                 };
+                // A crash can have shortened the replica since its report, if a duplicate InitRecovery readmitted it.
+                if stored.replica.chunks.len() < new.length.into() && !cx.breaks(Rule::RecoverLongest) {
+                    return;
+                }
                 stored.replica.chunks.truncate(new.length.into());
                 (stored.replica.stamp, stored.replica.state) = (new.stamp, ReplicaState::Finalized);
                 *stored = super::Stored::new(stored.replica.clone());
