@@ -75,6 +75,15 @@ fn run(setup: Setup, until_us: u64) -> (Cluster<PaxosCommit>, Observed) {
     (cluster, observed)
 }
 
+/// In this run, n1's acceptor reports ballot 4 to its own leader and discards the transaction. A quorum's reports of
+/// ballot 2 arrive afterwards, and the leader ignores them.
+#[test]
+fn late_reports_of_a_lower_ballot_need_no_decision() {
+    let subject = Subject::<PaxosCommit>::Protocol { nodes: 3, adjust: |_| {}, broken: None };
+    let failure = lamplight_check::run::run(&subject, 9_410_855, Plan::of::<PaxosCommit>()).failure;
+    assert_eq!(failure.map(|failure| failure.finding), None);
+}
+
 #[test]
 #[ignore = "10,000 runs: make soak"]
 fn five_thousand_seeds_are_clean_at_two_sizes() {

@@ -32,6 +32,9 @@ struct Lead {
     tallies: BTreeMap<(NodeId, Ballot, bool), NodeSet>,
     /// Whether its own acceptor has reported that every participant voted Prepared in ballot 0.
     has_own_report: bool,
+    /// The highest promise of its own acceptor, whose report replaces those of lower ballots. The log forgets it when the
+    /// acceptor discards the transaction.
+    own_promise: Ballot,
     /// Whether the node may have dropped a report because its disk was behind.
     is_incomplete: bool,
 }
@@ -83,6 +86,7 @@ impl Leader {
                 reported: BTreeMap::new(),
                 tallies: BTreeMap::new(),
                 has_own_report: false,
+                own_promise: Ballot::ZERO,
                 is_incomplete: false,
             });
         }
@@ -258,6 +262,7 @@ impl Lead {
 
     /// A leader that is still open must not have heard a quorum for an outcome.
     fn check_undecided(&mut self, step: &Step<'_>, log: &Log, t: TransactionId) -> Verdict {
+        self.own_promise = self.own_promise.max(log.promised(t));
         let Some(txn) = self.txn else { return Ok(()) };
         if step.notes().any(|why| why == Reason::Accepts { t, leader: step.id }) {
             let own = log.instances.get(&t).into_iter().flat_map(|instances| instances.votes.iter());
@@ -270,7 +275,7 @@ impl Lead {
         let chosen = |site: NodeId| {
             let ((_, ballot, is_prepared), by) = self.tallies.iter().rfind(|((of, ..), _)| *of == site)?;
             let count = by.len() + u16::from(self.has_own_report && *ballot == Ballot::ZERO);
-            (count >= step.quorum() && *ballot >= log.promised(t) && !self.is_incomplete)
+            (count >= step.quorum() && *ballot >= self.own_promise && !self.is_incomplete)
                 .then_some(*is_prepared)
         };
         let votes = || txn.participants.iter().map(chosen);
