@@ -9,7 +9,7 @@ import { edited, grading, open, runCheck, runTrial } from "./support.mjs";
 const searchOf = (id) => readLab(id).checks.at(-1);
 
 // Faults at fixed times expose none of these.
-for (const file of readdirSync("tests/field/labs")) {
+for (const file of readdirSync("tests/field/labs").filter((name) => name.endsWith(".js"))) {
   test(`the search finds ${file}, and its shrunk run fails again and passes with the reference`, async () => {
     const id = labIds().find((it) => file.startsWith(`${it}-`));
     const wrong = grading(id, readFileSync(`tests/field/labs/${file}`, "utf8"));

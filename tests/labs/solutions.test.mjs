@@ -1,7 +1,9 @@
-// Every reference passes, every starter fails, and every wrong solution fails the check that names its mistake.
-// LAB=echo selects one lab. SOAK=1 runs ten times the seeds of the page.
+// Every reference and every other correct design passes, every starter fails,
+// and every wrong solution fails the check that names its mistake.
+// LAB=echo selects one lab. SOAK=1 runs ten times the seeds of the page, and also searches the other designs.
 
 import assert from "node:assert/strict";
+import { existsSync, readFileSync } from "node:fs";
 import { test } from "node:test";
 import { labIds, readLab } from "../../src/site/labs/content.mjs";
 import { edited, firstFailure, open } from "./support.mjs";
@@ -11,16 +13,25 @@ const SILENT = `
   node.show(() => ({ role: "follower", term: 0, log: [], commit: 0, snapshot: 0 }));
   for (const type of "echo generate broadcast read add insert remove transfer snapshot write cas txn cancel status propose increment order".split(" ")) node.on(type, () => {});`;
 const withoutComments = (source) => source.replace(/\/\/.*/g, "").replace(/\s+/g, " ");
+const programOf = (lab, { file, edits = [] }) => edited(file ? readFileSync(file, "utf8") : lab.reference, edits);
+const more = (check) => ({ ...check, steps: check.steps && 10 * check.steps, seeds: Array.from({ length: 10 * check.seeds.length }, (_, index) => index + 1) });
+
+async function assertPasses(lab, program, checks) {
+  const result = await firstFailure(lab, program, checks);
+  assert.equal(result && `${result.check.id}, seed ${result.seed}: ${result.outcome.text}`, undefined);
+}
 
 for (const id of LAB ? [LAB] : labIds().filter((id) => id !== "playground")) {
   const lab = readLab(id);
   const { default: wrong } = await import(`./wrong/${id}.mjs`);
+  const correct = existsSync(`tests/labs/correct/${id}.mjs`) ? (await import(`./correct/${id}.mjs`)).default : [];
 
-  test(`${id}: the reference passes`, async () => {
-    const more = (check) => ({ ...check, steps: check.steps && 10 * check.steps, seeds: Array.from({ length: 10 * check.seeds.length }, (_, index) => index + 1) });
-    const result = await firstFailure(lab, lab.reference, SOAK ? lab.checks.map(more) : lab.checks);
-    assert.equal(result && `${result.check.id}, seed ${result.seed}: ${result.outcome.text}`, undefined);
-  });
+  test(`${id}: the reference passes`, () => assertPasses(lab, lab.reference, SOAK ? lab.checks.map(more) : lab.checks));
+
+  // Only a script can depend on a design, and the search takes most of the time.
+  for (const solution of correct) {
+    test(`${id}: ${solution.design} passes`, () => assertPasses(lab, programOf(lab, solution), lab.checks.filter(({ script }) => script || SOAK)));
+  }
 
   test(`${id}: the starter runs and fails, and is the same in both languages`, async () => {
     const { en, zh } = lab.text;
@@ -35,9 +46,9 @@ for (const id of LAB ? [LAB] : labIds().filter((id) => id !== "playground")) {
     for (const check of lab.checks) assert.ok(await firstFailure(lab, SILENT, [check]), check.id);
   });
 
-  for (const { mistake, check, property, edits } of wrong) {
+  for (const { mistake, check, property, ...solution } of wrong) {
     test(`${id}: ${mistake} fails "${check}", and its link tells the same failure`, async () => {
-      const result = await firstFailure(lab, edited(lab.reference, edits), lab.checks.filter(({ id }) => id === check));
+      const result = await firstFailure(lab, programOf(lab, solution), lab.checks.filter(({ id }) => id === check));
       assert.equal(result?.outcome.property, property, result?.outcome.text);
       const run = open(result.outcome.link);
       assert.equal(JSON.parse(run.verdicts("en")).verdicts[0].property, property);

@@ -8,4 +8,5 @@ export default [
   { mistake: "a decision before sync", check: "coordinator-crash", property: "Atomicity", edits: [["const state = await durableState(id)", "const state = states.get(id)"]] },
   { mistake: "ignoring an unknown transaction", check: "undecided", property: "Termination", edits: [["if (voting.has(id))", "if (!states.has(id))"]] },
   { mistake: "giving up after 50 inquiries", check: "retry-limit", property: "Termination", edits: [["setInterval(", "const tries = {};\nsetInterval("], ["if (state === \"prepared\")", "if (state === \"prepared\" && (tries[id] = (tries[id] ?? 0) + 1) <= 50)"]] },
+  { mistake: "a vote kept from an earlier transaction", check: "random", property: "Atomicity", edits: [["{ type: \"prepare\", id })", "{ type: \"prepare\", id }).then((vote) => (last[peer] = vote ?? last[peer]))"], ["const voting", "const last = {};\nconst voting"]] },
 ];

@@ -1,3 +1,5 @@
+import { keptByElections } from "./raft.mjs";
+
 export default [
   { mistake: "a lie in show", check: "calm", property: "Truthful view", edits: [["({ role, term, votedFor })", "({ role: \"follower\", term, votedFor })"]] },
   { mistake: "no heartbeats", check: "calm", property: "Stable leader", edits: [["node.peers.forEach(sendHeartbeat);", ""]] },
@@ -16,4 +18,7 @@ export default [
   { mistake: "a vote granted to an old term", check: "stale-candidate", property: "Election timeout", edits: [["body.term === term && isFree", "isFree"]] },
   { mistake: "a heartbeat that does not reset the timer", check: "calm", property: "Stable leader", edits: [["role = \"follower\";\n    resetTimer();", "role = \"follower\";"]] },
   { mistake: "a leader whose timer keeps running", check: "calm", property: "Stable leader", edits: [["role = \"leader\";\n  clearTimeout(timer);", "role = \"leader\";"]] },
+  { mistake: "the term kept at a newer one", check: "calm", property: "Progress", edits: [["term = seen;", ""]] },
+  { mistake: "the heartbeat loop kept from an earlier term", check: "partition", property: "Progress", edits: [["while (term === ownTerm)", "while (true)"]] },
+  ...keptByElections({ role: "partition", votes: "stale-candidate" }),
 ];

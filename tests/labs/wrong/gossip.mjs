@@ -8,4 +8,5 @@ export default [
   { mistake: "forgetting more than the batch", check: "load", property: "Latency goal", edits: [["unacknowledged.delete(message)", "unacknowledged.clear()"]] },
   { mistake: "sending a batch once", check: "loss", property: "Reliable delivery", edits: [["[...unacknowledged];", "[...unacknowledged];\nunacknowledged.clear();"]] },
   { mistake: "giving up after 50 timeouts", check: "partition", property: "Reliable delivery", edits: [["let known = 0;", "let known = 0;\nlet timeouts = 0;"], ["if (!response) return;", "if (!response) return ++timeouts > 50 && unacknowledged.clear();"]] },
+  { mistake: "the batch kept from an earlier round", check: "loss", property: "Reliable delivery", edits: [["const messages = [...unacknowledged];", "if (!messages.length) messages = [...unacknowledged];"], ["let known", "let messages = [];\nlet known"]] },
 ];

@@ -1,3 +1,5 @@
+import { keptByElections, keptByLogs } from "./raft.mjs";
+
 export default [
   { mistake: "no deduplication", check: "retry", property: "Exactly once", edits: [["!results.has(id)", "true"]] },
   { mistake: "the current count for a retry", check: "retry", property: "Exactly once", edits: [["count: results.get(id)", "count: counts.get(key)"]] },
@@ -15,4 +17,13 @@ export default [
   { mistake: "installing only the counts", check: "installed", property: "Exactly once", edits: [["restore(received)", "restore({ ...received, results: [] })"]] },
   { mistake: "not saving a received snapshot", check: "installed", property: "Leader Completeness", edits: [["restore(received);\n  saveSnapshot();", "restore(received);"]] },
   { mistake: "replacing the log with any snapshot", check: "late-snapshot", property: "Leader Completeness", edits: [["body.snapshot.index > commit", "true"], ["matches ? ", "false ? "]] },
+  { mistake: "the term kept at a newer one", check: "random", property: "Progress", edits: [["term = seen;", ""]] },
+  { mistake: "the heartbeat loop kept from an earlier term", check: "random", property: "Progress", edits: [["while (term === ownTerm)", "while (true)"]] },
+  { mistake: "a conflicting entry's command kept", check: "random", property: "Exactly once", edits: [["...entries.slice(first))", "...entries.map((entry, i) => ({ ...entry, ...log[prevIndex + i - snapshot.index], term: entry.term })).slice(first))"]] },
+  ...keptByElections({ role: "own-match", votes: "match-index" }),
+  ...keptByLogs("lastIndex()"),
+  { mistake: "a client's request kept for the entry that replaces its own", check: "own-match", property: "Linearizability", edits: [["new WeakMap()", "new Map()"], ["waiting.set(entry,", "waiting.set(index,"], ["waiting.get(entry)", "waiting.get(commit)"]] },
+  { mistake: "the first snapshot's term kept by a compaction", check: "second-snapshot", property: "Leader Completeness", edits: [["term: termAt(commit)", "term: snapshot.term || termAt(commit)"]] },
+  { mistake: "the first snapshot's term kept by an installation", check: "second-snapshot", property: "No program errors", edits: [["restore(received)", "restore({ ...received, term: snapshot.term || received.term })"]] },
+  { mistake: "the counts kept by an installation", check: "late-snapshot", property: "Linearizability", edits: [["restore(received)", "restore({ ...received, counts: [...counts] })"]] },
 ];

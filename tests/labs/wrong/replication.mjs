@@ -1,3 +1,5 @@
+import { keptByElections, keptByLogs } from "./raft.mjs";
+
 export default [
   { mistake: "a response before the commit", check: "calm", property: "Commit before reply", edits: [["waiting.set(entry, request);", "node.reply(request, apply(entry.command));"]] },
   { mistake: "a lie in show", check: "calm", property: "Commit before reply", edits: [["log: log.map((e) => e.term)", "log: []"]] },
@@ -9,4 +11,11 @@ export default [
   { mistake: "acknowledging before sync", check: "slow-disk", property: "Leader Completeness", edits: [["await durable;\n  node.reply(message, { type: \"append_entries_ok\"", "node.reply(message, { type: \"append_entries_ok\""]] },
   { mistake: "a leader that counts itself before sync", check: "slow-disk", property: "Leader Completeness", edits: [["await durable;\n  if (term === entry.term)", "if (term === entry.term)"]] },
   { mistake: "committing an old term's entry by counting replicas", check: "figure-8", property: "Leader Completeness", edits: [["if (termAt(replicated) === term) ", ""]] },
+  { mistake: "the term kept at a newer one", check: "random", property: "Progress", edits: [["term = seen;", ""]] },
+  { mistake: "the heartbeat loop kept from an earlier term", check: "conflict", property: "Leader Completeness", edits: [["while (term === ownTerm)", "while (true)"]] },
+  { mistake: "a conflicting entry's command kept", check: "random", property: "Linearizability", edits: [["...entries.slice(first))", "...entries.map((entry, i) => ({ ...entry, ...log[prevIndex + i], term: entry.term })).slice(first))"]] },
+  ...keptByElections({ role: "own-match", votes: "match-index" }),
+  ...keptByLogs("log.length"),
+  { mistake: "a client's request kept for the entry that replaces its own", check: "own-match", property: "Commit before reply", edits: [["new WeakMap()", "new Map()"], ["waiting.set(entry,", "waiting.set(index,"], ["waiting.get(entry)", "waiting.get(commit)"]] },
+  { mistake: "the starter's design, with matchIndex kept from an earlier term", check: "match-index", property: "Leader Completeness", file: "tests/field/labs/scripted/replication-match-kept.js" },
 ];

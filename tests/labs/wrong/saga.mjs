@@ -13,4 +13,6 @@ export default [
   { mistake: "acknowledging a try before sync", check: "participant-crash", property: "Conservation", edits: [["await durable;", ""]] },
   { mistake: "a try before the order is on disk", check: "undecided", property: "Termination", edits: [["await enter(id, \"trying\")", "enter(id, \"trying\")"]] },
   { mistake: "a decision before sync", check: "decided", property: "Atomicity", edits: [["await enter(id, type)", "enter(id, type)"]] },
+  { mistake: "a reservation's reply kept from an earlier order", check: "random", property: "Conservation", edits: [["amount }, 200)", "amount }, 200).then((reply) => (last[peer] = reply ?? last[peer]))"], ["const outcomes", "const last = {};\nconst outcomes"]] },
+  { mistake: "an acknowledgment kept from an earlier order", check: "random", property: "Compensation", edits: [["reply = await node.rpc(peer, { type, id }, 200)", "reply = last[peer] = (await node.rpc(peer, { type, id }, 200)) ?? last[peer]"], ["const outcomes", "const last = {};\nconst outcomes"]] },
 ];

@@ -1,0 +1,1 @@
+export { elections as default } from "./raft.mjs";
