@@ -135,7 +135,8 @@ fn a_story_does_not_blame_a_rule_if_the_restored_run_fails_too() {
 
 #[test]
 fn a_rule_that_only_stalls_clients_ends_in_a_missed_deadline() {
-    let found = json(&["search", "raft", "--break", "ignore_higher_term", "--json"]);
+    // Under some seeds, the search first meets a leader that truncates its own log.
+    let found = json(&["search", "raft", "--break", "ignore_higher_term", "--seed", "1", "--json"]);
     assert_eq!(found["property"], "Liveness after repair");
     // Other counterexamples also break an invariant on the way.
     let story = json(&["explain", IGNORE_HIGHER_TERM, "--format", "json"]);
