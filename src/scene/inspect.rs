@@ -214,7 +214,7 @@ fn step_inspection<P: Portray>(run: &OpenRun<P>, cursor: u32, lang: Lang) -> Opt
             Field::shown(say!(lang, "effect {}", "输出 {}", at + 1), named_effect(effect, &names)).hint(
                 match detail.party.and_then(Address::node) {
                     Some(node) => {
-                        sentence(&names, &|names| narration::reason(&effect.why, node, &detail, names))
+                        sentence(&names, &|names| narration::reason(&effect.why, node, detail, names))
                     }
                     None => String::new(),
                 },
