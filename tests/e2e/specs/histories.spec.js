@@ -157,7 +157,7 @@ test.describe("with a touch screen", () => {
   test("the timeline is dragged by mouse and by finger, and each option changes the check", async ({ page }) => {
     await openPage(page);
     const writes = Array.from({ length: 200 }, (_, at) => `0 :invoke :write ${at}\n0 :ok :write ${at}\n`).join("");
-    await drop(page, "a.txt", `${writes}1 :invoke :cas [199 1]\n1 :fail :cas [199 1]\n1 :invoke :read nil\n1 :ok :read nil\n`);
+    await drop(page, "a.txt", `${writes}1 :invoke :read nil\n1 :ok :read 199\n1 :invoke :cas [199 1]\n1 :fail :cas [199 1]\n1 :invoke :read nil\n1 :ok :read nil\n`);
     const [dialog, heading] = [page.getByRole("dialog"), verdict(page).getByRole("heading")];
     await expect(heading).toContainText("Not linearizable");
     await dialog.getByText("Options", { exact: true }).click();
