@@ -197,7 +197,7 @@ test.describe("with a touch screen", () => {
     expect(await bars()).toBeLessThan(many);
 
     const [chooser] = await Promise.all([page.waitForEvent("filechooser"), dialog.getByText("Choose a history …").click()]);
-    await chooser.setFiles(upload("b.txt", "0 :invoke :write 1\n0 :ok :write 1"));
+    await chooser.setFiles(upload("b.txt", "0 :invoke :write 1\n0 :ok :write 1\n0 :invoke :read nil\n0 :ok :read 1"));
     await expect(heading).toHaveText("Linearizable");
   });
 });
