@@ -17,6 +17,10 @@ use super::{Configuration, LogPayload, PayloadRef, StateMachine};
 /// The most nodes of a cluster whose match indexes are sorted in a small buffer.
 const SMALL_CLUSTER: u16 = 8;
 
+/// How many messages in flight to one follower a leader abandons per heartbeat interval before it becomes selective about
+/// rejections. See [`Progress::is_current_rejection`].
+const ABANDONED_MAX: usize = 1024;
+
 /// What a leader knows of one follower (Raft Figure 2: `nextIndex[]`, `matchIndex[]`).
 #[derive(Clone, PartialEq, Debug)]
 pub struct Progress {
@@ -37,6 +41,8 @@ pub struct Progress {
     pub(super) oldest_at_heartbeat: Index,
     /// How large the snapshot was that it has installed, in bytes, until it has caught up with the log behind it.
     pub(super) installed_bytes: u32,
+    /// How many messages in flight the leader has abandoned since its heartbeat timer last fired.
+    pub(super) abandoned: usize,
 }
 
 /// How a leader sends entries to a follower. The names are those of etcd and of the thesis, §10.2.1.
@@ -67,6 +73,7 @@ impl Progress {
             counts: true,
             oldest_at_heartbeat: 0,
             installed_bytes: 0,
+            abandoned: 0,
         }
     }
 
@@ -97,8 +104,28 @@ impl Progress {
         is_news
     }
 
+    /// Whether the rejection of the entries after `previous_log_index` calls for a new probe.
+    ///
+    /// A rejection does not say which copy of a message it answers. On a network that reorders, each of a window's many
+    /// rejections could restart the window, and the traffic would multiply with every round trip. Past a budget, only the
+    /// rejection that ends a window counts, and the next heartbeat recovers from any other.
+    pub(super) fn is_current_rejection(&self, previous_log_index: Index) -> bool {
+        let is_last = previous_log_index == self.next_index - 1;
+        match self.state {
+            ProgressState::Probe { .. } => is_last,
+            ProgressState::Pipeline { .. } => {
+                (self.held_index() + 1..self.next_index).contains(&previous_log_index)
+                    && (is_last || self.abandoned < ABANDONED_MAX)
+            }
+            ProgressState::Snapshot(_) => false,
+        }
+    }
+
     /// The follower's log differs; goes on from `next_index`, one message at a time.
     pub(super) fn probe_from(&mut self, next_index: Index) {
+        if let ProgressState::Pipeline { in_flight } = &self.state {
+            self.abandoned = self.abandoned.saturating_add(in_flight.len());
+        }
         self.next_index = next_index.max(self.held_index() + 1);
         self.state = ProgressState::Probe { waiting: false };
     }

@@ -119,8 +119,9 @@ impl<M: StateMachine, P: LogPayload<M>> Group<M, P> {
     }
 
     pub(super) fn on_heartbeat_due(&mut self, cx: &mut Context<M, P>) {
-        if !self.is_leader() {
-            return;
+        let RoleState::Leader(leadership) = &mut self.role else { return };
+        for progress in &mut leadership.progress {
+            progress.abandoned = 0;
         }
         let why = BaseReason::HeartbeatDue { term: self.term };
         cx.effects.set_timer(Timer::Heartbeat, cx.options.heartbeat_interval_us, why);
@@ -260,14 +261,7 @@ impl<M: StateMachine, P: LogPayload<M>> Group<M, P> {
             // A node that is kept out remembers nothing across a restart.
             progress.received_index = 0;
         }
-        let is_current = match progress.state {
-            ProgressState::Probe { .. } => previous_log_index == progress.next_index - 1,
-            ProgressState::Pipeline { .. } => {
-                previous_log_index > progress.held_index() && previous_log_index < progress.next_index
-            }
-            ProgressState::Snapshot(_) => false,
-        };
-        if !is_current {
+        if !progress.is_current_rejection(previous_log_index) {
             cx.effects.note(BaseReason::LateAnswer { from, term: self.term });
             return;
         }
