@@ -76,7 +76,7 @@ pub struct JudgeOf<P> {
     /// Who has the durable votes of each node, by term.
     votes: Vec<BTreeMap<Term, NodeId>>,
     /// The original cluster's committed log, and then that of each cluster that a forced recovery created.
-    clusters: Vec<Committed>,
+    pub(super) clusters: Vec<Committed>,
     /// The cluster of each node after its last step.
     member_of: Vec<ClusterId>,
     pub(super) served: Served,

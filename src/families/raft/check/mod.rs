@@ -218,7 +218,7 @@ impl Checkable for Server {
     const HISTORY_NEEDS_JUDGE: bool = true;
 
     fn judge_run(_: &ClusterSetup<Self>, judge: &Self::Judge, history: &[OperationOf<Self>]) -> Judgement {
-        judge.served.judge(history)
+        judge.served.judge(history, &judge.clusters)
     }
 
     fn annotate(_: &ClusterSetup<Self>, judge: &Self::Judge, history: &[OperationOf<Self>]) -> Annotations {

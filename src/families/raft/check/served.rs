@@ -10,6 +10,7 @@ use lamplight_check::{Judgement, key_value};
 use lamplight_protocol::key_value::{Outcome, Store};
 use lamplight_protocol::{ClientId, RequestId};
 
+use super::committed::Committed;
 use super::outcome;
 use crate::group::monitor::recovery::recovered_store;
 use crate::group::server::Answer;
@@ -64,13 +65,20 @@ impl Served {
         }
     }
 
-    pub(super) fn judge(&self, history: &[OperationOf<Server>]) -> Judgement {
+    pub(super) fn judge(&self, history: &[OperationOf<Server>], clusters: &[Committed]) -> Judgement {
         if !self.has_recoveries() {
             return key_value::judge(history, outcome);
         }
         let mut judgements = self.initial.iter().map(|(cluster, initial)| {
             let new = history.iter().filter(|operation| !initial.knows(operation.client, operation.request));
-            let part: Vec<_> = new.filter_map(|operation| self.as_seen_by(*cluster, operation)).collect();
+            let committed = clusters.iter().find(|committed| committed.cluster == *cluster);
+            // Each request with an unknown outcome doubles the search, so those that were never committed are left out.
+            let may_matter = |operation: &OperationOf<Server>| {
+                operation.answered.is_some()
+                    || committed.is_none_or(|it| it.machine.store.knows(operation.client, operation.request))
+            };
+            let seen = new.filter_map(|operation| self.as_seen_by(*cluster, operation));
+            let part: Vec<_> = seen.filter(may_matter).collect();
             key_value::judge_from(initial, &part, outcome)
         });
         judgements.find(|judgement| *judgement != Judgement::Kept).unwrap_or(Judgement::Kept)

@@ -55,6 +55,17 @@ fn seeds_that_once_showed_a_fault_are_well() {
     }
 }
 
+/// The first seed reorders a window of 256 messages, whose rejections once multiplied without bound. In the second, an old
+/// cluster receives many requests that it never commits, which once left the history undecided.
+#[test]
+fn a_reordered_window_and_a_stalled_old_cluster_pass() {
+    for seed in [1_043_139, 1_043_055] {
+        let subject = Subject::<lamplight_raft::Server>::Protocol { nodes: 3, adjust: |_| {}, broken: None };
+        let failure = rerun(&subject, seed, Plan::of::<lamplight_raft::Server>());
+        assert_eq!(failure.map(|failure| failure.finding), None, "seed {seed}");
+    }
+}
+
 /// Breaks a rule and expects that some seed shows it: by the violation of an invariant, or by what a disk does not hold,
 /// which mostly comes first.
 fn expect_found(seeds: u64, adjust: fn(&mut ClusterSetup<Raft>), is_it: fn(&Violation) -> bool) {
