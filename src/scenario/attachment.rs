@@ -18,6 +18,9 @@ pub struct Attachment {
     pub script: String,
     /// Replaces the script's own seed.
     pub seed: Option<u64>,
+    /// The reader's values for the script's slots.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub slots: Vec<crate::script::Slot>,
     /// `None` if only the script's names apply to the run.
     pub place: Option<Place>,
 }

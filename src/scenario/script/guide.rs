@@ -1,17 +1,20 @@
-//! The lines that make a script a guided figure: `say`, `chapter`, `zh`, `show`, `hide`, `follow`, `name` and `figure`. None of them changes the run.
+//! The lines that make a script a guided figure: `say`, `invite`, `why`, `chapter`, `zh`, `show`, `hide`, `follow`, `name` and
+//! `figure`. None of them changes the run.
 
 use serde::Serialize;
 
 use super::deployment;
+use super::goals::{self, ReaderGoal};
 use super::labels::is_reserved;
 use super::markup::{self, Piece};
 use super::report::{Parsed, ScriptError};
+use super::slots::Slot;
 use super::statement::{Parser, index_of};
 use super::what_if::nothing_to_translate;
 use super::words::{Line, Words, echo};
 use crate::lang::{Lang, Language};
 use crate::naming::{Deployment, MachineName, NAME_CHARS_MAX, Naming};
-use crate::plan::{Party, Statement};
+use crate::plan::{Party, Pattern, Statement, Treatment};
 use crate::protocol::NodeId;
 use crate::sim::Address;
 use crate::spelling::same_name;
@@ -37,6 +40,14 @@ pub struct Guide {
     /// A script with chapters is a tour.
     #[serde(skip)]
     pub chapters: Vec<Chapter>,
+    #[serde(skip)]
+    pub slots: Vec<Slot>,
+    #[serde(skip)]
+    pub goals: Vec<ReaderGoal>,
+    #[serde(skip)]
+    goal_lines: Vec<u32>,
+    #[serde(skip)]
+    latest: Latest,
     /// `None` if the script has no `show`.
     #[serde(skip)]
     parts: Option<Vec<ShownPart>>,
@@ -53,6 +64,17 @@ pub struct Guide {
     follow: Option<(u32, Option<String>)>,
 }
 
+/// The text that a `zh` line would translate.
+#[derive(Clone, Copy, PartialEq, Eq, Debug, Default)]
+enum Latest {
+    #[default]
+    Caption,
+    Title,
+    Invitation,
+    Explanation,
+    Goal,
+}
+
 /// A `say` line.
 #[derive(Clone, PartialEq, Eq, Debug, Default, Serialize)]
 pub struct Stop {
@@ -64,6 +86,15 @@ pub struct Stop {
     pub text: String,
     #[serde(skip)]
     pub chinese: Option<String>,
+    /// The end of the text, if that asks the reader to act. It shows only once the picture has arrived.
+    #[serde(skip)]
+    pub invitation: Option<Text>,
+    /// The author's answer to *Why?*
+    #[serde(skip)]
+    pub explanation: Option<Text>,
+    /// Whether the script still drops, holds or delays some messages here.
+    #[serde(skip)]
+    pub has_standing_rules: bool,
     pub highlighted: Vec<Address>,
     /// `None` shows the whole picture.
     pub parts: Option<StopParts>,
@@ -117,6 +148,29 @@ impl Stop {
     pub fn text_in(&self, lang: Lang) -> &str {
         translated(&self.text, self.chinese.as_deref(), lang)
     }
+
+    /// The text without its invitation.
+    pub fn narration_in(&self, lang: Lang) -> &str {
+        let text = self.text_in(lang);
+        self.invitation.as_ref().and_then(|it| text.strip_suffix(it.get(lang))).unwrap_or(text).trim_end()
+    }
+
+    /// Rewrites each of its texts, in both languages.
+    pub fn rewrite(&mut self, rewritten: &mut dyn FnMut(&str) -> String) {
+        let others = self.invitation.iter_mut().chain(&mut self.explanation);
+        let others = others.flat_map(|text| std::iter::once(&mut text.original).chain(&mut text.chinese));
+        for text in std::iter::once(&mut self.text).chain(&mut self.chinese).chain(others) {
+            *text = rewritten(text);
+        }
+    }
+
+    fn append_invitation(&mut self) {
+        let Some(invitation) = &self.invitation else { return };
+        if self.chinese.is_some() || invitation.chinese.is_some() {
+            self.chinese = Some([self.text_in(Lang::Zh), invitation.get(Lang::Zh)].concat());
+        }
+        self.text = format!("{} {}", self.text, invitation.original);
+    }
 }
 
 impl Chapter {
@@ -162,6 +216,9 @@ impl Guide {
         };
         self.chapters.extend(next.chapters.iter().map(later));
         self.stops.extend(next.stops.iter().map(|stop| Stop { run, ..stop.clone() }));
+        self.slots.clone_from(&next.slots);
+        // The reader tries them at the last stop, so only those of the last run count.
+        self.goals.clone_from(&next.goals);
     }
 
     /// The same guide with plain captions in one language.
@@ -171,36 +228,103 @@ impl Guide {
         Guide { stops: self.stops.iter().map(plain).collect(), ..self.clone() }
     }
 
-    /// Reads a `chapter` or `zh` line, if that comes next. Without a quotation after it, such a word is a machine's name.
-    pub(super) fn read_heading_or_translation(&mut self, words: &mut Words<'_>) -> Parsed<bool> {
+    /// Reads a `chapter`, `invite`, `why` or `zh` line, if that comes next. Without a quotation after it, such a word is a
+    /// machine's name.
+    pub(super) fn read_text(&mut self, words: &mut Words<'_>) -> Parsed<bool> {
         let (start, mut ahead, lang) = (*words, *words, words.lang);
-        let is_chapter = ahead.takes("chapter");
-        if !(is_chapter || ahead.takes("zh")) || !ahead.rest.starts_with(['"', '“']) {
+        let verb = ahead.take().to_ascii_lowercase();
+        if !["chapter", "invite", "why", "zh"].contains(&verb.as_str()) || !ahead.rest.starts_with(['"', '“'])
+        {
             return Ok(false);
         }
         *words = ahead.with_example(r#"chapter "Commit""#);
         let first_stop = self.stops.len();
-        let open_chapter = self.chapters.last_mut().filter(|chapter| chapter.first_stop == first_stop);
-        match (is_chapter, open_chapter, self.stops.last_mut()) {
-            (true, None, _) => {
-                self.chapters.push(Chapter { first_stop, title: Text::new(quoted(words, TITLE_CHARS_MAX)?) });
-            }
-            (true, Some(_), _) => {
+        match verb.as_str() {
+            "zh" => match self.untranslated() {
+                Some((chinese, chars_max)) => *chinese = Some(quoted(words, chars_max)?),
+                None => return Err(nothing_to_translate(start)),
+            },
+            "chapter" if self.chapters.last().is_some_and(|chapter| chapter.first_stop == first_stop) => {
                 let cause = say!(lang, "The previous chapter has no `say`.", "上一章没有 `say`。");
                 return Err(start.error(
                     cause,
                     say!(lang, "Add one, or remove that chapter.", "请添加一条，或删除该章。"),
                 ));
             }
-            (false, Some(Chapter { title: Text { chinese: chinese @ None, .. }, .. }), _) => {
-                *chinese = Some(quoted(words, TITLE_CHARS_MAX)?)
+            "chapter" => {
+                self.chapters.push(Chapter { first_stop, title: Text::new(quoted(words, TITLE_CHARS_MAX)?) });
+                self.latest = Latest::Title;
             }
-            (false, None, Some(Stop { chinese: chinese @ None, .. })) => {
-                *chinese = Some(quoted(words, CAPTION_CHARS_MAX)?);
+            _ => {
+                self.latest = if verb == "why" { Latest::Explanation } else { Latest::Invitation };
+                let place = self.stops.last_mut();
+                let place = place
+                    .map(|stop| if verb == "why" { &mut stop.explanation } else { &mut stop.invitation });
+                let Some(place) = place.filter(|place| place.is_none()) else {
+                    return Err(start.error(
+                        say!(
+                            lang,
+                            "This `{verb}` has no `say` of its own.",
+                            "这条 `{verb}` 没有对应的 `say`。"
+                        ),
+                        say!(lang, "Move it below one.", "请将它移到一条 `say` 之后。"),
+                    ));
+                };
+                *place = Some(Text::new(quoted(words, CAPTION_CHARS_MAX)?));
             }
-            (false, ..) => return Err(nothing_to_translate(start)),
         }
         Ok(true)
+    }
+
+    /// Where the translation of the latest text goes and how long it may be, unless it has one.
+    fn untranslated(&mut self) -> Option<(&mut Option<String>, usize)> {
+        let (chinese, chars_max) = match self.latest {
+            Latest::Caption => (&mut self.stops.last_mut()?.chinese, CAPTION_CHARS_MAX),
+            Latest::Title => (&mut self.chapters.last_mut()?.title.chinese, TITLE_CHARS_MAX),
+            Latest::Invitation => {
+                (&mut self.stops.last_mut()?.invitation.as_mut()?.chinese, CAPTION_CHARS_MAX)
+            }
+            Latest::Explanation => {
+                (&mut self.stops.last_mut()?.explanation.as_mut()?.chinese, CAPTION_CHARS_MAX)
+            }
+            Latest::Goal => (&mut self.goals.last_mut()?.title.chinese, goals::TITLE_CHARS_MAX),
+        };
+        chinese.is_none().then_some((chinese, chars_max))
+    }
+
+    pub(super) fn add_goal(&mut self, goal: ReaderGoal, line: u32) {
+        self.goals.push(goal);
+        self.goal_lines.push(line);
+        self.latest = Latest::Goal;
+    }
+
+    /// The first goal that nothing could reach.
+    pub(super) fn goal_error(&self, lang: Lang) -> Option<Box<ScriptError>> {
+        let (_, line) =
+            self.goals.iter().zip(&self.goal_lines).find(|(goal, _)| goal.conditions.is_empty())?;
+        Some(Line::new(*line, "").words(lang).error(
+            say!(lang, "This goal has no condition.", "这个目标没有条件。"),
+            say!(lang, "Add a `reach` line below it.", "请在它之后添加一条 `reach`。"),
+        ))
+    }
+
+    pub(super) fn note_standing_rules(&mut self, sequence: &[Statement]) {
+        let mut standing: Vec<&Pattern> = Vec::new();
+        let mut stops = self.stops.iter_mut();
+        for statement in sequence {
+            match statement {
+                Statement::Rule { treatment, pattern } => {
+                    standing.retain(|earlier| *earlier != pattern);
+                    standing.extend(
+                        (!matches!(treatment, Treatment::Allow | Treatment::Release)).then_some(pattern),
+                    );
+                }
+                Statement::Stop(_) => {
+                    stops.next().into_iter().for_each(|stop| stop.has_standing_rules = !standing.is_empty());
+                }
+                _ => {}
+            }
+        }
     }
 
     /// Reads what follows `show`, or else `hide`.
@@ -276,6 +400,7 @@ impl Guide {
         self.chapters.retain(|chapter| chapter.first_stop < reached.len());
         for (stop, (step, highlighted)) in self.stops.iter_mut().zip(reached) {
             stop.step = step;
+            stop.append_invitation();
             stop.highlighted = highlighted;
             stop.hidden.clone_from(&hidden);
             stop.parts = self.parts.as_ref().map(|parts| {
@@ -348,6 +473,7 @@ impl<'t> Parser<'_, 't> {
             hides_messages: guide.hides_messages,
             ..Stop::default()
         });
+        guide.latest = Latest::Caption;
         Ok(Statement::Stop(parties))
     }
 

@@ -4,6 +4,7 @@
 
 mod deployment;
 mod fault;
+mod goals;
 mod guide;
 mod header;
 mod labels;
@@ -12,17 +13,20 @@ mod print;
 mod report;
 mod run;
 mod slips;
+mod slots;
 mod statement;
 mod variation;
 mod what_if;
 mod words;
 
+pub use goals::ReaderGoal;
 pub use guide::{Chapter, Guide, HEADLINE, KEY, Stop, StopParts, Text};
 pub use header::{Source, Start, protocol_of};
 pub use markup::{Piece, Style};
 pub use print::{lines, print};
 pub use report::{Expectation, ScriptError};
 pub use run::{Execution, run};
+pub use slots::Slot;
 pub use variation::Variation;
 pub use what_if::{Mood, Trial, VerdictId, WhatIf};
 

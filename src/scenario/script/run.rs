@@ -7,7 +7,7 @@ use super::statement::{Body, Origin, parse, parse_names, second_what_if};
 use super::variation::Variation;
 use super::what_if::{self, WhatIf};
 use super::words::{Line, echo, raw_lines};
-use super::{BYTES_MAX, deployment, slips};
+use super::{BYTES_MAX, deployment, slips, slots};
 use crate::condition::Names;
 use crate::lang::{Lang, time};
 use crate::names::sentence;
@@ -62,11 +62,16 @@ pub fn run<M: AsMut<dyn Machine>>(
         hints: Vec::new(),
         error: None,
     };
-    let runs = match lines_of_runs(among, text, lang) {
+    let refused =
+        |error| vec![Execution { error: Some(*slips::explained(error, text, lang)), ..unstarted() }];
+    let (slots, filled) =
+        match within_size(text, lang).and_then(|()| slots::fill(text, variation.slots, lang)) {
+            Ok(filled) => filled,
+            Err(error) => return refused(error),
+        };
+    let runs = match within_size(&filled, lang).and_then(|()| lines_of_runs(among, &filled, lang)) {
         Ok(runs) => runs,
-        Err(error) => {
-            return vec![Execution { error: Some(*slips::explained(error, text, lang)), ..unstarted() }];
-        }
+        Err(error) => return refused(error),
     };
     let mut executions: Vec<Execution<M>> = Vec::new();
     for (start, lines) in &runs {
@@ -76,6 +81,7 @@ pub fn run<M: AsMut<dyn Machine>>(
         let result = result.map_err(|error| slips::explained(error, text, lang));
         let result = result.and_then(|()| continues(&mut executions, &mut execution, *start, lang));
         execution.error = result.err().map(|error| *error);
+        execution.guide.slots.clone_from(&slots);
         executions.push(execution);
         if executions.iter().any(|execution| execution.error.is_some()) {
             break;
@@ -84,16 +90,20 @@ pub fn run<M: AsMut<dyn Machine>>(
     executions
 }
 
+fn within_size(text: &str, lang: Lang) -> Parsed<()> {
+    if text.len() <= BYTES_MAX {
+        return Ok(());
+    }
+    let message = say!(lang, "The script is larger than 1 MiB.", "脚本超过 1 MiB。");
+    Err(ScriptError::new(1, 1, message, String::new(), lang))
+}
+
 /// Each run's first line number, and its lines after those of the header that all runs share.
 fn lines_of_runs<'t, M>(
     among: &[(&'static str, Start<M>)],
     text: &'t str,
     lang: Lang,
 ) -> Parsed<Vec<(u32, Vec<Line<'t>>)>> {
-    if text.len() > BYTES_MAX {
-        let message = say!(lang, "The script is larger than 1 MiB.", "脚本超过 1 MiB。");
-        return Err(ScriptError::new(1, 1, message, String::new(), lang));
-    }
     let lines: Vec<Line<'t>> = raw_lines(text).map(|(number, raw)| Line::new(number, raw)).collect();
     let is_separator = |line: &Line<'_>| line.words(lang).rest == SEPARATOR;
     if !lines.iter().any(is_separator) {
@@ -198,8 +208,9 @@ fn run_into<M: AsMut<dyn Machine>>(
     let roles = machine.names().roles.clone();
     let origin =
         |statement: usize| origins.get(statement).copied().unwrap_or(Origin { start: first, leader: None });
-    (execution.machine, execution.plan) = (Some(started), plan);
     execution.guide = guide.placed(outcome.stops, is_tour);
+    execution.guide.note_standing_rules(&plan.sequence);
+    (execution.machine, execution.plan) = (Some(started), plan);
     execution.expectations =
         outcome.observations.iter().map(|seen| expectation(seen, origin(seen.statement))).collect();
     execution.warnings =

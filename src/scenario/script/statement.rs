@@ -113,7 +113,9 @@ pub(super) fn parse<'t>(
             let start = words;
             // These verbs are not reserved, because an older script may use them as labels.
             let is_label = parser.labeled(words.peek()).is_some();
-            let statements = if !is_label && body.guide.read_heading_or_translation(&mut words)? {
+            let statements = if !is_label
+                && (body.guide.read_text(&mut words)? || parser.goal(&mut words, &mut body.guide)?)
+            {
                 continue;
             } else if !is_label && words.takes("show") {
                 body.guide.read_parts(&mut words, true)?;
@@ -133,7 +135,7 @@ pub(super) fn parse<'t>(
             body.origins.resize(body.plan.sequence.len(), Origin { start, leader: parser.leader.take() });
         }
     }
-    Ok(body)
+    body.guide.goal_error(lang).map_or(Ok(body), Err)
 }
 
 pub(super) fn second_what_if(line: u32, lang: Lang) -> Box<ScriptError> {
@@ -170,7 +172,7 @@ impl<'m, 't> Parser<'m, 't> {
     }
 
     /// Whether these words start with a machine's name.
-    fn is_party(&self, mut words: Words<'t>) -> bool {
+    pub(super) fn is_party(&self, mut words: Words<'t>) -> bool {
         matches!(Parser::new(self.machine, self.vocabulary).party(&mut words), Ok(Some(_)))
     }
 

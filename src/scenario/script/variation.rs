@@ -13,6 +13,8 @@ pub struct Variation<'a> {
     pub changes: &'a [Override],
     /// Actions at fixed times, which happen while the script runs.
     pub timed: &'a [Scripted<Action>],
+    /// A reader's values for the script's slots.
+    pub slots: &'a [super::Slot],
     /// Called after each step that the script waits for.
     pub on_step: Option<&'a dyn Fn()>,
 }
