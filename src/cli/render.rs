@@ -45,7 +45,7 @@ pub(super) struct RenderArgs {
 }
 
 pub(super) fn run(args: &RenderArgs, output: &mut dyn Write) -> Result<Ending, CliError> {
-    let (mut bench, report) = args.input.open(Lang::En)?;
+    let (bench, report) = args.input.open(Lang::En)?;
     let mut report = report.unwrap_or_default();
     let has_stops = report.tour.is_some();
     if args.animate && report.expectations.iter().any(|expectation| !expectation.holds) {

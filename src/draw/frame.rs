@@ -69,6 +69,12 @@ pub struct Annotations {
     /// The reader's place, if the run is a script with stops.
     #[doc(hidden)]
     pub tour: Option<super::kit::tour::TourView>,
+    /// Whether a script's stops introduce the run.
+    #[doc(hidden)]
+    pub is_guided: bool,
+    /// What replaces or follows the narration.
+    #[doc(hidden)]
+    pub commentary: Option<super::kit::commentary::Commentary>,
     /// The names that a script gives to machines.
     #[doc(hidden)]
     pub names: Vec<(Address, Label)>,
@@ -86,7 +92,7 @@ impl Annotations {
     #[doc(hidden)]
     pub fn headline<'a>(&'a self, stage: &'a Stage) -> &'a str {
         // A tour's reader does not know the invariants yet.
-        let is_plain_harm = |own: &Headline| self.tour.is_some() && own.tone == super::model::Tone::Bad;
+        let is_plain_harm = |own: &Headline| self.is_guided && own.tone == super::model::Tone::Bad;
         let own = self
             .picture
             .as_ref()

@@ -2,7 +2,7 @@
 
 use std::ops::Range;
 
-use crate::kit::tour::{Band, StripView, TRACK_END};
+use crate::kit::tour::{Band, StripView, TRACK_END, TrackPosition};
 use crate::list::{Anchor, DisplayList, Font, Item, Layer};
 use crate::model::Tone;
 use crate::palette::Paint;
@@ -94,6 +94,17 @@ impl<'a> Strip<'a> {
             .filter(|edge| **edge <= x)
             .count()
             .min(self.view.cells.len().saturating_sub(1))
+    }
+
+    /// The same for a position of the input that lies over the strip, whose thumb stays within the track's margins.
+    pub fn cell_at_position(&self, position: TrackPosition) -> usize {
+        self.cell_at(MARGIN + (self.width - 2.0 * MARGIN) * f64::from(position) / f64::from(TRACK_END))
+    }
+
+    /// The marker's position on that input.
+    pub fn marker_position(&self) -> TrackPosition {
+        ((self.marker_x() - MARGIN) / (self.width - 2.0 * MARGIN) * f64::from(TRACK_END)).round()
+            as TrackPosition
     }
 
     /// The marker's distance from the left side.

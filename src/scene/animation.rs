@@ -7,10 +7,11 @@ use lamplight_scenario::script::Guide;
 use serde::Serialize;
 
 use crate::draw::{DisplayList, StageLayout, View};
-use crate::parts::Parts;
 use crate::playback::tour::STOP_US;
-use crate::playback::{Advance, Goal, Manner, Playback, Tour};
-use crate::{Lang, Workbench, say};
+use crate::playback::{Goal, Manner, Tour};
+use crate::player::figure::{Reach, Setting};
+use crate::workbench::Layouts;
+use crate::{Lang, Player, Workbench, say};
 
 /// The width unless the author chooses one, in pixels. It fits the text column of a README.
 pub const WIDTH: u16 = 720;
@@ -77,12 +78,12 @@ pub struct Animation {
     pub stills_ms: Vec<Range<i64>>,
 }
 
-/// `runs` has the runs of a script in their order, or else one run. Their cursors stay where they are.
+/// `runs` has the runs of a script in their order, or else one run.
 ///
 /// # Errors
 /// A sentence, if the size is invalid or the image would be too large.
 pub fn animate(
-    runs: &mut [&mut dyn Workbench],
+    runs: &[Box<dyn Workbench>],
     tour: Option<&Tour>,
     request: &Request,
     length: Length,
@@ -111,8 +112,16 @@ pub fn animate(
     view.draws_headline = true;
     view.has_controls = request.has_controls;
     view.keeps_machines_clear = tour.is_some();
-    let cursors = Vec::from_iter(runs.iter().map(|run| run.cursor()));
-    let speed = tour.map_or(1.0, |tour| speed(runs, tour.clone(), length, lang));
+    let player = || {
+        let mut player = Player::of_runs(runs, tour)?;
+        player.attend(
+            Setting { reach: Reach::Paused, glides: true, loops: false, holds_moves: false },
+            true,
+            lang,
+        );
+        Some(player)
+    };
+    let speed = tour.and_then(|tour| speed(player, tour.clone(), length, lang)).unwrap_or(1.0);
     let animation = PACES.into_iter().find_map(|pace| {
         let recorder = Recorder {
             view: view.clone(),
@@ -125,13 +134,10 @@ pub fn animate(
             stills_ms: Vec::new(),
         };
         match tour {
-            Some(tour) => recorder.guided(runs, tour.clone()),
-            None => recorder.narrated(*runs.first_mut()?, &request.steps),
+            Some(tour) => recorder.guided(player()?, tour.clone()),
+            None => recorder.narrated(player()?, &request.steps),
         }
     });
-    for (run, cursor) in runs.iter_mut().zip(cursors) {
-        run.seek(cursor);
-    }
     animation.ok_or_else(|| {
         say!(
             lang,
@@ -143,31 +149,32 @@ pub fn animate(
 }
 
 /// How many times faster than in the live figure the messages move. The captions keep the time that they take to read.
-fn speed(runs: &mut [&mut dyn Workbench], mut tour: Tour, length: Length, lang: Lang) -> f64 {
+fn speed(player: impl Fn() -> Option<Player>, mut tour: Tour, length: Length, lang: Lang) -> Option<f64> {
     let (target_us, least) = match length {
-        Length::Natural => return 1.0,
+        Length::Natural => return None,
         Length::Brief => (BRIEF_US, 1.0),
         Length::Seconds(seconds) => (1e6 * f64::from(seconds), SPEED_MIN),
     };
-    let (mut played_us, mut held_us) = (0, 0);
+    let (mut player, mut held_us) = (player()?, 0);
     for index in 0..=tour.last() {
-        tour.select(index, true);
-        let Some(bench) = runs.get_mut(tour.run()) else { continue };
-        bench.seek(tour.leg().start);
-        let mut playback = Playback::default();
-        playback.set_manner(Manner { goal: Some(tour.goal()), lang, ..Manner::default() });
-        let mut elapsed_us = 0;
-        while playback.advance(&mut **bench, elapsed_us) != Advance::Over
-            && let Some(shot) = playback.shot()
-        {
-            elapsed_us = shot.to.screen_us - shot.from.screen_us;
+        let from_us = player.screen_us();
+        if index > 0 {
+            player.step_beat(true);
         }
-        played_us += playback.screen_us();
-        tour.pass(playback.screen_us() / 3);
-        tour.arrive();
-        held_us += tour.unread_us(lang);
+        while let Some(shot) = player.shot() {
+            player.play_for(shot.to.screen_us - shot.from.screen_us);
+        }
+        held_us += unread_us(&mut tour, index, (player.screen_us() - from_us) / 3, lang);
     }
-    (played_us as f64 / (target_us - held_us as f64).max(1.0)).clamp(least, SPEED_MAX)
+    Some((player.screen_us() as f64 / (target_us - held_us as f64).max(1.0)).clamp(least, SPEED_MAX))
+}
+
+/// How long a stop stays if the way to it has taken this long.
+fn unread_us(tour: &mut Tour, stop: usize, played_us: u64, lang: Lang) -> u64 {
+    tour.select(stop, true);
+    tour.pass(played_us);
+    tour.arrive();
+    tour.unread_us(lang)
 }
 
 /// One attempt. Its methods return `None` once the image is too large.
@@ -185,96 +192,88 @@ struct Recorder {
 
 impl Recorder {
     /// Like the live figure, it opens at the first stop.
-    fn guided(mut self, runs: &mut [&mut dyn Workbench], mut tour: Tour) -> Option<Animation> {
+    fn guided(mut self, mut player: Player, mut tour: Tour) -> Option<Animation> {
         let Guide { stops, .. } = tour.guide().in_language(self.view.lang);
         for (index, stop) in stops.iter().enumerate() {
             let caption =
                 Caption { text: stop.text.clone(), is_ahead: true, stop: index, stops: stops.len() };
-            let parts = Parts::of_stop(stop);
             self.view.highlighted.clone_from(&stop.highlighted);
-            tour.select(index, true);
-            let bench = &mut **runs.get_mut(stop.run)?;
-            bench.seek(tour.leg().start);
-            let played_us = self.play(bench, tour.goal(), parts.as_ref(), Some(&caption))?;
-            tour.pass((played_us as f64 / self.speed) as u64);
-            tour.arrive();
-            bench.seek(stop.step);
-            let unread_us = (tour.unread_us(self.view.lang) as f64 * self.speed) as u64;
-            self.hold(bench, parts.as_ref(), unread_us, Caption { is_ahead: false, ..caption });
+            if index > 0 {
+                player.step_beat(true);
+            }
+            let played_us = self.play(
+                &mut player,
+                |player, elapsed_us| drop(player.play_for(elapsed_us)),
+                Some(&caption),
+            )?;
+            let unread_us =
+                unread_us(&mut tour, index, (played_us as f64 / self.speed) as u64, self.view.lang);
+            self.hold(
+                &player,
+                (unread_us as f64 * self.speed) as u64,
+                Caption { is_ahead: false, ..caption },
+            );
         }
         self.finish(Vec::from_iter(stops.iter().map(|stop| stop.text.as_str())).join(" "))
     }
 
-    fn narrated(mut self, bench: &mut dyn Workbench, steps: &Range<u32>) -> Option<Animation> {
-        bench.seek(steps.start);
-        self.play(bench, Goal::End { from: steps.start, to: steps.end }, None, None)?;
-        bench.seek(steps.end);
-        let text = bench.frame(self.view.lang).stage.headline.clone();
-        self.hold(bench, None, 2 * STOP_US, self.animator.last_caption());
+    fn narrated(mut self, mut player: Player, steps: &Range<u32>) -> Option<Animation> {
+        let goal = Some(Goal::End { from: steps.start, to: steps.end });
+        let manner = Manner { goal, lang: self.view.lang, ..Manner::default() };
+        player.move_cursor(steps.start);
+        player.play_in(manner, 0);
+        self.play(&mut player, |player, elapsed_us| player.play_in(manner, elapsed_us), None)?;
+        player.move_cursor(steps.end);
+        let text = player.bench().frame(self.view.lang).stage.headline.clone();
+        self.hold(&player, 2 * STOP_US, self.animator.last_caption());
         self.finish(text)
     }
 
-    /// Returns how long it took. Without a caption, each beat has its own.
+    /// Records until the player shows no beat, and returns how long that took. Without a caption, each beat has its own.
     fn play(
         &mut self,
-        bench: &mut dyn Workbench,
-        goal: Goal,
-        parts: Option<&Parts>,
+        player: &mut Player,
+        advance: impl Fn(&mut Player, u64),
         caption: Option<&Caption>,
     ) -> Option<u64> {
-        let mut playback = Playback::default();
-        playback.set_manner(Manner { goal: Some(goal), lang: self.view.lang, ..Manner::default() });
+        let start_us = player.screen_us();
         let mut drawn_us = 0;
         let mut shown: Option<(DisplayList, Caption)> = None;
-        let mut elapsed_us = 0;
-        while playback.advance(bench, elapsed_us) != Advance::Over
-            && let Some(shot) = playback.shot()
-        {
-            elapsed_us = shot.to.screen_us - shot.from.screen_us;
+        while let Some(shot) = player.shot() {
             // The previous frame stays, unless this shot outlasts it.
-            if shot.to.screen_us <= drawn_us.max(shot.from.screen_us) {
-                continue;
+            if shot.to.screen_us > drawn_us.max(shot.from.screen_us) {
+                drawn_us = shot.from.screen_us
+                    + if shot.is_fast_forward { self.pace.fast_forward_us } else { self.pace.beat_us };
+                let caption = caption.cloned().unwrap_or_else(|| {
+                    let text = format!("{} {}", shot.caption.action, shot.caption.outcome).trim().to_owned();
+                    Caption { text, ..Caption::default() }
+                });
+                if let Some((list, caption)) = shown.replace((self.draw(player), caption)) {
+                    self.animator.play(&list, shot.from.screen_us, caption);
+                }
+                self.frames += 1;
+                if self.frames > FRAMES_MAX || self.animator.bytes() > BYTES_MAX {
+                    return None;
+                }
             }
-            drawn_us = shot.from.screen_us
-                + if shot.is_fast_forward { self.pace.fast_forward_us } else { self.pace.beat_us };
-            let caption = caption.cloned().unwrap_or_else(|| {
-                let text = format!("{} {}", shot.caption.action, shot.caption.outcome).trim().to_owned();
-                Caption { text, ..Caption::default() }
-            });
-            if let Some((list, caption)) = shown.replace((self.draw(bench, parts, Some(&playback)), caption))
-            {
-                self.animator.play(&list, shot.from.screen_us, caption);
-            }
-            self.frames += 1;
-            if self.frames > FRAMES_MAX || self.animator.bytes() > BYTES_MAX {
-                return None;
-            }
+            advance(player, shot.to.screen_us - shot.from.screen_us);
         }
         if let Some((list, caption)) = shown {
-            self.animator.play(&list, playback.screen_us(), caption);
+            self.animator.play(&list, player.screen_us(), caption);
         }
-        Some(playback.screen_us())
+        Some(player.screen_us() - start_us)
     }
 
-    fn hold(&mut self, bench: &dyn Workbench, parts: Option<&Parts>, duration_us: u64, caption: Caption) {
+    fn hold(&mut self, player: &Player, duration_us: u64, caption: Caption) {
         let start = self.animator.duration_ms();
-        let list = self.draw(bench, parts, None);
+        let list = self.draw(player);
         self.animator.hold(&list, duration_us, caption);
         self.stills_ms.push(start..self.animator.duration_ms());
     }
 
-    fn draw(
-        &mut self,
-        bench: &dyn Workbench,
-        parts: Option<&Parts>,
-        playback: Option<&Playback>,
-    ) -> DisplayList {
-        let lang = self.view.lang;
-        let mut frame = parts.map_or_else(|| bench.frame(lang), |parts| bench.frame_with(parts, lang));
-        if let Some(playback) = playback {
-            playback.animate(&mut frame, bench.cursor());
-        }
-        self.layout.redraw(&frame, bench.circle().as_deref(), &self.view)
+    fn draw(&mut self, player: &Player) -> DisplayList {
+        let frame = player.picture(None, Layouts::Both, true, self.view.lang);
+        self.layout.redraw(&frame, player.bench().circle().as_deref(), &self.view)
     }
 
     fn finish(self, description: String) -> Option<Animation> {

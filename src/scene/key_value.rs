@@ -1,6 +1,7 @@
 //! The key-value commands that Raft and Multi-Paxos serve, as people type and read them.
 
 use super::Lang;
+use super::conclusion::{Conclusion, State};
 use super::model::Prompt;
 use super::model::{Cell, Row, Table, Tone};
 use super::names::{Names, is_for_picture};
@@ -76,6 +77,48 @@ pub fn outcome_text(outcome: &Outcome, lang: Lang) -> String {
         Outcome::Stale => {
             word!(lang, "stale: superseded by a later request", "过期：已被后续请求取代").to_owned()
         }
+    }
+}
+
+/// The verdict on a command that has its response, without a cause unless the outcome implies one.
+#[doc(hidden)]
+pub fn served(command: &Command, outcome: &Outcome, lang: Lang) -> Conclusion {
+    let done = |label: &str, text: String| Conclusion::new(State::Done, label, text);
+    match outcome {
+        Outcome::Value(Some(value)) if is_quotable(value) => {
+            done(&format!("“{value}”"), say!(lang, "Your read returns “{value}”", "你读到了“{value}”"))
+        }
+        Outcome::Value(Some(_)) => {
+            done(word!(lang, "found", "已找到"), say!(lang, "Your read returns a value", "你读到了一个值"))
+        }
+        Outcome::Value(None) => {
+            done(word!(lang, "no value", "无值"), say!(lang, "Your read finds no value", "你读取的键没有值"))
+        }
+        Outcome::Applied | Outcome::Swapped(true) => {
+            done(word!(lang, "done", "完成"), say!(lang, "Your write is committed", "你的写入已提交"))
+        }
+        Outcome::Swapped(false) => {
+            let outcome =
+                say!(lang, "Your compare-and-set changes nothing", "你的比较并设置没有改变任何内容");
+            Conclusion::new(State::Refused, word!(lang, "not set", "未设置"), outcome).because(say!(
+                lang,
+                "the key does not have the expected value",
+                "该键的值与预期不符"
+            ))
+        }
+        Outcome::Stale => {
+            Conclusion::new(State::Refused, word!(lang, "stale", "已过期"), unanswered(command, lang))
+                .because(say!(lang, "a later request has replaced it", "它已被后续请求取代"))
+        }
+    }
+}
+
+/// The outcome of a command that waits.
+#[doc(hidden)]
+pub fn unanswered(command: &Command, lang: Lang) -> String {
+    match command.is_read() {
+        true => say!(lang, "Your read gets no answer", "你的读取得不到答复"),
+        false => say!(lang, "Your write gets no answer", "你的写入得不到答复"),
     }
 }
 

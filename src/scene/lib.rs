@@ -25,6 +25,9 @@ pub mod animation;
 mod broken_rules;
 pub mod compare;
 mod compat;
+#[doc(hidden)]
+#[allow(missing_docs, reason = "only for Lamplight's other crates")]
+pub mod conclusion;
 pub mod condition;
 pub mod cone;
 mod deployment;
@@ -43,6 +46,9 @@ pub mod load;
 pub mod metrics;
 #[doc(hidden)]
 pub mod moment;
+#[doc(hidden)]
+#[allow(missing_docs, reason = "only for Lamplight's other crates")]
+pub mod moves;
 #[doc(hidden)]
 pub mod names;
 mod narration;
@@ -95,7 +101,7 @@ pub mod workbench;
 pub use lamplight_draw::kit::picture;
 pub use lamplight_draw::kit::{chart, grid, slider, tiers, timeline, tree, zone};
 #[doc(hidden)]
-pub use lamplight_draw::kit::{control, tour};
+pub use lamplight_draw::kit::{commentary, control, tour};
 pub use lamplight_draw::{as_json, circle, circle_svg, ink, model, turn, viewport};
 pub use lamplight_lang::{self as lang, say, word};
 pub use lamplight_scenario::{facts, problems};

@@ -46,7 +46,43 @@ pub struct Moment<'a, P: Portray> {
     names: &'a RunNames,
 }
 
-impl<P: Portray> Moment<'_, P> {
+impl<'a, P: Portray> Moment<'a, P> {
+    /// With every part, and without a circle.
+    pub(crate) fn new(
+        cluster: &'a Cluster<P>,
+        recording: Option<&'a Recording<P>>,
+        cache: &'a RecoveryCache<P>,
+        previews: &'a Previews,
+        names: &'a RunNames,
+    ) -> Self {
+        let recovered = (0..cluster.setup().nodes).map(|_| OnceCell::new()).collect();
+        let lang = names.lang();
+        Moment {
+            cluster,
+            recording,
+            circle: None,
+            lang,
+            recovered,
+            cache,
+            parts: None,
+            choice: None,
+            previews,
+            names,
+        }
+    }
+
+    /// The step that *Why?* explains, so that the picture can mark its evidence. Nothing may move for that.
+    #[doc(hidden)]
+    pub fn explained(&self) -> Option<super::detail::Detail<P>> {
+        super::detail::Detail::of(self.recording?, self.choice?.explained?.checked_sub(1)?)
+    }
+
+    /// Why a client has no response, once a verdict has said so.
+    #[doc(hidden)]
+    pub fn wait_of(&self, client: ClientId) -> Option<&str> {
+        self.choice?.wait.as_ref().filter(|(waiting, _)| *waiting == client).map(|(_, why)| why.as_str())
+    }
+
     /// The protocol's options.
     pub fn options(&self) -> &P::Options {
         &self.cluster.setup().options
@@ -259,10 +295,8 @@ pub(crate) fn picture<P: Portray>(
     names: &RunNames,
 ) -> Option<Picture> {
     let lang = names.lang();
-    let recovered = (0..cluster.setup().nodes).map(|_| OnceCell::new()).collect();
     let parts = choice.and_then(Parts::choice);
-    let moment =
-        Moment { cluster, recording, circle, lang, recovered, cache, parts, choice, previews, names };
+    let moment = Moment { circle, parts, choice, ..Moment::new(cluster, recording, cache, previews, names) };
     let mut picture = P::picture(&moment)?;
     if picture.command_row.is_none() && !picture.root.has_controls() {
         picture.command_row = moment.command_row(|last| moment.prompt_after(last));

@@ -564,9 +564,8 @@ impl<P: Portray> Workbench for OpenRun<P> {
         Ok(())
     }
 
-    fn check_command(&self, text: &str, lang: Lang) -> Result<(), Refusal> {
-        self.parse(Action::Command { client: crate::protocol::ClientId(0), command: text.to_owned() }, lang)
-            .map(drop)
+    fn check_action(&self, action: &Action, lang: Lang) -> Result<(), Refusal> {
+        self.parse(action.clone(), lang).map(drop)
     }
 
     fn conditions(&self) -> Conditions {
@@ -733,9 +732,9 @@ impl<P: Portray> Workbench for OpenRun<P> {
         self.naming.clone()
     }
 
-    fn next_scripted(&self, action: &Action) -> Option<u32> {
+    fn next_scripted(&self, action: &Action) -> Option<super::workbench::NextScripted> {
         let typed = self.parse(action.clone(), Lang::En).ok()?;
-        super::reader::next_step_of(self.history.recording()?, &typed, self.cursor())
+        super::reader::next_scripted(self.history.recording()?, &typed, self.cursor())
     }
 
     fn adjust(&mut self, adjustment: Adjustment, lang: Lang) -> Result<Option<Box<dyn Workbench>>, String> {
@@ -764,13 +763,32 @@ impl<P: Portray> Workbench for OpenRun<P> {
         self.previews.forget_text();
     }
 
-    fn is_reader_waiting(&self) -> bool {
-        super::reader::is_waiting(self.at_cursor().cluster)
+    fn copy(&self) -> Option<Box<dyn Workbench>> {
+        let history = self.history.copy();
+        let is_same_branch = history.current() == self.history.current();
+        Some(Box::new(OpenRun {
+            name: self.name.clone(),
+            about: self.about.clone(),
+            script_notices: self.script_notices.clone(),
+            unmet: self.unmet.clone(),
+            history,
+            naming: self.naming.clone(),
+            detail: None,
+            trial: None,
+            told: Told::default(),
+            previews: self.previews.clone(),
+            circle: if is_same_branch { self.circle.clone() } else { RefCell::default() },
+            recovered: RecoveryCache::default(),
+            compared_recovered: RecoveryCache::default(),
+            faults: RefCell::default(),
+            compared_faults: RefCell::default(),
+            row_us: self.row_us.clone(),
+            ..*self
+        }))
     }
 
-    fn fork_marks(&self, from: u32, lang: Lang) -> Vec<super::tour::ForkMark> {
-        let marks = |recording| super::reader::marks(recording, from..self.cursor(), &self.names(lang));
-        self.history.recording().map(marks).unwrap_or_default()
+    fn referee(&self) -> Option<&dyn super::moves::Referee> {
+        Some(self)
     }
 
     fn set_names(&mut self, names: &[MachineName]) {

@@ -31,9 +31,19 @@ pub struct Parts {
     /// The cursor position of a stop that leaves out the messages in flight.
     #[serde(skip)]
     pub(crate) quiet_at: Option<u32>,
+    /// A client that still waits at a verdict, and what its card says about that.
+    #[serde(skip)]
+    pub(crate) wait: Option<(crate::protocol::ClientId, String)>,
+    /// The cursor position after the step that *Why?* explains.
+    #[serde(skip)]
+    pub(crate) explained: Option<u32>,
 }
 
 impl Parts {
+    pub(crate) fn all() -> Parts {
+        Parts { shows_all: true, ..Parts::default() }
+    }
+
     pub fn of_stop(stop: &Stop) -> Option<Parts> {
         Parts::new(stop, stop.followed.clone())
     }

@@ -12,13 +12,23 @@ use crate::sim::{Address, Intervention, Problem};
 use reading::Reading;
 
 pub use command::{Change, Command, Notice};
+#[doc(hidden)]
+pub use script::{SavedRun, ScriptSource, TourPlace};
 
 mod beats;
 mod command;
+mod commentary;
+mod controls;
 #[doc(hidden)]
-pub mod presentation;
+pub mod figure;
+mod moves;
+mod own_run;
 mod reading;
+mod repairs;
+#[allow(missing_docs, reason = "only for Lamplight's other crates")]
+mod script;
 mod touring;
+mod why;
 
 /// How many times slower than virtual time the run can be shown, slowest first.
 pub const SLOWDOWNS: [u32; 10] = [1000, 500, 200, 100, 50, 20, 10, 5, 2, 1];
@@ -130,10 +140,34 @@ pub struct Player {
     playback: Playback,
     /// What was shown before each of the latest presses of Next, so that Back returns exactly there.
     trail: Vec<beats::Place>,
+    script: Option<script::Script>,
+    /// The reader's place among the script's stops, once they have entered its tour.
     tour: Option<Tour>,
-    /// Which of a script's runs is shown, and the others with their numbers.
-    run: usize,
-    other_runs: Vec<(usize, Box<dyn Workbench>)>,
+    shown: Shown,
+    own: Option<own_run::OwnRun>,
+    /// The reader's own run while another is shown.
+    parked: Option<Box<dyn Workbench>>,
+    undo: Vec<moves::Snapshot>,
+    moves_made: u32,
+    /// A request that the reader has made on the way to a stop.
+    waiting: Option<Action>,
+    /// The indexes of the tour's goals that they have reached.
+    reached_goals: Vec<usize>,
+    asks_why: bool,
+    why: Option<why::Why>,
+    /// Set if the host is a figure.
+    figure: Option<figure::Setting>,
+}
+
+/// Which run the workbench has.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+enum Shown {
+    /// One of the script's, counted from 0.
+    Script(usize),
+    /// The fork of a cell of the strip.
+    WhatIf,
+    /// Any other. It has moves once the reader acts.
+    Own,
 }
 
 /// What is shown between two steps that are worth stopping at.
@@ -216,9 +250,18 @@ impl Player {
             beats: None,
             playback: Playback::default(),
             trail: Vec::new(),
+            script: None,
             tour: None,
-            run: 0,
-            other_runs: Vec::new(),
+            shown: Shown::Own,
+            own: None,
+            parked: None,
+            undo: Vec::new(),
+            moves_made: 0,
+            waiting: None,
+            reached_goals: Vec::new(),
+            asks_why: false,
+            why: None,
+            figure: None,
         }
     }
 
@@ -289,6 +332,12 @@ impl Player {
     /// # Errors
     /// Why an action was refused; nothing has changed then.
     pub fn apply(&mut self, command: Command, lang: Lang) -> Result<Change, Refusal> {
+        let change = self.carry_out(command, lang)?;
+        self.update();
+        Ok(change)
+    }
+
+    fn carry_out(&mut self, command: Command, lang: Lang) -> Result<Change, Refusal> {
         // Whatever comes next starts from where a movement would have ended.
         let mut change = self.settle();
         self.search = None;
@@ -322,7 +371,7 @@ impl Player {
                 self.set_slowdown(slowdown);
                 Change { mode: true, ..Change::default() }
             }
-            Command::Act(action) => self.act(action, lang)?,
+            Command::Act(action) => self.make_move(vec![action], lang)?,
             Command::Manual(manual) => {
                 self.manual = manual;
                 if manual {
@@ -333,7 +382,13 @@ impl Player {
             Command::Select(selection) => {
                 let selection_changed = self.selection != selection;
                 self.selection = selection;
-                Change { selection: selection_changed, ..Change::default() }
+                // The fields of a selection take the place of the explanation.
+                let closed = if self.asks_why && selection.is_some() {
+                    self.ask_why(false)
+                } else {
+                    Change::default()
+                };
+                Change { selection: selection_changed, ..closed }
             }
             Command::Switch(branch) => self.switch(branch),
             Command::Rename(branch, name) => {
@@ -344,7 +399,7 @@ impl Player {
             Command::Restore(branch) => Change { branches: self.bench.restore(branch), ..Change::default() },
             Command::Undo(step) => {
                 let not_repeated = self.bench.undo(step)?;
-                self.time_us = self.bench.now_us();
+                self.undo.clear();
                 let notice = Some(Notice::Undone { not_repeated });
                 Change { notice, ..self.settled_elsewhere() }
             }
@@ -375,6 +430,7 @@ impl Player {
         if change.cursor && !is_on_leg {
             self.find_stop();
         }
+        self.update();
         change
     }
 
@@ -729,50 +785,11 @@ impl Player {
         }
     }
 
-    fn act(&mut self, action: Action, lang: Lang) -> Result<Change, Refusal> {
-        let branch = current_branch(self.bench.as_ref());
-        let asks = match &action {
-            Intervention::Command { client, .. } => Some(Address::Client(*client)),
-            _ => None,
-        };
-        let changes_load = self.bench.shows_load() && matches!(action, Intervention::Operation { .. });
-        let cursor = self.bench.cursor();
-        if self.would_undo_loss(&action) {
-            self.bench.seek(cursor + 1);
-        }
-        let left_at = self.bench.cursor();
-        self.stop_load_for(&action, lang)?;
-        self.bench.act(action, lang).inspect_err(|_| _ = self.bench.seek(cursor))?;
-        self.awaited =
-            asks.map(|client| (client, answers_of(self.bench.as_ref(), client) + 1)).or(self.awaited);
-        (self.rest, self.routine) = (Rest::default(), Routine::default());
-        // The reader watches the queues and charts respond, even if no milestone follows.
-        self.rest.was_said = changes_load;
-        self.reading.tell(self.bench.cursor());
-        // What comes now is another run.
-        self.leave_tour(left_at);
-        self.end = None;
-        self.trail.clear();
-        self.point = self.point.filter(|point| *point < self.bench.cursor());
-        self.time_us = self.time_us.max(self.bench.now_us());
-        let mut change = Change { cursor: true, recorded: true, ..Change::default() };
-        if self.beats.is_some() {
-            self.playback.interrupt(self.manner());
-            self.time_us = self.bench.now_us();
-            // The effect plays at once, unless the reader prefers reduced motion or schedules by hand.
-            if self.glides && !self.manual {
-                self.motion = Motion::Playing;
-                change.merge(Change { mode: true, ..self.tick_beats(0) });
-            } else if !self.is_playing() {
-                self.leave_beat();
-            }
-        }
-        if current_branch(self.bench.as_ref()) != branch {
-            change.branches = true;
-            // A tour shows its fork on the track.
-            change.notice = self.tour.is_none().then_some(Notice::Branched { left: branch });
-        }
-        Ok(change)
+    /// The client that an action tells to ask, and how many answers it will have when it is served.
+    fn request_of(&self, action: &Action) -> Option<(Address, i64)> {
+        let Intervention::Command { client, .. } = action else { return None };
+        let client = Address::Client(*client);
+        Some((client, answers_of(self.bench.as_ref(), client) + 1))
     }
 
     fn switch(&mut self, branch: u32) -> Change {
@@ -780,12 +797,19 @@ impl Player {
         if !self.bench.switch(branch) {
             return Change { mode: true, ..Change::default() };
         }
+        self.undo.clear();
+        self.forget_verdicts();
         self.settled_elsewhere()
+    }
+
+    /// Another branch may differ from this one anywhere.
+    fn forget_verdicts(&mut self) {
+        self.own.iter_mut().filter(|_| self.shown == Shown::Own).for_each(own_run::OwnRun::forget);
     }
 
     /// Another branch is shown, and stands still.
     fn settled_elsewhere(&mut self) -> Change {
-        self.leave_tour(self.bench.cursor());
+        self.leave_script(self.bench.cursor());
         self.motion = Motion::Still;
         self.time_us = self.bench.now_us();
         self.rest_us = 0;
@@ -803,7 +827,9 @@ impl Player {
             return Change { notice: Some(Notice::NothingThere), ..Change::default() };
         }
         let notice = Some(Notice::Deleted { branch, name: found.name.clone() });
+        self.undo.clear();
         if found.current {
+            self.forget_verdicts();
             return Change { notice, ..self.settled_elsewhere() };
         }
         Change { branches: true, notice, ..Change::default() }

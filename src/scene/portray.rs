@@ -145,6 +145,18 @@ pub trait Portray: Presets {
         None
     }
 
+    /// What has come of a reader's move at this moment. Without one, the reader gets a generic verdict.
+    ///
+    /// The engine asks at the end of the run's news, and then looks for the first step with the same answer. So the answer
+    /// must not depend on what merely repeats, such as the term of a candidate that cannot win.
+    #[doc(hidden)]
+    fn conclusion(
+        _made: &super::conclusion::Move<'_, Self>,
+        _now: &Moment<'_, Self>,
+    ) -> Option<super::conclusion::Conclusion> {
+        None
+    }
+
     /// The sentence of a request or a response, in place of one that quotes it.
     #[doc(hidden)]
     fn client_cue(

@@ -1,18 +1,12 @@
 //! The reader as a client: a card with a command box, and the response to their last command.
 
-use std::ops::Range;
-
 use crate::model::Tone;
 use crate::moment::Moment;
-use crate::names::{Names, RunNames};
 use crate::picture::{Card, CommandBox, Label, Part};
-use crate::playback::words::event_intervention;
 use crate::protocol::ClientId;
 use crate::sim::{Address, Cluster, Intervention, InterventionOf, Recording};
-use crate::tour::ForkMark;
-use crate::{Portray, names, narration, say, telling, word};
-
-const MARKS_MAX: usize = 6;
+use crate::workbench::NextScripted;
+use crate::{Portray, names, narration, say, word};
 
 fn command_of<P: Portray>(act: &InterventionOf<P>, sender: ClientId) -> Option<&P::Command> {
     match act {
@@ -31,12 +25,12 @@ pub(crate) fn next_command<P: Portray>(
     later.find_map(|(step, act)| Some((*step, command_of::<P>(act, client)?)))
 }
 
-/// The cursor position before a recorded run's next command or operation for the same machine, if that is this one.
-pub(crate) fn next_step_of<P: Portray>(
+/// A recorded run's next command or operation for the same machine as this one.
+pub(crate) fn next_scripted<P: Portray>(
     recording: &Recording<P>,
     act: &InterventionOf<P>,
     cursor: u32,
-) -> Option<u32> {
+) -> Option<NextScripted> {
     let text = |act: &InterventionOf<P>| match act {
         Intervention::Command { client, command } => {
             Some((Address::Client(*client), P::command_text(command)))
@@ -46,44 +40,16 @@ pub(crate) fn next_step_of<P: Portray>(
         }
         _ => None,
     };
-    let (machine, wanted) = text(act)?;
+    let (machine, typed) = text(act)?;
     let mut later =
         recording.interventions().range(cursor..).filter_map(|(step, act)| Some((*step, text(act)?)));
-    later
-        .find(|(_, (other, _))| *other == machine)
-        .filter(|(_, (_, text))| *text == wanted)
-        .map(|(step, _)| step)
+    let (step, (_, scripted)) = later.find(|(_, (other, _))| *other == machine)?;
+    Some(NextScripted { step, scripted, typed })
 }
 
-/// The latest interventions among some steps, oldest first.
-pub(crate) fn marks<P: Portray>(
-    recording: &Recording<P>,
-    steps: Range<u32>,
-    names: &RunNames,
-) -> Vec<ForkMark> {
-    let interventions = recording.interventions().range(steps.start..steps.end.max(steps.start));
-    let mark = |(step, act): (&u32, &InterventionOf<P>)| match act {
-        Intervention::Command { command, .. } => {
-            ForkMark { text: narration::command::<P>(command, names), is_command: true }
-        }
-        Intervention::Operation { node, operation } => ForkMark {
-            text: format!("{} {}", names.of(*node), narration::operation::<P>(operation, names)),
-            is_command: true,
-        },
-        _ if act.event().is_some() => ForkMark {
-            text: event_intervention(recording, act, *step, names).unwrap_or_default(),
-            is_command: false,
-        },
-        _ => ForkMark { text: telling::named_act::<P>(act, names), is_command: false },
-    };
-    let mut marks: Vec<ForkMark> = interventions.rev().take(MARKS_MAX).map(mark).collect();
-    marks.reverse();
-    marks
-}
-
-/// Whether a client that the reader can use has a command without a response.
-pub(crate) fn is_waiting<P: Portray>(cluster: &Cluster<P>) -> bool {
-    free_clients(cluster).any(|client| is_busy(cluster, client))
+/// A client that the reader can use, and that has a command without a response.
+pub(crate) fn waiting_client<P: Portray>(cluster: &Cluster<P>) -> Option<ClientId> {
+    free_clients(cluster).find(|client| is_busy(cluster, *client))
 }
 
 fn is_busy<P: Portray>(cluster: &Cluster<P>, client: ClientId) -> bool {
@@ -160,7 +126,10 @@ impl<P: Portray> Moment<'_, P> {
         let (response, tone) = match self.response(client) {
             _ if last.is_none() => (String::new(), Tone::Plain),
             Some(answer) => (format!("✓ {}", self.response_text(answer)), Tone::Good),
-            None => (word!(self.lang, "waiting…", "等待中……").to_owned(), Tone::Plain),
+            None => match self.wait_of(client) {
+                Some(why) => (say!(self.lang, "waiting: {why}", "等待中：{why}"), Tone::Bad),
+                None => (word!(self.lang, "waiting…", "等待中……").to_owned(), Tone::Plain),
+            },
         };
         CommandBox {
             client,

@@ -42,6 +42,15 @@ pub enum Layouts {
     Network,
 }
 
+/// A script's next request to a machine, beside the reader's. Both are in the protocol's own spelling.
+#[doc(hidden)]
+pub struct NextScripted {
+    /// The cursor position before it.
+    pub step: u32,
+    pub scripted: String,
+    pub typed: String,
+}
+
 /// Why an action was refused.
 #[derive(Clone, PartialEq, Debug, thiserror::Error)]
 pub enum Refusal {
@@ -314,12 +323,12 @@ pub trait Workbench {
     #[doc(hidden)]
     fn forget_typing(&mut self) {}
 
-    /// Reads a client's command without sending it.
+    /// Reads an action's command or operation without applying it.
     ///
     /// # Errors
     /// What is wrong with it.
     #[doc(hidden)]
-    fn check_command(&self, _text: &str, _lang: Lang) -> Result<(), Refusal> {
+    fn check_action(&self, _action: &Action, _lang: Lang) -> Result<(), Refusal> {
         Ok(())
     }
 
@@ -381,22 +390,21 @@ pub trait Workbench {
     #[doc(hidden)]
     fn name_after(&mut self, _guide: &super::script::Guide) {}
 
-    /// The cursor position before this command or operation, if it is its machine's next one in the recorded run.
+    /// The recorded run's next command or operation for the same machine as this one.
     #[doc(hidden)]
-    fn next_scripted(&self, _action: &Action) -> Option<u32> {
+    fn next_scripted(&self, _action: &Action) -> Option<NextScripted> {
         None
     }
 
-    /// Whether the reader has a command without a response at the cursor.
+    /// An independent copy, with the same cursor.
     #[doc(hidden)]
-    fn is_reader_waiting(&self) -> bool {
-        false
+    fn copy(&self) -> Option<Box<dyn Workbench>> {
+        None
     }
 
-    /// The latest interventions between a cursor position and the cursor.
     #[doc(hidden)]
-    fn fork_marks(&self, _from: u32, _lang: Lang) -> Vec<crate::tour::ForkMark> {
-        Vec::new()
+    fn referee(&self) -> Option<&dyn super::moves::Referee> {
+        None
     }
 
     /// The names of its machines.

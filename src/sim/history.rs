@@ -52,6 +52,31 @@ impl<P: Watched + Commands> History<P> {
         History { branches: vec![first], current: 0, cursor }
     }
 
+    /// An independent copy. If it has few places for branches left, the copy has only the branch that is shown.
+    #[doc(hidden)]
+    pub fn copy(&self) -> Self {
+        let copy = |branch: &Branch<P>| Branch {
+            name: branch.name.clone(),
+            recording: branch.recording.fork(branch.recording.steps()),
+            ..*branch
+        };
+        let cursor = self.cursor.clone();
+        match self.branches.get(self.current).filter(|_| self.is_nearly_full()) {
+            Some(only) => History {
+                branches: vec![Branch { parent: None, forked_at: 0, ..copy(only) }],
+                current: 0,
+                cursor,
+            },
+            None => {
+                History { branches: self.branches.iter().map(copy).collect(), current: self.current, cursor }
+            }
+        }
+    }
+
+    fn is_nearly_full(&self) -> bool {
+        self.branches.len() + 2 > limits::BRANCHES_MAX as usize
+    }
+
     /// All branches, in the order in which they were opened.
     pub fn branches(&self) -> &[Branch<P>] {
         &self.branches

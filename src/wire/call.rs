@@ -38,11 +38,6 @@ pub(crate) enum Call {
     Tick {
         elapsed_us: u64,
     },
-    /// See [`Remote::step_beat`](super::Remote::step_beat). The reply is a [`Change`](crate::scene::player::Change).
-    StepBeat {
-        forward: bool,
-        glides: bool,
-    },
     /// See [`Remote::stop_at`](super::Remote::stop_at).
     StopAt(u32),
     /// The reply is the list of the options that format 2 changes.
@@ -78,10 +73,16 @@ pub(crate) enum Call {
     ShowBeat(Bookmark),
     /// See [`Remote::operations_on`](super::Remote::operations_on).
     OperationsOn(NodeId, Lang),
-    /// See [`Remote::resume_tour`](super::Remote::resume_tour).
-    ResumeTour(super::TourPlace, Lang),
+    /// See [`Remote::press`](super::Remote::press).
+    Press {
+        press: crate::scene::commentary::Press,
+        glides: bool,
+        lang: Lang,
+    },
     /// See [`Remote::enter_tour`](super::Remote::enter_tour).
-    EnterTour(Lang),
+    EnterTour(Option<crate::scene::player::TourPlace>),
+    /// See [`Remote::tour_place`](super::Remote::tour_place).
+    TourPlace,
     /// See [`Remote::shared_link`](super::Remote::shared_link).
     SharedLink,
     /// See [`Remote::adjust`](super::Remote::adjust).

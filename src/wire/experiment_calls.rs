@@ -64,12 +64,12 @@ impl Host {
     pub(super) fn serve_experiment(&mut self, call: ExperimentCall) -> Result<Vec<u8>, Wrong> {
         let log = || self.bench()?.log().ok_or(Wrong::NoRun);
         Ok(match call {
-            ExperimentCall::Script => self.reply(&self.script.as_ref().map(|(text, _)| text)),
+            ExperimentCall::Script => self.reply(&self.script().map(|script| &*script.text)),
             ExperimentCall::OpenScript { script, timed, seed, cursor, lang } => {
                 let typed = |(path, text)| Override { path, value: Given::Text(text) };
                 let changes = Vec::from_iter(script.settings.into_iter().map(typed));
                 let variation =
-                    Variation { seed: Some(seed), changes: &changes, timed: &timed, on_step: None };
+                    Variation { seed: Some(seed), changes: &changes, timed: &timed, ..Variation::default() };
                 let opened = self.open_varied(&script.text, variation, cursor, lang);
                 self.reply(&opened)
             }

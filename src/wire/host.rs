@@ -13,9 +13,7 @@ use super::request::{Export, PanelsWanted, Request, Source};
 use crate::scene::draw::{Frame, StageLayout};
 use crate::scene::export::{diagram, mermaid, prometheus, shiviz};
 use crate::scene::names::named_tables;
-use crate::scene::playback::Tour;
-use crate::scene::player::Change;
-use crate::scene::player::presentation::Presentation;
+use crate::scene::player::{Change, ScriptSource};
 use crate::scene::registry::{self, Progress, Protocol};
 use crate::scene::settings;
 use crate::scene::source::{self, Rejected, Variation};
@@ -38,21 +36,12 @@ pub struct Host {
     pub(super) player: Option<Player>,
     /// The widget's last layout, which caches message routes.
     pub(super) layout: StageLayout,
-    /// What the widget plays.
-    pub(super) presentation: Presentation,
-    /// The script that the run was opened from, and the seed that replaces its own.
-    pub(super) script: Option<(String, Option<u64>)>,
-    /// The same, for a run that has only kept that script's names.
-    pub(super) former_script: Option<(String, Option<u64>)>,
-    /// The place that a link has named and its script's tour, until the page goes there.
-    pub(super) linked: Option<(Place, Tour)>,
-    /// The cursor position of a figure's earliest intervention in that script's run.
-    pub(super) acted_at: Option<u32>,
-    /// That script's stops and names.
+    /// The script whose names the run has kept, if it is no longer one of that script's.
+    pub(super) former_script: Option<ScriptSource>,
+    /// The place that a link has named, until the page goes there.
+    pub(super) linked: Option<Place>,
+    /// The script's stops and names.
     pub(super) guide: script::Guide,
-    pub(super) tour: Option<Tour>,
-    /// The cursor position after which the widget leaves the stops out.
-    pub(super) tour_end: Option<u32>,
     /// What could be saved of what was refused last.
     salvaged: Option<Box<dyn Workbench>>,
     /// What is being opened.
@@ -78,14 +67,9 @@ impl Host {
             clock_ms,
             player: None,
             layout: StageLayout::default(),
-            presentation: Presentation::default(),
-            script: None,
             former_script: None,
             linked: None,
-            acted_at: None,
             guide: script::Guide::default(),
-            tour: None,
-            tour_end: None,
             salvaged: None,
             opening: None,
             openings: 0,
@@ -128,25 +112,25 @@ impl Host {
                 let ticked = (player.tick(elapsed_us), player.screen_us());
                 Ok(self.reply(&ticked))
             }
-            Call::StepBeat { forward, glides } => {
-                let player = self.player()?;
-                player.set_glides(glides);
-                let change = player.step_beat(forward);
-                Ok(self.reply(&change))
-            }
             Call::ShowBeat(bookmark) => {
                 let change = self.player()?.show_beat(bookmark);
                 Ok(self.reply(&change))
             }
             Call::OperationsOn(node, lang) => Ok(self.reply(&self.bench()?.operations_on(node, lang))),
-            Call::ResumeTour(place, lang) => {
-                let change = self.resume_tour(place, lang).unwrap_or_default();
-                Ok(self.reply(&change))
+            Call::Press { press, glides, lang } => {
+                let player = self.player()?;
+                player.set_glides(glides);
+                let done = player.press(press, lang).map_err(|refusal| refusal_text(player, refusal, lang));
+                Ok(self.reply(&done))
             }
-            Call::EnterTour(lang) => {
-                let change = self.enter_tour(lang).unwrap_or_default();
-                Ok(self.reply(&change))
+            Call::EnterTour(place) => {
+                let change = match place {
+                    Some(place) => self.player()?.enter_tour(place),
+                    None => self.enter_linked_tour(),
+                };
+                Ok(self.reply(&change.unwrap_or_default()))
             }
+            Call::TourPlace => Ok(self.reply(&self.player.as_ref().and_then(Player::tour_place))),
             Call::SharedLink => Ok(self.reply(&self.shared_link().ok_or(Wrong::NoRun)?)),
             Call::Adjust(adjustment, lang) => {
                 let done = self.player()?.adjust(adjustment, lang);
@@ -210,15 +194,10 @@ impl Host {
                 Ok(self.reply(&opened))
             }
             Request::Command { command, glides, hurries, lang } => {
-                let (mut change, is_done) = self.return_for(&command, lang).unwrap_or_default();
                 let player = self.player()?;
                 player.set_glides(glides);
                 player.set_hurries(hurries);
-                let more = if is_done { Ok(Change::default()) } else { apply(player, command, lang) };
-                let done = more.map(|more| {
-                    change.merge(more);
-                    change
-                });
+                let done = apply(player, command, lang);
                 let is_seen = done.as_ref().is_ok_and(|change| change.cursor) && !player.is_playing();
                 let frame = is_seen.then(|| player.frame(layouts, lang));
                 let (stage, annotations) =
@@ -309,6 +288,10 @@ impl Host {
         self.player.as_mut().ok_or(Wrong::NoRun)
     }
 
+    pub(super) fn script(&self) -> Option<&ScriptSource> {
+        self.player.as_ref()?.script_source().filter(|_| self.linked.is_none())
+    }
+
     pub(super) fn bench(&self) -> Result<&dyn Workbench, Wrong> {
         self.player.as_ref().map(Player::bench).ok_or(Wrong::NoRun)
     }
@@ -357,26 +340,18 @@ impl Host {
         slowdown: Option<u32>,
         lang: Lang,
     ) -> Result<Opening, Refused> {
-        let mut report = registry::run_script(self.protocols, text, seed, lang);
+        let source = ScriptSource::new(self.protocols, text, seed);
+        let mut report = source.run(lang);
         report.run_forks(lang);
-        match (report.run, report.error) {
-            (Some(mut bench), None) => {
-                bench.seek(bench.nodes().into());
-                let opened = self.show(bench, slowdown);
-                if let Some(player) = &mut self.player {
-                    player.set_later_runs(report.later_runs);
-                }
-                self.script = Some((text.to_owned(), seed));
-                self.tour = report.tour;
-                self.guide = report.guide;
-                Ok(Opening::There(opened))
-            }
-            (salvaged, error) => {
-                self.salvaged = salvaged;
-                let text = error.map(|error| error.text).unwrap_or_default();
-                Err(Refused { text, can_be_salvaged: self.salvaged.is_some() })
-            }
+        if let Some(error) = report.error {
+            self.salvaged = report.run;
+            return Err(Refused { text: error.text, can_be_salvaged: self.salvaged.is_some() });
         }
+        let guide = report.guide.clone();
+        let opened =
+            self.show_player(Player::of_script(source, report).ok_or_else(Refused::default)?, slowdown);
+        self.guide = guide;
+        Ok(Opening::There(opened))
     }
 
     /// Goes on with what is being opened, for as long as the page can wait.
@@ -423,6 +398,11 @@ impl Host {
     }
 
     pub(super) fn show(&mut self, bench: Box<dyn Workbench>, slowdown: Option<u32>) -> Opened {
+        self.show_player(Player::new(bench), slowdown)
+    }
+
+    fn show_player(&mut self, player: Player, slowdown: Option<u32>) -> Opened {
+        let bench = player.bench();
         let facts = Facts {
             protocol: bench.protocol().to_owned(),
             scenario: bench.scenario().to_owned(),
@@ -431,15 +411,12 @@ impl Host {
             clients: bench.clients(),
         };
         let slowdown = slowdown.or_else(|| self.player.as_ref().map(Player::slowdown));
-        let player = Player::new(bench);
         self.player = Some(match slowdown {
             Some(slowdown) => player.with_slowdown(slowdown),
             None => player,
         });
         self.placements = Placements::default();
-        self.presentation = Presentation::default();
-        (self.script, self.tour, self.tour_end) = (None, None, None);
-        (self.former_script, self.linked, self.acted_at) = (None, None, None);
+        (self.former_script, self.linked) = (None, None);
         self.guide = script::Guide::default();
         Opened { facts }
     }
@@ -497,10 +474,14 @@ pub(super) fn apply(player: &mut Player, command: Command, lang: Lang) -> Result
     if let Command::Act(action) = &command {
         bounds_text(action, lang).map_or(Ok(()), Err)?;
     }
-    player.apply(command, lang).map_err(|refusal| match refusal {
+    player.apply(command, lang).map_err(|refusal| refusal_text(player, refusal, lang))
+}
+
+pub(super) fn refusal_text(player: &Player, refusal: Refusal, lang: Lang) -> String {
+    match refusal {
         Refusal::Text(text) => text,
         Refusal::Cluster(problem) => named_problem(&problem, &player.bench().naming().names(lang)),
-    })
+    }
 }
 
 fn told(player: &mut Player, with_tape: bool, lang: Lang) -> Told {

@@ -34,7 +34,6 @@ pub mod schema;
 mod setup;
 mod sharing;
 mod story;
-mod tour;
 
 pub use circle::CircleUpdate;
 pub use compat::{decode, encode};
@@ -45,11 +44,9 @@ pub use reply::{
     Done, Facts, Opened, Opening, Panels, Rebuilt, Refused, Saved, State, Told, Why, Wrong, WrongSetting,
 };
 pub use request::{Export, PanelsWanted, Request, Source};
-#[doc(hidden)]
-pub use tour::TourPlace;
 
 /// The form of requests and replies; it rises with every change of either.
-pub const VERSION: u8 = 13;
+pub const VERSION: u8 = 14;
 
 /// The longest request, in bytes: the longest file with some room around it.
 pub const REQUEST_BYTES_MAX: usize = crate::scene::FILE_BYTES_READ + 1_024;

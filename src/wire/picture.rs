@@ -15,10 +15,10 @@ use crate::scene::ink::escape;
 use crate::scene::names::{name_lanes, named_tables};
 use crate::scene::parts::Parts;
 use crate::scene::playback::Tour;
-use crate::scene::player::presentation::Presentation;
 use crate::scene::script::{Guide, Stop};
 use crate::scene::story::StoryRequest;
-use crate::scene::{Lang, Refusal, Selection, Workbench, animation};
+use crate::scene::workbench::Layouts;
+use crate::scene::{Lang, Player, Selection, Workbench, animation};
 use crate::sim::{Address, EventId};
 
 /// A poster omits the keys of a layer with more path segments than this, so that it loads before the engine does.
@@ -43,7 +43,6 @@ enum Picture {
     History,
     Guide,
     Caption,
-    Command,
     Track,
     Strip,
     Animation,
@@ -77,7 +76,7 @@ struct Request {
     /// The position of a table, from 0.
     #[serde(default)]
     table: u16,
-    /// The name of a key on the hash ring, or the text of a command.
+    /// The name of a key on the hash ring.
     #[serde(default)]
     key: String,
     /// The names of the parties and events to highlight.
@@ -118,12 +117,11 @@ struct Filters {
     clients: bool,
 }
 
-/// A tour's strip, with what its input needs. Distances are from its left side.
+/// A tour's strip, with the value of its input.
 #[derive(Serialize)]
 struct DrawnStrip {
     list: DisplayList,
-    edges: Vec<f64>,
-    marker_x: f64,
+    position: u16,
     result: String,
 }
 
@@ -140,7 +138,7 @@ impl Host {
     /// A `stage` or `diagram` is returned as a display list in JSON, and a `poster` as SVG. A `table`, or the inspector
     /// of a `key` or `node`, is returned as JSON, and is `null` if there is none. `sliders` and `parts` are JSON lists, and `filters` a JSON object.
     /// A `story` is returned with its display lists as JSON. A `history` is a lab's reads and writes, or `null`.
-    /// A `command` is only checked. A `track` and a `strip` show the reader's place in a tour.
+    /// A `track` and a `strip` show the reader's place in a tour.
     /// A `caption` is the step's sentence in the picture's words. A `guide` has the script's stops and names, and an `animation` an SVG with its size and timing.
     /// `stills` has the picture of every stop. A `link` opens the run with its script's names and stops.
     ///
@@ -151,13 +149,10 @@ impl Host {
         let request: Request = serde_json::from_str(request).map_err(|error| error.to_string())?;
         let player = self.player.as_mut().ok_or_else(|| Wrong::NoRun.to_string())?;
         let bench = player.bench_mut();
-        let tour_view = |cursor| Some(self.presentation.tour.as_ref()?.view_without_marks(cursor, lang));
         let sentence = bench.caption(bench.cursor(), lang);
         let acting = sentence.as_ref().and_then(|sentence| sentence.address);
         match request.picture {
-            Picture::Stage => {
-                json(&stage(bench, &mut self.layout, &self.presentation, &self.guide, request, acting, lang))
-            }
+            Picture::Stage => json(&stage(player, &mut self.layout, &self.guide, request, acting, lang)),
             Picture::Diagram => json(&diagram(bench, &request, acting, lang)),
             Picture::Table => {
                 let position = request.table.into();
@@ -185,22 +180,21 @@ impl Host {
                 super::story::drawn(bench, wanted, request.width.into(), lang)
             }
             Picture::Guide => {
-                let guide = self.tour.as_ref().map_or(&self.guide, Tour::guide);
+                let guide = player.script_tour().map_or(&self.guide, Tour::guide);
                 json(&guide.in_language(lang))
             }
-            Picture::Track => json(&tour_view(bench.cursor()).map(|view| track(&view, request.width.into()))),
+            Picture::Track => json(&player.tour_view(lang).map(|view| track(&view, request.width.into()))),
             Picture::Strip => {
-                let view = tour_view(bench.cursor()).and_then(|view| view.strip);
+                let view = player.tour_view(lang).and_then(|view| view.strip);
                 json(&view.map(|view| {
                     let strip = Strip::new(&view, request.width.into());
-                    let (list, edges) = (strip.list(), strip.edges().to_vec());
-                    DrawnStrip { list, edges, marker_x: strip.marker_x(), result: view.result(lang) }
+                    DrawnStrip {
+                        list: strip.list(),
+                        position: strip.marker_position(),
+                        result: view.result(lang),
+                    }
                 }))
             }
-            Picture::Command => match bench.check_command(&request.key, lang) {
-                Err(Refusal::Text(hint)) => Err(hint),
-                _ => json(&()),
-            },
             Picture::Caption => json(&sentence),
             Picture::Animation => {
                 let steps = request.from.unwrap_or(bench.nodes().into())..bench.cursor();
@@ -212,11 +206,11 @@ impl Host {
                 };
                 let Request { width, has_controls, .. } = request;
                 let request = animation::Request { width, height, steps, lang, has_controls };
-                json(&animation::animate(&mut player.runs_mut(), self.tour.as_ref(), &request, length)?)
+                json(&animation::animate(&player.runs(), player.script_tour(), &request, length)?)
             }
             Picture::Stills => {
-                let guide = self.tour.as_ref().map_or(&self.guide, Tour::guide).in_language(lang);
-                json(&stills(&mut player.runs_mut(), &guide, &view_of(&request, lang)))
+                let guide = player.script_tour().map_or(&self.guide, Tour::guide).in_language(lang);
+                json(&stills(&mut player.runs(), &guide, &view_of(&request, lang)))
             }
             Picture::Link => self.shared_link().ok_or_else(|| Wrong::NoRun.to_string()),
             Picture::History => json(&bench.accesses()),
@@ -236,10 +230,7 @@ impl Host {
             }
             Picture::Poster => {
                 let description = sentence.map(|sentence| sentence.text).unwrap_or_default();
-                Ok(poster(
-                    stage(bench, &mut self.layout, &self.presentation, &self.guide, request, acting, lang),
-                    &description,
-                ))
+                Ok(poster(stage(player, &mut self.layout, &self.guide, request, acting, lang), &description))
             }
         }
     }
@@ -253,19 +244,17 @@ fn view_of(request: &Request, lang: Lang) -> View {
     view
 }
 
-/// The cursors stay where they are.
-fn stills(runs: &mut [&mut dyn Workbench], guide: &Guide, view: &View) -> Vec<Still> {
+fn stills(runs: &mut [Box<dyn Workbench>], guide: &Guide, view: &View) -> Vec<Still> {
     let mut view = view.clone();
     view.keeps_machines_clear = true;
     let still = |stop: &Stop| {
         let bench = runs.get_mut(stop.run)?;
-        let cursor = bench.cursor();
         bench.seek(stop.step);
-        let frame = Parts::of_stop(stop)
+        let mut frame = Parts::of_stop(stop)
             .map_or_else(|| bench.frame(view.lang), |parts| bench.frame_with(&parts, view.lang));
+        frame.annotations.is_guided = true;
         view.highlighted.clone_from(&stop.highlighted);
         let mut list = StageLayout::default().redraw(&frame, bench.circle().as_deref(), &view);
-        bench.seek(cursor);
         list.label.clone_from(&frame.stage.headline);
         let height = list.height * list.scale;
         Some(Still { svg: document(&list, Theme::Light), height, caption: stop.text.clone() })
@@ -274,21 +263,15 @@ fn stills(runs: &mut [&mut dyn Workbench], guide: &Guide, view: &View) -> Vec<St
 }
 
 fn stage(
-    bench: &dyn Workbench,
+    player: &Player,
     layout: &mut StageLayout,
-    Presentation { tour, playback, .. }: &Presentation,
     guide: &Guide,
     request: Request,
     acting: Option<Address>,
     lang: Lang,
 ) -> DisplayList {
-    let stop = tour.as_ref().and_then(Tour::stop);
-    let mut view = view_of(&request, lang);
-    let parts = tour.as_ref().and_then(Tour::parts).or(request.parts);
-    let mut frame = parts.map_or_else(|| bench.frame(lang), |parts| bench.frame_with(&parts, lang));
-    if request.in_beat {
-        playback.animate(&mut frame, bench.cursor());
-    }
+    let (bench, mut view) = (player.bench(), view_of(&request, lang));
+    let frame = player.picture(request.parts, Layouts::Both, request.in_beat, lang);
     let naming = bench.naming();
     let pointed = frame.stage.parties.iter().filter(|party| {
         let is_meant = |name: &String| naming.find(name).map(Address::Node) == Some(party.address);
@@ -296,12 +279,12 @@ fn stage(
             || request.pointed.contains(&party.name)
             || request.pointed.contains(&party.address.to_string())
     });
-    view.keeps_machines_clear = stop.is_some();
+    view.keeps_machines_clear = frame.annotations.is_guided;
     view.highlighted = pointed.map(|party| party.address).collect();
     let node = request.selected.map(|node| Selection::Party(Address::Node(node)));
     view.selection = node.or(request.message.map(Selection::Message)).or(request.event.map(Selection::Step));
     // Both rings have the accent colour, and the author's choice must be unambiguous.
-    let is_at_stop = stop.into_iter().chain(&guide.stops).any(|stop| stop.step == bench.cursor());
+    let is_at_stop = player.is_at_stop() || guide.stops.iter().any(|stop| stop.step == bench.cursor());
     view.acting = acting.filter(|_| view.highlighted.is_empty() && !is_at_stop);
     view.pointed_events = request.pointed;
     view.known_revisions = request.revisions;

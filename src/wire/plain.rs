@@ -2,6 +2,7 @@
 //!
 //! What a script asks for goes through the same player, so it sees the same run as a page does.
 
+use lamplight_scenario::problems::refusal::bounds_text;
 use serde::Serialize;
 
 use super::host::{Host, save};
@@ -13,7 +14,7 @@ use crate::scene::model::{Sentence, Stage};
 use crate::scene::registry::run_script;
 use crate::scene::script::{Expectation, ScriptError, Stop};
 use crate::scene::settings::{Setting, SettingValue};
-use crate::scene::{Action, Command, Lang, Selection, condition, svg};
+use crate::scene::{Action, Lang, Selection, condition, svg};
 use crate::sim::Address;
 use crate::sorted::SortedMap;
 
@@ -100,25 +101,13 @@ impl Host {
         .unwrap_or_default()
     }
 
-    fn command(&mut self, command: Command, lang: Lang) -> Result<u32, Why> {
-        let player = self.player().map_err(|wrong| wrong.to_string())?;
-        player.set_glides(false);
-        player.bench_mut().forget_typing();
-        super::host::apply(player, command, lang)?;
-        // Nobody draws meanwhile.
-        while player.is_moving() {
-            player.tick(0);
-        }
-        Ok(player.bench().cursor())
-    }
-
     /// Goes to a step, recording the run as far as it is needed. Returns where the cursor stands: earlier where the run
     /// comes to rest.
     ///
     /// # Errors
     /// If no run is open.
     pub fn seek(&mut self, step: u32) -> Result<u32, Why> {
-        self.command(Command::SeekTo(step), Lang::En)
+        Ok(self.player().map_err(|wrong| wrong.to_string())?.move_cursor(step))
     }
 
     /// Some steps forward, or backward where negative. Returns where the cursor stands.
@@ -126,7 +115,8 @@ impl Host {
     /// # Errors
     /// If no run is open.
     pub fn step(&mut self, steps: i32) -> Result<u32, Why> {
-        self.command(Command::Step(steps), Lang::En)
+        let cursor = self.bench().map_err(|wrong| wrong.to_string())?.cursor();
+        self.seek(cursor.saturating_add_signed(steps))
     }
 
     /// To the next or the previous step that is worth stopping at. Returns where the cursor stands, or nothing where
@@ -206,7 +196,7 @@ impl Host {
         let mut notices = bench.notices(lang);
         // An intervention in a script's past opens a branch without the script's later actions.
         let fork = bench.branches().into_iter().find(|branch| branch.current && branch.parent.is_some());
-        notices.extend(fork.filter(|_| self.script.is_some()).map(|_| {
+        notices.extend(fork.filter(|_| self.script().is_some()).map(|_| {
             crate::scene::say!(
                 lang,
                 "An intervention has left the script. The rest of it will not run.",
@@ -348,10 +338,9 @@ impl Host {
     /// Why that is no action, or cannot be done; nothing has changed then.
     pub fn act(&mut self, action: &str, lang: Lang) -> Result<u32, Why> {
         let action: Action = serde_json::from_str(action).map_err(|error| error.to_string())?;
-        let before = self.bench().map_err(|wrong| wrong.to_string())?.cursor();
-        let after = self.command(Command::Act(action), lang)?;
-        self.note_intervention(before);
-        Ok(after)
+        bounds_text(&action, lang).map_or(Ok(()), Err)?;
+        let player = self.player().map_err(|wrong| wrong.to_string())?;
+        player.act_in_place(action, lang).map_err(|refusal| super::host::refusal_text(player, refusal, lang))
     }
 
     /// The cluster at the cursor as JSON: parties, messages, connections, and the line that says how things stand.

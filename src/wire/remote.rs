@@ -16,12 +16,13 @@ use super::reply::{Done, Facts, Opened, Opening, Panels, Rebuilt, Refused, Saved
 use super::request::{Export, PanelsWanted, Request, Source};
 use crate::protocol::NodeId;
 use crate::scene::circle::Circle;
+use crate::scene::commentary::Press;
 use crate::scene::compare::Comparison;
 use crate::scene::draw::diagram::{Filter, Flow, FlowQuery};
 use crate::scene::draw::{Annotations, Frame};
 use crate::scene::metrics::Metrics;
 use crate::scene::model::{BranchView, Conditions, Message, SpaceTime, Stage, Table};
-use crate::scene::player::Change;
+use crate::scene::player::{Change, TourPlace};
 use crate::scene::settings::Setting;
 use crate::scene::story::{Story, StoryRequest};
 use crate::scene::workbench::Layouts;
@@ -313,22 +314,25 @@ impl Remote {
         self.call::<()>(Call::SetBeats(lang)).await;
     }
 
-    /// Goes to the next or previous beat. With `glides`, the next one plays.
+    /// Does what a control of a tour or a verdict asks for.
+    ///
+    /// # Errors
+    /// A sentence, if that is impossible.
     #[doc(hidden)]
-    pub async fn step_beat(&self, forward: bool, glides: bool) -> Change {
-        self.call(Call::StepBeat { forward, glides }).await.unwrap_or_default()
+    pub async fn press(&self, press: Press, glides: bool, lang: Lang) -> Result<Change, String> {
+        self.call(Call::Press { press, glides, lang }).await.unwrap_or(Ok(Change::default()))
     }
 
-    /// Goes to a place among the stops of the open script, if it has any.
+    /// Goes to a place in the open script's tour, or else to the stop that the open link names, or to the first.
     #[doc(hidden)]
-    pub async fn resume_tour(&self, place: super::TourPlace, lang: Lang) -> Change {
-        self.call(Call::ResumeTour(place, lang)).await.unwrap_or_default()
+    pub async fn enter_tour(&self, place: Option<TourPlace>) -> Change {
+        self.call(Call::EnterTour(place)).await.unwrap_or_default()
     }
 
-    /// Goes to the stop that the open link names, or else to the open script's first.
+    /// The reader's place, with their own run.
     #[doc(hidden)]
-    pub async fn enter_tour(&self, lang: Lang) -> Change {
-        self.call(Call::EnterTour(lang)).await.unwrap_or_default()
+    pub async fn tour_place(&self) -> Option<TourPlace> {
+        self.call(Call::TourPlace).await.flatten()
     }
 
     /// [`Remote::link`] with the run's script, if that has names, groups or stops.

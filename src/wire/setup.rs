@@ -66,7 +66,7 @@ impl Host {
                 let mut guide = Guide::default();
                 guide.names = std::mem::take(&mut self.guide.names);
                 guide.deployment = std::mem::take(&mut self.guide.deployment);
-                let script = self.script.take().or(self.former_script.take());
+                let script = self.any_script().cloned();
                 bench.name_after(&guide);
                 let opened = self.show(begun(bench, "custom"), None);
                 (self.guide, self.former_script) = (guide, script);

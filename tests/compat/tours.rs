@@ -41,7 +41,7 @@ fn places_today(name: &str) -> Places {
         format!("{:016x}", run.digest())
     });
     Places {
-        cells: tour.view_without_marks(0, Lang::En).strip.map_or(0, |strip| strip.cells.len()),
+        cells: tour.view(0, Lang::En).strip.map_or(0, |strip| strip.cells.len()),
         stops: stops.iter().map(|stop| format!("{}:{}", stop.run, stop.step)).collect(),
         digests: digests.collect(),
     }

@@ -1,7 +1,7 @@
 //! The faults that are still in effect, and whether a protocol must make progress in spite of them.
 
 use crate::check::Checkable;
-use crate::protocol::{ClientId, NodeId};
+use crate::protocol::{ClientId, NodeId, Participant};
 use crate::sim::step::Event;
 use crate::sim::{Address, Cluster, Intervention, InterventionOf};
 
@@ -9,7 +9,7 @@ use crate::sim::{Address, Cluster, Intervention, InterventionOf};
 const SLOW_US: u64 = 200_000;
 
 /// The interventions that undo every fault that is still in effect, except for a lost disk.
-pub fn repairs<P: Checkable>(cluster: &Cluster<P>) -> Vec<InterventionOf<P>> {
+pub fn repairs<P: Participant>(cluster: &Cluster<P>) -> Vec<InterventionOf<P>> {
     let (setup, network) = (cluster.setup(), cluster.network());
     let mut acts = Vec::new();
     acts.extend(cluster.chaos().map(|_| Intervention::Chaos { chaos: None }));

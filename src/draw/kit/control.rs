@@ -15,8 +15,6 @@ pub struct Control {
     pub client: ClientId,
     /// What it holds until the reader types.
     pub suggestion: String,
-    /// Whether a workload runs, which a command must end.
-    pub stops_load: bool,
     pub argument: Option<Argument>,
     pub live: Option<Live>,
 }

@@ -3,6 +3,9 @@
 pub mod chart;
 #[doc(hidden)]
 #[allow(missing_docs, reason = "only for Lamplight's other crates")]
+pub mod commentary;
+#[doc(hidden)]
+#[allow(missing_docs, reason = "only for Lamplight's other crates")]
 pub mod control;
 pub mod grid;
 pub mod picture;

@@ -2,8 +2,8 @@
 
 use serde::{Deserialize, Serialize};
 
+use super::commentary::Button;
 use crate::model::Tone;
-use crate::sim::Address;
 use crate::{Lang, say, word};
 
 /// A position on the track, from 0 to [`TRACK_END`].
@@ -13,20 +13,29 @@ pub const TRACK_END: TrackPosition = 1_000;
 
 #[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
 pub struct TourView {
-    /// The stop whose caption shows, counted from 0, and how many there are.
+    /// The script's stop, counted from 0, and how many it has. On the reader's run, it is the stop that they have left.
     pub stop: usize,
     pub stops: usize,
-    /// Whether the picture is still on its way to that stop.
+    /// Whether the picture is still on its way to a stop.
     pub is_ahead: bool,
-    /// On a fork, it is empty unless the author explains this moment.
-    pub caption: Vec<Span>,
-    pub highlighted: Vec<Address>,
+    /// Whether it shows the script's last stop.
+    pub is_at_end: bool,
+    /// Whether the track has the reader's moves instead of the script's chapters.
+    pub is_own_run: bool,
+    /// A figure without chapters has a row of dots instead.
+    pub has_track: bool,
     /// Each chapter's title, and where it starts. Without chapters, each stop has an untitled mark.
     pub chapters: Vec<(String, TrackPosition)>,
-    /// On a fork, this is where that leaves the track.
+    /// On the reader's run, the result of each of those.
+    pub results: Vec<Band>,
     pub position: TrackPosition,
-    pub fork: Option<Fork>,
     pub strip: Option<StripView>,
+    /// The place in words: `8 of 26`.
+    pub count: String,
+    pub back: Button,
+    pub next: Button,
+    /// Leads to the tour from another run, or from the tour to the reader's run.
+    pub swap: Option<Button>,
 }
 
 /// What a fault would lead to after each of some steps.
@@ -55,6 +64,12 @@ pub struct Band {
     pub tone: Tone,
 }
 
+impl Default for Band {
+    fn default() -> Band {
+        Band { label: String::new(), tone: Tone::Plain }
+    }
+}
+
 impl StripView {
     /// The marker's place and its results, for a screen reader.
     pub fn result(&self, lang: Lang) -> String {
@@ -73,29 +88,6 @@ impl StripView {
     }
 }
 
-/// A piece of a caption.
-#[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
-pub struct Span {
-    pub text: String,
-    pub is_strong: bool,
-    pub is_code: bool,
-}
-
-/// The reader's own run.
-#[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
-pub struct Fork {
-    /// The cursor position at which it left the tour.
-    pub step: u32,
-    /// The latest of the reader's interventions, oldest first.
-    pub marks: Vec<ForkMark>,
-}
-
-#[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
-pub struct ForkMark {
-    pub text: String,
-    pub is_command: bool,
-}
-
 impl TourView {
     /// The index of the chapter that the caption belongs to.
     pub fn chapter(&self) -> usize {
@@ -103,12 +95,15 @@ impl TourView {
         self.chapters.iter().filter(|(_, start)| is_reached(*start)).count().saturating_sub(1)
     }
 
-    /// The caption without its emphasis.
-    pub fn text(&self) -> String {
-        self.caption.iter().map(|span| span.text.as_str()).collect()
+    /// Whether it shows one of the script's own runs.
+    pub fn is_on_script(&self) -> bool {
+        !self.is_own_run && self.strip.as_ref().is_none_or(|strip| strip.marker.is_none())
     }
 
-    pub fn is_at_end(&self) -> bool {
-        self.fork.is_none() && !self.is_ahead && self.stop + 1 >= self.stops
+    /// The place for a screen reader.
+    pub fn spoken(&self) -> String {
+        let title = self.chapters.get(self.chapter()).map_or("", |(title, _)| title);
+        let result = self.results.get(self.chapter()).map_or("", |band| &band.label);
+        Vec::from_iter([title, result, &self.count].into_iter().filter(|it| !it.is_empty())).join(" ")
     }
 }

@@ -66,6 +66,8 @@ pub enum Goal {
     Stop { from: u32, to: u32 },
     /// The same in a tour, which has so many stops that each must come soon.
     TourStop { from: u32, to: u32 },
+    /// The verdict on a reader's move. The beats speed up if they would take too long.
+    Verdict { from: u32, to: u32 },
 }
 
 impl Goal {
@@ -75,7 +77,11 @@ impl Goal {
     }
 
     fn is_stop(self) -> bool {
-        matches!(self, Goal::Stop { .. } | Goal::TourStop { .. })
+        matches!(self, Goal::Stop { .. } | Goal::TourStop { .. } | Goal::Verdict { .. })
+    }
+
+    pub(crate) fn is_at(self, cursor: u32) -> bool {
+        self.steps().end == cursor
     }
 
     fn steps(self) -> Range<u32> {
@@ -84,7 +90,8 @@ impl Goal {
             Goal::End { from, to }
             | Goal::Paragraph { from, to }
             | Goal::Stop { from, to }
-            | Goal::TourStop { from, to } => from..to,
+            | Goal::TourStop { from, to }
+            | Goal::Verdict { from, to } => from..to,
         }
     }
 }
@@ -296,11 +303,18 @@ impl Playback {
         })
     }
 
+    /// The steps of the current beat so far, and the party whose outcome its caption tells.
+    pub(crate) fn beat_steps(&self) -> Option<(Range<u32>, Option<crate::sim::Address>)> {
+        let (plan, schedule) = self.current()?;
+        let steps = plan.log.cursor_after(schedule.events.start)..plan.log.cursor_after(self.done);
+        Some((steps, self.shot()?.actor))
+    }
+
     fn current(&self) -> Option<(&Plan, &Schedule)> {
         self.plan.as_ref().zip(self.schedule.as_ref())
     }
 
-    fn is_at(&self, cursor: u32) -> bool {
+    pub(crate) fn is_at(&self, cursor: u32) -> bool {
         self.plan.as_ref().is_some_and(|plan| plan.log.cursor_after(self.done) == cursor)
     }
 
@@ -346,6 +360,7 @@ impl Playback {
         let repeats = plan.repeats_at(bench, start.event);
         let start = Start { screen_us: self.screen_us, lang: self.manner.lang, repeats, ..start };
         let mut schedule = Schedule::new(plan, beat, &start);
+        schedule.speed_up(plan.speed_percent);
         if self.manner.is_still {
             schedule.end_us = schedule.settled_us + schedule.reading_us().max(STILL_US);
         } else if self.manner.goal.is_some_and(Goal::is_stop) {

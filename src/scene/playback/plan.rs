@@ -18,6 +18,9 @@ const STRAGGLER_US: u64 = 25_000;
 const STORY_US: u64 = 58_000_000;
 const PARAGRAPH_US: u64 = 12_000_000;
 const TOUR_STOP_US: u64 = 5_500_000;
+/// The way to a verdict has as many beats as would take the longer time, and speeds up to take the shorter one.
+const VERDICT_BEATS_US: u64 = 8_000_000;
+const VERDICT_US: u64 = 4_800_000;
 
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub(super) enum Topic {
@@ -45,6 +48,8 @@ pub(super) struct Plan {
     pub log: Log,
     pub waves: Waves,
     pub beats: Vec<Beat>,
+    /// How fast the beats play, compared with their usual speed.
+    pub speed_percent: u64,
     /// The event from which nothing new happens.
     quiet: usize,
     /// See [`repetition::end_of_transfers`].
@@ -75,6 +80,7 @@ impl Plan {
             transferred: repetition::end_of_transfers(&log),
             log,
             beats: Vec::new(),
+            speed_percent: 100,
             rounds: Vec::new(),
             outlook: OnceCell::new(),
         };
@@ -83,6 +89,9 @@ impl Plan {
             plan.shorten(&mut told, goal);
         }
         plan.beats = plan.with_fast_forwards(0, told);
+        if matches!(goal, Some(Goal::Verdict { .. })) {
+            plan.speed_percent = (100 * plan.motion_us()).div_ceil(VERDICT_US).max(100);
+        }
         // Under load, the queues and charts change although the messages do not.
         if goal.is_none() && !plan.log.shows_load {
             plan.quiet = repetition::end_of_news(&plan.log, &plan.beats);
@@ -91,6 +100,14 @@ impl Plan {
             plan.rounds = plan.with_fast_forwards(plan.quiet, told);
         }
         plan
+    }
+
+    /// How long the beats take at their usual speed, without time to read.
+    fn motion_us(&self) -> u64 {
+        let starts = std::iter::once(0).chain(self.beats.iter().map(|beat| beat.end));
+        let schedule =
+            |(event, beat): (usize, &Beat)| Schedule::new(self, *beat, &Start { event, ..Start::default() });
+        starts.zip(&self.beats).map(|beat| schedule(beat).settled_us).sum()
     }
 
     /// The beat that an event belongs to.
@@ -234,6 +251,7 @@ impl Plan {
             Goal::Point(_) | Goal::End { .. } => STORY_US,
             Goal::Paragraph { .. } | Goal::Stop { .. } => PARAGRAPH_US,
             Goal::TourStop { .. } => TOUR_STOP_US,
+            Goal::Verdict { .. } => VERDICT_BEATS_US,
         };
         // Wording a beat replays a step, so those that cannot fit are ruled out before that.
         while beats.len() as u64 * schedule::HOP_US > budget_us {

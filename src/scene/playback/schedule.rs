@@ -145,6 +145,14 @@ impl Schedule {
         schedule
     }
 
+    pub(super) fn speed_up(&mut self, percent: u64) {
+        let travels =
+            self.tokens.iter_mut().flat_map(|(_, it)| [&mut it.travel.from_us, &mut it.travel.to_us]);
+        for time_us in travels.chain(&mut self.times_us).chain([&mut self.settled_us, &mut self.end_us]) {
+            *time_us = self.start_us + time_us.saturating_sub(self.start_us) * 100 / percent;
+        }
+    }
+
     /// Whether a message of a fast-forward is slow enough to be followed. As a stream, it would seem to arrive again and again.
     fn stays_token(&self, log: &Log, flight: &Flight) -> bool {
         let end_us = flight.end.map_or(self.end_us, |end| self.time_after(end + 1));

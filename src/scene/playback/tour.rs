@@ -3,19 +3,22 @@
 use std::ops::Range;
 use std::rc::Rc;
 
-use lamplight_draw::kit::tour::{Fork, Span, StripView, TRACK_END, TourView, TrackPosition};
+use lamplight_draw::kit::tour::{StripView, TRACK_END, TourView, TrackPosition};
 use lamplight_scenario::script::{Guide, Piece, Stop, Style};
 
 use super::strip::{self, Marker};
 use super::{Goal, reading_us};
-use crate::parts::Parts;
+use crate::commentary::{Button, Press, Span};
 use crate::script::Forks;
-use crate::{Lang, Workbench};
+use crate::{Lang, Workbench, say, word};
 
 /// How long a stop stays at least.
 pub(crate) const STOP_US: u64 = 2_000_000;
 
-/// A script's stops, of which there is at least one.
+/// The track of a reader's run has room for this many moves, so that their first ones do not rescale it.
+const MOVES_ROOM: usize = 4;
+
+/// The stops of a script or of a reader's run, of which there is at least one.
 #[derive(Clone)]
 pub struct Tour {
     guide: Rc<Guide>,
@@ -29,8 +32,10 @@ pub struct Tour {
     /// How long the caption has been shown on the way to the stop, and at it.
     played_us: u64,
     held_us: u64,
-    /// The cursor position at which the reader has left the script.
-    fork: Option<u32>,
+    /// Whether its stops are the verdicts on a reader's moves.
+    has_moves: bool,
+    /// The script's command on the way to this stop, if the reader has just tried another.
+    pub(crate) resumed_with: Option<String>,
     /// Whether the first stop follows the last.
     pub(crate) loops: bool,
 }
@@ -38,18 +43,34 @@ pub struct Tour {
 impl Tour {
     /// At the first stop. `None` if there is none.
     pub fn new(guide: &Guide) -> Option<Tour> {
-        let tour = || Tour {
-            guide: Rc::new(guide.clone()),
+        (!guide.stops.is_empty()).then(|| Tour::of(guide.clone()))
+    }
+
+    /// Each stop has its cursor position and its caption, which decides how long it stays.
+    pub(crate) fn of_moves(stops: impl IntoIterator<Item = (u32, String)>) -> Tour {
+        let mut guide = Guide::default();
+        guide.stops.extend(stops.into_iter().map(|(step, text)| Stop { step, text, ..Stop::default() }));
+        Tour { has_moves: true, ..Tour::of(guide) }
+    }
+
+    fn of(guide: Guide) -> Tour {
+        Tour {
+            guide: Rc::new(guide),
             forks: None,
             marker: None,
             index: 0,
             is_ahead: false,
             played_us: 0,
             held_us: 0,
-            fork: None,
+            has_moves: false,
+            resumed_with: None,
             loops: false,
-        };
-        (!guide.stops.is_empty()).then(tour)
+        }
+    }
+
+    /// Goes to the stop of a tour that has the same stops.
+    pub(crate) fn take_place_of(&mut self, other: Option<&Tour>) {
+        (self.index, self.loops) = other.map_or((0, false), |other| (other.index, other.loops));
     }
 
     pub(crate) fn with_forks(self, forks: Option<(usize, Rc<Forks>)>) -> Tour {
@@ -92,12 +113,6 @@ impl Tour {
         self.guide.stops.get(self.index)
     }
 
-    /// A fork keeps the parts of its stop, so that nothing moves. But it follows the reader's key.
-    pub fn parts(&self) -> Option<Parts> {
-        let stop = self.stop()?;
-        Parts::new(stop, stop.followed.clone().filter(|_| self.fork().is_none()))
-    }
-
     pub(crate) fn last(&self) -> usize {
         self.guide.stops.len().saturating_sub(1)
     }
@@ -120,13 +135,26 @@ impl Tour {
         self.own_stops().last().map_or(0, |(_, stop)| stop.step)
     }
 
-    pub fn fork(&self) -> Option<u32> {
-        self.fork
+    pub(crate) fn first_step(&self) -> u32 {
+        self.step_of(0)
     }
 
-    pub(crate) fn leave(&mut self, cursor: u32) {
-        self.fork = Some(self.fork.map_or(cursor, |fork| fork.min(cursor)));
+    pub(crate) fn marked_cell(&self) -> Option<usize> {
+        self.marker.as_ref().map(|marker| marker.cell)
+    }
+
+    /// The cursor position at which the marker's fork leaves the script.
+    pub(crate) fn marked_step(&self) -> Option<u32> {
+        self.forks()?.cursors.clone().nth(self.marked_cell()?)
+    }
+
+    pub(crate) fn unmark(&mut self) {
         self.marker = None;
+    }
+
+    /// The question of its `whatif`.
+    pub(crate) fn question(&self, lang: Lang) -> Option<&str> {
+        Some(self.forks()?.block.question.get(lang))
     }
 
     /// Leaves the tour for the fork of one of the strip's cells, and returns that run.
@@ -134,7 +162,7 @@ impl Tour {
         let (first, forks) = self.forks.clone()?;
         let (run, verdicts) = forks.run(cell)?;
         self.select(first + forks.block.own_stop, false);
-        (self.fork, self.marker) = (Some(run.cursor()), Some(Marker { cell, verdicts }));
+        self.marker = Some(Marker { cell, verdicts });
         Some(run)
     }
 
@@ -180,14 +208,18 @@ impl Tour {
 
     pub(crate) fn goal(&self) -> Goal {
         let Range { start: from, end: to } = self.leg();
-        if self.guide.chapters.is_empty() { Goal::Stop { from, to } } else { Goal::TourStop { from, to } }
+        match self.guide.chapters.is_empty() {
+            _ if self.has_moves => Goal::Verdict { from, to },
+            true => Goal::Stop { from, to },
+            false => Goal::TourStop { from, to },
+        }
     }
 
     /// Shows the caption of a stop, on the way there or at it.
     pub(crate) fn select(&mut self, index: usize, is_ahead: bool) {
         self.index = index.min(self.last());
         self.is_ahead = is_ahead && self.index > 0;
-        (self.played_us, self.held_us) = (0, 0);
+        (self.played_us, self.held_us, self.resumed_with) = (0, 0, None);
     }
 
     pub(crate) fn arrive(&mut self) {
@@ -206,10 +238,10 @@ impl Tour {
         (reading_us.saturating_sub(self.played_us / 2).max(STOP_US) + pause_us).saturating_sub(self.held_us)
     }
 
-    /// Finds the stop that a cursor position leads to. Beyond the last one, the script says nothing.
+    /// Finds the stop that a cursor position leads to. Beyond the last stop, that one stays.
     pub(crate) fn follow(&mut self, cursor: u32) {
-        let leg = self.leg();
-        if self.fork.is_some() || (self.is_ahead && leg.contains(&cursor)) {
+        let (cursor, leg) = (cursor.min(self.last_step()), self.leg());
+        if self.is_ahead && leg.contains(&cursor) {
             return;
         }
         if cursor != leg.end {
@@ -218,9 +250,6 @@ impl Tour {
             self.select(index, cursor < self.step_of(index));
         } else {
             self.arrive();
-        }
-        if cursor > self.leg().end {
-            self.leave(self.leg().end);
         }
     }
 
@@ -243,6 +272,12 @@ impl Tour {
 
     /// Where each stop is on the track. Chapters are evenly spaced, and so are the stops within one.
     fn positions(&self) -> Vec<TrackPosition> {
+        if self.has_moves {
+            let room = self.last().max(MOVES_ROOM);
+            return (0..=self.last())
+                .map(|at| (usize::from(TRACK_END) * at / room) as TrackPosition)
+                .collect();
+        }
         let mut bounds = [vec![0], self.chapter_starts(), vec![self.last()]].concat();
         bounds.dedup();
         let parts = bounds.len().saturating_sub(1).max(1);
@@ -270,55 +305,54 @@ impl Tour {
         leg.start + (leg.end - leg.start) * (u32::from(position) - from) / (to - from).max(1)
     }
 
-    /// For a host that does not draw the reader's interventions on the track.
-    pub fn view_without_marks(&self, cursor: u32, lang: Lang) -> TourView {
-        self.view(cursor, self.fork.map(|step| Fork { step, marks: Vec::new() }), lang)
-    }
-
-    /// `fork` is that of [`Tour::fork`], with its marks.
-    pub(crate) fn view(&self, cursor: u32, fork: Option<Fork>, lang: Lang) -> TourView {
+    /// The bar, without the buttons that lead to other runs.
+    pub fn view(&self, cursor: u32, lang: Lang) -> TourView {
         let (positions, leg) = (self.positions(), self.leg());
         let position = |index: usize| positions.get(index).copied().unwrap_or(0);
         let (from, to) = (position(self.index.saturating_sub(1)), position(self.index));
-        let left_at = self.fork.unwrap_or(cursor).clamp(leg.start, leg.end);
-        let way = u32::from(to - from) * (left_at - leg.start) / (leg.end - leg.start).max(1);
+        let way = u32::from(to - from) * (cursor.clamp(leg.start, leg.end) - leg.start)
+            / (leg.end - leg.start).max(1);
         let title =
             |at: usize| self.guide.chapters.get(at).map_or("", |chapter| chapter.title_in(lang)).to_owned();
-        let text = match self.fork {
-            Some(_) => self.explanation(cursor, lang),
-            None => self.stop().map(|stop| stop.text_in(lang)),
-        };
-        let span = |Piece { text, style }| Span {
-            text: text.to_owned(),
-            is_strong: style == Style::Strong,
-            is_code: style == Style::Code,
-        };
+        let (strip, stops) = (self.strip(&positions, lang), self.guide.stops.len());
+        let is_at_end = self.marker.is_none() && self.is_at_end();
         TourView {
             stop: self.index,
-            stops: self.guide.stops.len(),
+            stops,
             is_ahead: self.is_ahead,
-            caption: text.into_iter().flat_map(Guide::pieces).map(span).collect(),
-            highlighted: self
-                .stop()
-                .filter(|_| fork.is_none())
-                .map(|stop| stop.highlighted.clone())
-                .unwrap_or_default(),
+            is_at_end,
+            is_own_run: false,
+            has_track: strip.is_some() || !self.guide.chapters.is_empty(),
             chapters: self
                 .chapter_starts()
                 .into_iter()
                 .enumerate()
                 .map(|(at, stop)| (title(at), position(stop)))
                 .collect(),
+            results: Vec::new(),
             position: if self.is_ahead { from + way as TrackPosition } else { to },
-            fork,
-            strip: self.strip(&positions, lang),
+            strip,
+            count: say!(lang, "{} of {stops}", "{} / {stops}", self.index + 1),
+            back: Button::new(
+                word!(lang, "Back", "上一步"),
+                (self.marker.is_some() || self.index > 0).then_some(Press::Back),
+            ),
+            next: Button::new(word!(lang, "Next", "下一步"), (!is_at_end).then_some(Press::Next)),
+            swap: None,
         }
     }
 
+    /// An invitation shows only once it can be obeyed.
+    pub(crate) fn caption(&self, lang: Lang) -> Vec<Span> {
+        let text =
+            |stop: &Stop| spans(if self.is_ahead { stop.narration_in(lang) } else { stop.text_in(lang) });
+        self.stop().map(text).unwrap_or_default()
+    }
+
     /// The author's explanation of the verdict that the marker's fork reaches at this cursor position.
-    fn explanation(&self, cursor: u32, lang: Lang) -> Option<&str> {
+    pub(crate) fn explanation(&self, cursor: u32, lang: Lang) -> Option<Vec<Span>> {
         let (_, id) = self.marker.as_ref()?.verdicts.iter().find(|(step, _)| *step == cursor)?;
-        Some(self.forks.as_ref()?.1.block.verdict(*id)?.explanation.as_ref()?.get(lang))
+        Some(spans(self.forks()?.block.verdict(*id)?.explanation.as_ref()?.get(lang)))
     }
 
     fn strip(&self, positions: &[TrackPosition], lang: Lang) -> Option<StripView> {
@@ -336,7 +370,17 @@ impl Tour {
             strip::view(forks, edges.map(|it| it as TrackPosition).collect(), self.marker.as_ref(), lang);
         let is_reached =
             self.index >= first + forks.block.from_stop && self.run() == self.guide.stops.get(last)?.run;
-        let is_relevant = self.marker.is_some() || (is_reached && self.fork.is_none());
+        let is_relevant = self.marker.is_some() || is_reached;
         Some(StripView { is_relevant, is_introduced: self.index == first + forks.block.own_stop, ..view })
     }
+}
+
+/// An author's text with its emphasis.
+pub(crate) fn spans(text: &str) -> Vec<Span> {
+    let span = |Piece { text, style }| Span {
+        text: text.to_owned(),
+        is_strong: style == Style::Strong,
+        is_code: style == Style::Code,
+    };
+    Guide::pieces(text).into_iter().map(span).collect()
 }

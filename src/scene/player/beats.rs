@@ -1,12 +1,13 @@
 //! The player in Watch, where time passes in beats.
 
-use super::{Action, Change, Motion, Notice, Player, initial_slowdown};
+use super::{Action, Change, Motion, Notice, Player, Shown, initial_slowdown};
 use crate::Lang;
 use crate::draw::Frame;
+use crate::parts::Parts;
 use crate::playback::traffic::Bookmark;
 use crate::playback::{Advance, Goal, Manner, Pace, Tour};
 use crate::sim::Problem;
-use crate::workbench::{Layouts, Refusal};
+use crate::workbench::Layouts;
 
 /// How many presses of Next can be undone exactly. Before those, Back goes to the end of the previous beat.
 const TRAIL_MAX: usize = 200;
@@ -26,6 +27,9 @@ impl Player {
     pub fn set_beats(&mut self, lang: Option<Lang>) {
         if std::mem::replace(&mut self.beats, lang) != lang {
             self.leave_beat();
+            self.asks_why &= lang.is_some();
+            self.why = None;
+            self.update();
         }
     }
 
@@ -44,13 +48,23 @@ impl Player {
     /// The frame at the cursor, with the current beat's tokens and caption.
     #[doc(hidden)]
     pub fn frame(&self, layouts: Layouts, lang: Lang) -> Frame {
-        let tour = self.tour.as_ref().filter(|_| self.beats.is_some());
-        let mut frame = match tour.and_then(|tour| tour.parts()) {
+        let mut frame = self.picture(None, layouts, true, lang);
+        frame.annotations.tour = self.tour_view(lang);
+        frame.annotations.commentary = self.commentary(lang);
+        frame
+    }
+
+    /// The same without what is shown below the picture. `chosen` applies unless a stop chooses the parts itself.
+    #[doc(hidden)]
+    pub fn picture(&self, chosen: Option<Parts>, layouts: Layouts, in_beat: bool, lang: Lang) -> Frame {
+        let mut frame = match self.parts(chosen) {
             Some(parts) => self.bench.frame_with(&parts, lang),
             None => self.bench.frame_for(layouts, lang),
         };
-        frame.annotations.tour = self.tour_view(lang);
-        self.playback.animate(&mut frame, self.bench.cursor());
+        frame.annotations.is_guided = self.tour.is_some();
+        if in_beat {
+            self.playback.animate(&mut frame, self.bench.cursor());
+        }
         frame
     }
 
@@ -64,9 +78,12 @@ impl Player {
     #[doc(hidden)]
     pub fn step_beat(&mut self, forward: bool) -> Change {
         self.search = None;
-        if self.touring().is_some() {
-            return self.step_tour(forward);
-        }
+        let change = self.step_stop(forward).unwrap_or_else(|| self.step_one_beat(forward));
+        self.update();
+        change
+    }
+
+    fn step_one_beat(&mut self, forward: bool) -> Change {
         self.aim_at_verdict();
         self.playback.set_manner(self.manner());
         self.playback.set_pace(Pace::Step);
@@ -95,6 +112,7 @@ impl Player {
         if change.notice.is_some() {
             self.trail.pop_if(|place| place.cursor == self.bench.cursor());
         }
+        self.find_stop();
         Change { mode: true, ..change }
     }
 
@@ -140,17 +158,6 @@ impl Player {
         ) && self.playback.shot().is_some_and(|shot| shot.has_unrecorded_loss)
     }
 
-    /// A workload would use the reader's client too, so their command ends it.
-    pub(super) fn stop_load_for(&mut self, action: &Action, lang: Lang) -> Result<(), Refusal> {
-        let Action::Command { client, command } = action else { return Ok(()) };
-        let has_load = self.beats.is_some() && self.bench.conditions().workload.is_some();
-        if !has_load || client.0 >= self.bench.clients() {
-            return Ok(());
-        }
-        self.bench.check_command(command, lang)?;
-        self.bench.act(Action::Workload { workload: None }, lang)
-    }
-
     pub(super) fn manner(&self) -> Manner {
         Manner {
             goal: self.touring().map(Tour::goal).or(self.end).or(self.point.map(Goal::Point)),
@@ -187,16 +194,11 @@ impl Player {
         self.playback.set_manner(self.manner());
         self.playback.set_pace(if self.is_playing() { Pace::Play } else { Pace::Step });
         let had_said_so = self.playback.repeats();
-        let was_waiting = self.tour.is_some() && self.end.is_none() && self.bench.is_reader_waiting();
         let mut change = self.follow_playback(|player| {
             let advance = player.playback.advance(player.bench.as_mut(), screen_us);
             if player.is_playing() { advance } else { player.end_single_beat(advance) }
         });
-        if was_waiting && self.is_playing() && !self.bench.is_reader_waiting() {
-            // On their fork of a tour, the reader's response is what they came for.
-            self.motion = Motion::OneBeat;
-            change.mode = true;
-        } else if self.is_playing() && self.playback.repeats() && !had_said_so {
+        if self.is_playing() && self.playback.repeats() && !had_said_so {
             self.motion = Motion::Still;
             self.rest.was_said = true;
             change.notice = Some(Notice::NothingMore);
@@ -222,9 +224,13 @@ impl Player {
             }
             advance = self.playback.next_beat(self.bench.as_mut());
         }
-        if self.playback.is_fast_forward() {
+        // The verdict replaces the caption of the last beat before it.
+        let is_at_verdict =
+            self.shown == Shown::Own && self.end.is_some_and(|end| end.is_at(self.bench.cursor()));
+        if self.playback.is_fast_forward() || is_at_verdict {
             self.playback.reset();
         }
+        self.end.take_if(|_| is_at_verdict);
         self.motion = Motion::Still;
         Advance::NewShot
     }

@@ -1,138 +1,121 @@
-//! The player in Watch while it follows a script's stops.
+//! The player while it follows stops: those of a script, or those of the reader's own run.
 
-use lamplight_draw::kit::tour::{Fork, TRACK_END, TourView};
+use lamplight_draw::kit::tour::TRACK_END;
 
-use super::{Action, Change, Command, Motion, Player};
-use crate::control::Adjustment;
+use super::{Action, Change, Command, Motion, Player, Shown};
 use crate::playback::{Advance, Goal, Pace, Tour};
-use crate::{Lang, Workbench};
 
 impl Player {
-    /// Follows a tour from one of its stops, or from the fork that left it at a cursor position.
-    #[doc(hidden)]
-    pub fn begin_tour(&mut self, mut tour: Tour, stop: usize, fork: Option<u32>) -> Change {
+    /// Shows a stop of the script. The reader's own run is kept for later.
+    pub(super) fn show_stop(&mut self, stop: usize) -> Change {
+        let Some(tour) = &mut self.tour else { return Change::default() };
+        tour.unmark();
         tour.select(stop, false);
-        if let Some(step) = fork {
-            tour.follow(step);
-            tour.leave(step);
-        }
-        self.tour = Some(tour);
-        if fork.is_none() { self.jump_to_stop(stop) } else { Change::default() }
+        self.waiting = None;
+        let mut change = self.switch_run();
+        change.merge(self.jump_to_stop(stop));
+        change
     }
 
-    /// Keeps the runs of a script that follow the one that is shown.
-    #[doc(hidden)]
-    pub fn set_later_runs(&mut self, runs: Vec<Box<dyn Workbench>>) {
-        self.other_runs = (1..).zip(runs).collect();
-        self.run = 0;
-    }
-
-    /// All runs of the script, in their order.
-    #[doc(hidden)]
-    pub fn runs_mut(&mut self) -> Vec<&mut dyn Workbench> {
-        let mut runs: Vec<&mut dyn Workbench> = Vec::new();
-        let mut others = Vec::from_iter(self.other_runs.iter_mut());
-        others.sort_by_key(|(run, _)| *run);
-        runs.extend(others.into_iter().map(|(_, bench)| bench.as_mut() as &mut dyn Workbench));
-        runs.insert(self.run.min(runs.len()), self.bench.as_mut());
-        runs
+    /// Shows the script's run that the tour's stop is in.
+    fn switch_run(&mut self) -> Change {
+        let run = self.tour.as_ref().map_or(0, Tour::run);
+        let bench = self.script.as_ref().filter(|_| self.shown != Shown::Script(run));
+        bench
+            .and_then(|script| script.copy_of_run(run))
+            .map(|bench| self.show_run(bench, Shown::Script(run)))
+            .unwrap_or_default()
     }
 
     /// Shows another run of the same cluster, and keeps the reader's settings.
-    #[doc(hidden)]
-    pub fn replace_run(&mut self, bench: Box<dyn Workbench>) -> Change {
-        self.bench = bench;
-        self.tour = None;
+    pub(super) fn show_run(&mut self, bench: Box<dyn crate::Workbench>, shown: Shown) -> Change {
+        let left = std::mem::replace(&mut self.bench, bench);
+        if std::mem::replace(&mut self.shown, shown) == Shown::Own
+            && shown != Shown::Own
+            && self.own.is_some()
+        {
+            self.parked = Some(left);
+        }
+        self.selection = None;
+        let motion = self.motion;
         self.leave_beat();
-        self.settled_elsewhere()
-    }
-
-    /// Changes a setting of the picture. A new run is a fork of the tour.
-    ///
-    /// # Errors
-    /// A sentence, if the value is refused.
-    #[doc(hidden)]
-    pub fn adjust(&mut self, adjustment: Adjustment, lang: Lang) -> Result<Change, String> {
-        let Some(bench) = self.bench.adjust(adjustment, lang)? else {
-            return Ok(Change { cursor: true, ..Change::default() });
-        };
-        self.leave_tour(self.bench.cursor());
-        let tour = self.tour.take();
-        let change = self.replace_run(bench);
-        self.tour = tour;
-        Ok(change)
+        self.motion = motion;
+        self.time_us = self.bench.now_us();
+        Change::everything()
     }
 
     /// Opens the fork of a cell of the tour's strip. `None` if there is no such cell.
-    #[doc(hidden)]
-    pub fn try_what_if(&mut self, mut tour: Tour, cell: usize, plays: bool) -> Option<Change> {
-        let mut change = self.replace_run(tour.mark(cell)?);
-        let verdict = tour.next_verdict(self.bench.cursor());
-        self.tour = Some(tour);
+    pub(super) fn try_what_if(&mut self, cell: usize, plays: bool) -> Option<Change> {
+        let bench = self.tour.as_mut()?.mark(cell)?;
+        (self.motion, self.waiting) = (Motion::Still, None);
+        let mut change = self.show_run(bench, Shown::WhatIf);
         if plays {
             self.motion = Motion::Playing;
             change.merge(self.tick_beats(0));
             // The reader has not seen the step before the fork, so its narration would come out of nowhere.
-            if let Some(strip) = self.tour_view(self.beats.unwrap_or_default()).and_then(|view| view.strip) {
-                self.playback.open_with(strip.question);
-            }
+            let question = self.tour.as_ref().and_then(|tour| tour.question(self.beats.unwrap_or_default()));
+            question.into_iter().for_each(|question| self.playback.open_with(question.to_owned()));
         } else {
-            change.merge(self.go_to(verdict.unwrap_or(self.bench.cursor() + 1)));
+            change.merge(self.go_to(self.next_verdict().unwrap_or(self.bench.cursor() + 1)));
         }
         Some(change)
     }
 
-    /// On the fork of the strip's marker, the beats lead to the next verdict and stop there.
-    pub(super) fn aim_at_verdict(&mut self) {
-        let from = self.bench.cursor();
-        let next = self.tour.as_ref().and_then(|tour| tour.next_verdict(from));
-        self.end = self.end.or(next.map(|to| Goal::Paragraph { from, to }));
+    fn next_verdict(&self) -> Option<u32> {
+        let cursor = self.bench.cursor();
+        match self.shown {
+            Shown::WhatIf => self.tour.as_ref()?.next_verdict(cursor),
+            Shown::Own => self.own.as_ref()?.stops().iter().map(|stop| stop.step).find(|step| *step > cursor),
+            Shown::Script(_) => None,
+        }
     }
 
-    /// Shows the run that the tour's stop is in.
-    fn switch_run(&mut self) -> Change {
-        let wanted = self.tour.as_ref().map(Tour::run);
-        let Some((run, bench)) = self.other_runs.iter_mut().find(|(run, _)| Some(*run) == wanted) else {
-            return Change::default();
-        };
-        std::mem::swap(run, &mut self.run);
-        std::mem::swap(bench, &mut self.bench);
-        self.selection = None;
-        Change::everything()
+    /// On a fork, the beats lead to the next verdict and stop there.
+    pub(super) fn aim_at_verdict(&mut self) {
+        let from = self.bench.cursor();
+        let goal =
+            |to| if self.shown == Shown::Own { Goal::End { from, to } } else { Goal::Paragraph { from, to } };
+        self.end = self.end.or(self.next_verdict().map(goal));
+    }
+
+    /// The stops of the run that is shown.
+    pub(super) fn stops_mut(&mut self) -> Option<&mut Tour> {
+        match self.shown {
+            Shown::Script(_) => self.tour.as_mut(),
+            Shown::Own => self.own.as_mut().map(|own| &mut own.tour),
+            Shown::WhatIf => None,
+        }
+    }
+
+    /// The same, unless the reader goes by beats or inspects single steps.
+    pub(super) fn touring(&self) -> Option<&Tour> {
+        self.beats?;
+        match self.shown {
+            Shown::Script(_) => self.tour.as_ref(),
+            Shown::Own => self.own.as_ref().filter(|own| !own.by_beats).map(|own| &own.tour),
+            Shown::WhatIf => None,
+        }
     }
 
     pub(super) fn find_stop(&mut self) {
-        self.tour.iter_mut().for_each(|tour| tour.follow(self.bench.cursor()));
+        let cursor = self.bench.cursor();
+        self.stops_mut().into_iter().for_each(|tour| tour.follow(cursor));
     }
 
-    pub(super) fn leave_tour(&mut self, cursor: u32) {
-        self.tour.iter_mut().for_each(|tour| tour.leave(cursor));
-    }
-
-    #[doc(hidden)]
-    pub fn tour(&self) -> Option<&Tour> {
-        self.tour.as_ref()
-    }
-
-    /// The tour, unless the reader has left it or inspects single steps.
-    pub(super) fn touring(&self) -> Option<&Tour> {
-        self.tour.as_ref().filter(|tour| tour.fork().is_none() && self.beats.is_some())
-    }
-
-    #[doc(hidden)]
-    pub fn tour_view(&self, lang: Lang) -> Option<TourView> {
-        let tour = self.tour.as_ref()?;
-        let fork = tour.fork().map(|step| Fork { step, marks: self.bench.fork_marks(step, lang) });
-        let mut view = tour.view(self.bench.cursor(), fork, lang);
-        // On a fork, a beat has its own caption.
-        if view.fork.is_some() && self.playback.shot().is_some() {
-            view.caption.clear();
-        }
-        Some(view)
-    }
-
-    /// Does what a command means on a tour, if that differs from its usual meaning.
+    /// Does what a command means among stops, if that differs from its usual meaning.
     pub(super) fn apply_to_tour(&mut self, command: &Command) -> Option<Change> {
+        self.beats?;
+        let is_seek = matches!(command, Command::First | Command::Last | Command::SeekThousandth(_));
+        if self.tour.is_none() && !command.keeps_beat() {
+            // Without a script, the controls are the ordinary ones.
+            self.go_by_beats(true);
+        } else if is_seek && self.shown == Shown::WhatIf {
+            let mut change = self.show_stop(self.tour.as_ref()?.index());
+            change.merge(self.apply_to_tour(command)?);
+            return Some(change);
+        } else if is_seek {
+            self.go_by_beats(false);
+        }
         let tour = self.touring()?;
         let is_still = !self.is_moving() || self.motion == Motion::OneBeat;
         let stop = match command {
@@ -140,30 +123,38 @@ impl Player {
             Command::Last => tour.last(),
             Command::Milestone { forward } => tour.chapter_stop(*forward),
             Command::SeekThousandth(position) => {
-                let cursor = self.tour.as_mut()?.seek((*position).min(TRACK_END.into()) as u16);
+                self.waiting = None;
+                let cursor = self.stops_mut()?.seek((*position).min(TRACK_END.into()) as u16);
                 return Some(self.show_still(cursor));
             }
             // A reader who presses Play has read the caption, and expects something to move.
             Command::Play | Command::PlayPause if is_still && !tour.is_ahead() => {
                 return Some(self.play_on());
             }
-            Command::Act(action) if self.is_next_in_script(action) => {
-                self.tour.as_mut()?.skip_to_next_leg();
-                // The reader's request must not be skipped, as it would be by a second press of Next.
-                if self.is_moving() && self.touring()?.is_ahead() {
-                    return Some(Change::default());
-                }
-                return Some(self.step_tour(true));
-            }
             _ => return None,
         };
+        self.waiting = None;
         Some(self.jump_to_stop(stop))
     }
 
-    /// Whether the script gives this command or operation itself, before its next stop.
-    fn is_next_in_script(&self, action: &Action) -> bool {
-        let Some(tour) = self.touring() else { return false };
-        self.bench.next_scripted(action).is_some_and(|step| step < tour.next_step())
+    /// Lets the tour take a command or an operation that its script gives next, with the reader's own words if the story
+    /// holds with them. One that comes while the picture still moves waits for the stop.
+    pub(super) fn obey(&mut self, action: &Action) -> Option<Change> {
+        let is_request = matches!(action, Action::Command { .. } | Action::Operation { .. });
+        let tour = self.touring().filter(|_| is_request && matches!(self.shown, Shown::Script(_)))?;
+        let next = self.bench.next_scripted(action).filter(|next| next.step < tour.next_step());
+        let is_next = next.is_some_and(|next| next.scripted == next.typed);
+        if tour.is_ahead() {
+            self.waiting = (!is_next).then(|| action.clone());
+            let more = if self.is_moving() { Change::default() } else { self.step_tour(true) };
+            return Some(Change { cursor: true, ..more });
+        }
+        let is_filled = !is_next && self.fill_slots(action);
+        if !is_next && !is_filled {
+            return None;
+        }
+        self.tour.as_mut()?.skip_to_next_leg();
+        Some(Change { recorded: is_filled, branches: is_filled, ..self.step_tour(true) })
     }
 
     /// Plays to the next stop, or goes back to the previous one. A second press skips the rest of the way.
@@ -171,22 +162,25 @@ impl Player {
         let Some(tour) = self.touring() else { return Change::default() };
         let (index, is_ahead) = (tour.index(), tour.is_ahead());
         if !forward {
+            self.waiting = None;
             return self.jump_to_stop(index.saturating_sub(1));
         }
         if tour.is_at_end() || (is_ahead && (self.is_moving() || !self.glides)) {
             return self.jump_to_stop(index);
         }
-        let change = if is_ahead { Change { mode: true, ..Change::default() } } else { self.set_out() };
-        let is_on_its_way = self.touring().is_some_and(Tour::is_ahead);
-        self.motion = if is_on_its_way { Motion::OneBeat } else { Motion::Still };
-        change
+        self.motion = Motion::OneBeat;
+        if is_ahead { Change { mode: true, ..Change::default() } } else { self.set_out() }
     }
 
-    /// Leaves a stop, and keeps playing. After the last one comes the first.
+    /// Leaves a stop, and keeps playing. After a script's last stop comes the first, and after a verdict the rest of the run.
     fn play_on(&mut self) -> Change {
+        self.motion = Motion::Playing;
         if !self.touring().is_some_and(Tour::is_at_end) {
-            self.motion = Motion::Playing;
             return self.set_out();
+        }
+        if self.shown == Shown::Own {
+            self.go_by_beats(true);
+            return Change { mode: true, ..self.tick_beats(0) };
         }
         let change = self.jump_to_stop(0);
         self.motion = Motion::Playing;
@@ -195,49 +189,54 @@ impl Player {
 
     /// Starts the way to the next stop, or shows that at once if nothing would move.
     fn set_out(&mut self) -> Change {
-        let Some(tour) = &mut self.tour else { return Change::default() };
+        let glides = self.glides;
+        let Some(tour) = self.stops_mut() else { return Change::default() };
         tour.select(tour.index() + 1, true);
-        self.bench.forget_typing();
-        if tour.leg().is_empty() || !self.glides {
+        if tour.leg().is_empty() || !glides {
             return self.arrive();
         }
+        self.bench.forget_typing();
         let mut change = self.tick_tour(0);
         change.merge(Change { cursor: true, mode: true, ..Change::default() });
         change
     }
 
-    fn arrive(&mut self) -> Change {
-        let Some(tour) = &mut self.tour else { return Change::default() };
+    pub(super) fn arrive(&mut self) -> Change {
+        let (was_playing, goes_on) = (self.motion == Motion::Playing, self.goes_on_after_verdict());
+        let Some(tour) = self.stops_mut() else { return Change::default() };
         tour.arrive();
-        let (step, plays_on) = (tour.leg().end, self.motion == Motion::Playing && !tour.is_over());
-        let change = self.show_still(step);
+        let (step, plays_on) = (tour.leg().end, was_playing && (goes_on || !tour.is_over()));
+        let mut change = self.show_still(step);
         self.motion = if plays_on { Motion::Playing } else { Motion::Still };
+        if let Some(action) = self.waiting.take() {
+            change.merge(self.act_in_turn(action));
+        }
         change
     }
 
-    fn jump_to_stop(&mut self, stop: usize) -> Change {
+    pub(super) fn jump_to_stop(&mut self, stop: usize) -> Change {
         self.motion = Motion::Still;
-        self.tour.iter_mut().for_each(|tour| tour.select(stop, false));
+        self.stops_mut().into_iter().for_each(|tour| tour.select(stop, false));
         self.arrive()
     }
 
-    fn show_still(&mut self, cursor: u32) -> Change {
+    pub(super) fn show_still(&mut self, cursor: u32) -> Change {
         self.motion = Motion::Still;
         self.leave_beat();
         self.bench.forget_typing();
-        let mut change = self.switch_run();
+        let mut change = if self.shown == Shown::Own { Change::default() } else { self.switch_run() };
         change.merge(Change { cursor: true, mode: true, ..self.go_to(cursor) });
         change
     }
 
     /// Lets screen time pass, on the way to a stop or while its caption is read.
     pub(super) fn tick_tour(&mut self, screen_us: u64) -> Change {
-        let Some(tour) = &mut self.tour else { return Change::default() };
+        let (lang, goes_on) = (self.beats.unwrap_or_default(), self.goes_on_after_verdict());
+        let Some(tour) = self.stops_mut() else { return Change::default() };
         tour.pass(screen_us);
         if !tour.is_ahead() {
-            let is_read = tour.unread_us(self.beats.unwrap_or_default()) == 0;
-            return match (tour.is_over(), is_read) {
-                (true, _) => self.arrive(),
+            return match (tour.is_over() && !goes_on, tour.unread_us(lang) == 0) {
+                (true, _) => self.jump_to_stop(usize::MAX),
                 (false, true) => self.play_on(),
                 (false, false) => Change::default(),
             };

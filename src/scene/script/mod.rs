@@ -5,6 +5,7 @@
 
 mod labels;
 mod machine;
+mod quotes;
 mod what_if;
 
 use std::convert::Infallible;
@@ -15,7 +16,7 @@ use lamplight_scenario::plan::{Outcome, Plan};
 use lamplight_scenario::script::{self as language, Execution, Variation};
 pub use lamplight_scenario::script::{BYTES_MAX, Expectation, FORMAT, ScriptError, protocol_of};
 #[doc(hidden)]
-pub use lamplight_scenario::script::{Guide, Stop};
+pub use lamplight_scenario::script::{Guide, Slot, Stop};
 use serde::Serialize;
 use serde::de::DeserializeOwned;
 
@@ -96,14 +97,13 @@ impl Report {
     /// Animates all runs of the script. The caller has taken the first one out.
     #[doc(hidden)]
     pub fn animate(
-        &mut self,
-        first: &mut dyn Workbench,
+        &self,
+        first: &dyn Workbench,
         request: &Request,
         length: Length,
     ) -> Result<Animation, String> {
-        let mut runs: Vec<&mut dyn Workbench> = vec![first];
-        runs.extend(self.later_runs.iter_mut().map(|run| run.as_mut() as &mut dyn Workbench));
-        animate(&mut runs, self.tour.as_ref(), request, length)
+        let runs = std::iter::once(first).chain(self.later_runs.iter().map(Box::as_ref));
+        animate(&Vec::from_iter(runs.filter_map(Workbench::copy)), self.tour.as_ref(), request, length)
     }
 }
 
@@ -128,12 +128,13 @@ pub(crate) fn run(
     let mut notices = report.warnings.iter().chain(failed.map(|failed| &failed.message)).cloned().collect();
     let (mut whole, mut forks) = (Guide::default(), None);
     for (index, execution) in executions.into_iter().enumerate() {
-        let Execution { protocol, machine, plan, guide, what_if, expectations, error, .. } = execution;
+        let Execution { protocol, machine, plan, mut guide, what_if, expectations, error, .. } = execution;
         let own_forks = what_if.zip(machine.as_ref()).and_then(|(block, run)| Forks::new(block, &guide, run));
         forks = forks.or(own_forks.map(|forks| (whole.stops.len(), Rc::new(forks))));
-        whole.append(&guide, index);
         let unmet = expectations.into_iter().find(|expectation| !expectation.holds);
         let mut run = machine.map(|machine| machine.finish(std::mem::take(&mut notices), unmet));
+        run.iter_mut().for_each(|run| quotes::fill(&mut guide, run.as_mut()));
+        whole.append(&guide, index);
         let part_error = || picture_error(run.as_deref_mut()?, &guide, lang);
         report.error = report.error.or(error).or_else(part_error);
         if index > 0 {

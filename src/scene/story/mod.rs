@@ -26,7 +26,6 @@ pub use lamplight_draw::story::*;
 use serde::{Deserialize, Serialize};
 
 use self::anchors::Goals;
-#[doc(hidden)]
 pub use self::evidence::{Evidence, FindEvidence};
 pub use self::headline::missed_write;
 pub use self::hints::{Clue, Harm, Hints, Kind, Topic, WrongResponse};
@@ -36,6 +35,8 @@ use self::passages::Turn;
 pub(crate) use self::passages::first_sentence;
 use self::plot::Failures;
 use self::restored::Intact;
+#[doc(hidden)]
+pub(crate) use self::restored::repeat;
 use self::select::Selection;
 pub(crate) use self::setback::Setback;
 use self::setup::Setup;

@@ -155,7 +155,7 @@ fn identity<P: Portray>(run: &Recording<P>, index: u32) -> Option<(u64, Option<A
 
 /// Applies each intervention at the same step while both runs agree, and at the same time after that. Also returns how
 /// many no longer apply.
-fn repeat<P: Portray>(
+pub(crate) fn repeat<P: Portray>(
     original: &Recording<P>,
     mut recording: Recording<P>,
     end: u32,

@@ -136,12 +136,15 @@ pub struct Tile {
     /// Its tooltip.
     #[doc(hidden)]
     pub hint: String,
+    /// Whether *Why?* points to it.
+    #[doc(hidden)]
+    pub is_evidence: bool,
 }
 
 impl Tile {
     /// A box with a short text.
     pub fn new(text: impl Into<Label>, fill: Fill, tone: Tone) -> Tile {
-        Tile { text: text.into(), corner: String::new(), fill, tone, hint: String::new() }
+        Tile { text: text.into(), corner: String::new(), fill, tone, hint: String::new(), is_evidence: false }
     }
 
     /// Sets a term, ballot or version in its corner.

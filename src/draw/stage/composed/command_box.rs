@@ -51,7 +51,6 @@ pub(super) fn place(sheet: &mut Sheet<'_>, part: &CommandBox, rect: Rect) {
         size: (rect.width, rect.height),
         client: part.client,
         suggestion: part.suggestion.clone(),
-        stops_load: part.stops_load,
         argument: part.argument.clone(),
         live: part.live.clone(),
     });

@@ -53,6 +53,9 @@ pub(super) fn tile(sheet: &mut Sheet<'_>, tile: &Tile, rect: Rect) {
         painted(rect.item(4.0).class(if sheet.is_tally { "vote" } else { "tile" }), tile.fill, tone)
             .tooltip(tooltip),
     );
+    if tile.is_evidence {
+        sheet.push(rect.inset(-2.0, -2.0).item(6.0).class("evidence").stroke(Paint::Amber, 3.0));
+    }
     if rect.height < TEXT_HEIGHT_MIN {
         return;
     }

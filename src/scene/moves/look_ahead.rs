@@ -1,0 +1,156 @@
+//! Runs a copy of the run beyond a move, and notes when something new happens.
+
+use crate::Portray;
+use crate::conclusion::Request;
+use crate::protocol::ClientId;
+use crate::reader;
+use crate::sim::cluster::kind_code;
+use crate::sim::{Address, Cluster, Intervention, InterventionOf, Recording};
+use crate::sorted::SortedSet;
+
+/// The most steps after a move. Playback plans this many at a time.
+const STEPS_MAX: u32 = 6_000;
+/// A run is quiet after this much virtual time without news. That is several timeouts of every protocol here.
+pub(super) const QUIET_US: u64 = 3_000_000;
+/// Under a workload, this many steps without news count as quiet too.
+const BUSY_QUIET_STEPS: u32 = 1_000;
+/// A kind of step that first occurs later than this is a periodic task, and no reaction to the move.
+const REACTION_US: u64 = 1_000_000;
+/// The most timed actions before which a verdict is tried.
+const TIMED_MAX: usize = 8;
+
+/// The command whose fate a verdict tells.
+pub(super) struct Awaited<P: Portray> {
+    client: ClientId,
+    command: P::Command,
+    /// How many of the client's requests are done once this one is.
+    number: u64,
+    /// The cursor position at which it is done, and the response.
+    done: Option<(u32, Option<P::Answer>)>,
+}
+
+impl<P: Portray> Awaited<P> {
+    /// The last command of a move, or else the last one of a client that was waiting already.
+    pub(super) fn of(before: &Cluster<P>, after: &Cluster<P>, actions: &[InterventionOf<P>]) -> Option<Self> {
+        let sender = actions.iter().rev().find_map(|action| match action {
+            Intervention::Command { client, .. } => Some(*client),
+            _ => None,
+        });
+        let client = after.clients().get(sender.or_else(|| reader::waiting_client(before))?.index())?;
+        let command = client.waiting.back().or(client.outstanding.as_ref().map(|it| &it.command))?.clone();
+        Some(Awaited {
+            client: client.id,
+            command,
+            number: client.issued + client.waiting.len() as u64,
+            done: None,
+        })
+    }
+
+    /// How it stands at a cursor position.
+    pub(super) fn at(&self, cursor: u32) -> Request<'_, P> {
+        let done = self.done.as_ref().filter(|(step, _)| *step <= cursor);
+        Request {
+            client: self.client,
+            command: &self.command,
+            is_waiting: done.is_none(),
+            response: done.and_then(|(_, response)| response.as_ref()),
+        }
+    }
+}
+
+pub(super) struct LookAhead<P: Portray> {
+    pub trial: Recording<P>,
+    pub awaited: Option<Awaited<P>>,
+    /// The cursor position after the move, and its time.
+    pub start: u32,
+    start_us: u64,
+    /// The cursor positions after each first milestone of its kind at a party, and after the awaited response.
+    news: Vec<u32>,
+    /// The same after the first step of each kind.
+    reactions: Vec<u32>,
+    seen: SortedSet<(u8, Option<Address>)>,
+    seen_kinds: SortedSet<u8>,
+    /// The cursor positions before the scenario's own later actions.
+    pub timed: Vec<u32>,
+    /// The cursor position after the run's first violation, if the move has led to it.
+    pub violation: Option<u32>,
+    pub was_violated: bool,
+    pub is_at_rest: bool,
+}
+
+impl<P: Portray> LookAhead<P> {
+    /// `trial` ends with the move, whose first step is `from`.
+    pub(super) fn new(trial: Recording<P>, from: u32, awaited: Option<Awaited<P>>) -> Self {
+        let first = trial.violations().next().map(|(step, _)| *step);
+        LookAhead {
+            awaited,
+            start: trial.steps(),
+            start_us: trial.head().now_us(),
+            news: Vec::new(),
+            reactions: Vec::new(),
+            seen: SortedSet::new(),
+            seen_kinds: SortedSet::new(),
+            timed: Vec::new(),
+            violation: first.filter(|step| *step >= from).map(|_| trial.steps()),
+            was_violated: first.is_some_and(|step| step < from),
+            is_at_rest: false,
+            trial,
+        }
+    }
+
+    /// Whether it cannot look any further.
+    pub(super) fn is_over(&self) -> bool {
+        self.is_at_rest || self.violation.is_some() || self.trial.steps() - self.start >= STEPS_MAX
+    }
+
+    pub(super) fn is_quiet(&self) -> bool {
+        let (head, news) = (self.trial.head(), self.last_news(u32::MAX, false));
+        self.is_at_rest
+            || head.now_us() >= self.trial.time_at(news) + QUIET_US
+            || ((head.workload().is_some() || P::SHOWS_LOAD) && head.steps() >= news + BUSY_QUIET_STEPS)
+    }
+
+    /// Runs at least this many steps, and then until the run is quiet.
+    pub(super) fn run(&mut self, steps: u32) {
+        let least = self.trial.steps() + steps;
+        while !self.is_over() && (self.trial.steps() < least || !self.is_quiet()) {
+            self.step();
+        }
+    }
+
+    fn step(&mut self) {
+        let index = self.trial.steps();
+        let Some(info) = self.trial.record().ok().and_then(|()| self.trial.info(index)) else {
+            self.is_at_rest = true;
+            return;
+        };
+        if info.flags.is_intervention() {
+            self.timed.extend((self.timed.len() < TIMED_MAX).then_some(index));
+        }
+        if info.flags.is_violation() && !self.was_violated {
+            self.violation = Some(index + 1);
+        }
+        if info.flags.is_worth_a_stop() && self.seen.insert((info.kind, info.party)) {
+            self.news.push(index + 1);
+        }
+        if info.time_us <= self.start_us + REACTION_US && self.seen_kinds.insert(info.kind) {
+            self.reactions.push(index + 1);
+        }
+        let head = self.trial.head();
+        if let Some(awaited) = self.awaited.as_mut().filter(|awaited| awaited.done.is_none())
+            && head.clients().get(awaited.client.index()).is_some_and(|client| client.done >= awaited.number)
+        {
+            let response = head.result(awaited.client).filter(|_| info.kind == kind_code::ANSWER);
+            awaited.done = Some((index + 1, response.cloned()));
+            self.news.push(index + 1);
+        }
+    }
+
+    /// The cursor position after the last news up to `end`. Without a response to end on, the reader should also see what
+    /// the nodes try, so `has_attempts` counts the first step of each kind.
+    pub(super) fn last_news(&self, end: u32, has_attempts: bool) -> u32 {
+        let last = |steps: &[u32]| steps.iter().rev().copied().find(|step| *step <= end);
+        let attempts = last(&self.reactions).filter(|_| has_attempts);
+        last(&self.news).max(attempts).unwrap_or((self.start + 1).min(end).min(self.trial.steps()))
+    }
+}

@@ -1,0 +1,252 @@
+//! The script behind a tour, and the places in it that a link or a control can name.
+
+use std::rc::Rc;
+
+use lamplight_scenario::script::{Slot, Variation};
+use serde::{Deserialize, Serialize};
+
+use super::own_run::OwnRun;
+use super::{Action, Change, Motion, Player, Shown};
+use crate::playback::Tour;
+use crate::registry::{self, Protocol};
+use crate::script::{Guide, Report};
+use crate::{Lang, Workbench, source};
+
+/// Everything that running a script again takes.
+#[derive(Clone)]
+pub struct ScriptSource {
+    pub protocols: &'static [Protocol],
+    pub text: Rc<str>,
+    /// Replaces the script's own seed.
+    pub seed: Option<u64>,
+    /// The reader's values.
+    pub slots: Vec<Slot>,
+}
+
+impl ScriptSource {
+    pub fn new(protocols: &'static [Protocol], text: &str, seed: Option<u64>) -> ScriptSource {
+        ScriptSource { protocols, text: text.into(), seed, slots: Vec::new() }
+    }
+
+    pub fn run(&self, lang: Lang) -> Report {
+        let variation = Variation { seed: self.seed, slots: &self.slots, ..Variation::default() };
+        registry::run_script_with(self.protocols, &self.text, variation, lang)
+    }
+}
+
+/// A script that has run. The player shows copies of its runs, so the reader can always return to them.
+pub(super) struct Script {
+    /// `None` if it is only played, and never run again.
+    source: Option<ScriptSource>,
+    /// The names of its first run.
+    guide: Guide,
+    runs: Vec<Box<dyn Workbench>>,
+    tour: Option<Tour>,
+    /// The cursor position after which a figure leaves the stops out.
+    pub end: Option<u32>,
+}
+
+impl Script {
+    fn new(source: ScriptSource, report: Report) -> Script {
+        let runs = report.run.into_iter().chain(report.later_runs).collect();
+        Script { source: Some(source), guide: report.guide, runs, tour: report.tour, end: None }
+    }
+
+    /// `None` unless the story holds with these values: every claim is met, and the stops are the same.
+    fn with_slots(&self, slots: Vec<Slot>) -> Option<Script> {
+        let source = ScriptSource { slots, ..self.source.clone()? };
+        let report = source.run(Lang::En);
+        let stops = |tour: &Option<Tour>| tour.as_ref().map(|tour| tour.guide().stops.len());
+        let holds = report.error.is_none()
+            && report.expectations.iter().all(|expectation| expectation.holds)
+            && stops(&report.tour) == stops(&self.tour);
+        holds.then(|| Script { end: self.end, ..Script::new(source, report) })
+    }
+
+    fn new_tour(&self) -> Option<Tour> {
+        let tour = self.tour.as_ref()?;
+        self.end.map_or_else(|| Some(tour.clone()), |end| tour.until(end))
+    }
+
+    pub(super) fn copy_of_run(&self, run: usize) -> Option<Box<dyn Workbench>> {
+        self.runs.get(run)?.copy()
+    }
+}
+
+/// What a URL says about a reader's place in a tour.
+#[derive(Clone, PartialEq, Eq, Debug, Default, Serialize, Deserialize)]
+pub struct TourPlace {
+    /// The script's stop, counted from 0.
+    pub stop: usize,
+    /// The cell of the strip whose fork is shown, counted from 0.
+    pub what_if: Option<usize>,
+    pub slots: Vec<Slot>,
+    pub own_run: Option<SavedRun>,
+}
+
+/// The reader's own run.
+#[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
+pub struct SavedRun {
+    /// `None` stands for the run that is open.
+    pub link: Option<String>,
+    /// The cursor position at which it leaves the script, and the script's stop at that time.
+    pub from: u32,
+    pub origin: usize,
+    pub is_shown: bool,
+}
+
+#[doc(hidden)]
+impl Player {
+    /// A player at the start of a script's first run. `None` if the script has none.
+    pub fn of_script(source: ScriptSource, report: Report) -> Option<Player> {
+        let script = Script::new(source, report);
+        let mut bench = script.copy_of_run(0)?;
+        // Like a built-in scenario, it begins when its nodes have started.
+        bench.seek(bench.nodes().into());
+        Some(Player { script: Some(script), shown: Shown::Script(0), ..Player::new(bench) })
+    }
+
+    /// A player at the first stop of a tour through these runs, or else at the cursor of the first.
+    pub(crate) fn of_runs(runs: &[Box<dyn Workbench>], tour: Option<&Tour>) -> Option<Player> {
+        let runs = runs.iter().filter_map(|run| run.copy()).collect();
+        let script = Script { source: None, guide: Guide::default(), runs, tour: tour.cloned(), end: None };
+        let mut player = Player::new(script.copy_of_run(0)?);
+        player.script = Some(script);
+        player.enter_tour(TourPlace::default());
+        Some(player)
+    }
+
+    /// Keeps the script that a link carries. The link's run stays open.
+    pub fn attach_script(&mut self, source: ScriptSource, report: Report) {
+        self.script = Some(Script::new(source, report));
+    }
+
+    pub fn script_source(&self) -> Option<&ScriptSource> {
+        self.script.as_ref()?.source.as_ref()
+    }
+
+    /// The stops of the whole script.
+    pub fn script_tour(&self) -> Option<&Tour> {
+        self.script.as_ref()?.tour.as_ref()
+    }
+
+    /// Copies of the script's runs if it has stops, or else of the run that is shown.
+    pub fn runs(&self) -> Vec<Box<dyn Workbench>> {
+        match self.script.as_ref().filter(|script| script.tour.is_some()) {
+            Some(script) => script.runs.iter().filter_map(|run| run.copy()).collect(),
+            None => self.bench.copy().into_iter().collect(),
+        }
+    }
+
+    /// Goes to a place in the script's tour. What cannot be opened of it is left out. `None` if there is no tour.
+    pub fn enter_tour(&mut self, place: TourPlace) -> Option<Change> {
+        let script = self.script.as_mut()?;
+        if script.source.as_ref().is_some_and(|source| source.slots != place.slots)
+            && let Some(filled) = script.with_slots(place.slots)
+        {
+            *script = filled;
+        }
+        self.tour = Some(script.new_tour()?);
+        self.undo.clear();
+        let is_own_shown = place.own_run.as_ref().is_some_and(|saved| saved.is_shown);
+        let own = place
+            .own_run
+            .and_then(|saved| Some((OwnRun::new(saved.from, saved.origin), self.open_saved(&saved)?)));
+        (self.own, self.parked) = own.unzip();
+        self.shown = Shown::WhatIf;
+        let mut change = self.show_stop(place.stop);
+        let more = match place.what_if {
+            Some(cell) => self.try_what_if(cell, false),
+            None => is_own_shown.then(|| self.show_own_run()).flatten(),
+        };
+        change.merge(more.unwrap_or_default());
+        self.update();
+        Some(change)
+    }
+
+    fn open_saved(&self, saved: &SavedRun) -> Option<Box<dyn Workbench>> {
+        let Some(link) = &saved.link else { return self.bench.copy() };
+        let script = self.script.as_ref()?;
+        let mut bench = source::finish(source::begin(script.source.as_ref()?.protocols, link, None)).ok()?;
+        bench.name_after(&script.guide);
+        Some(bench).filter(|it| it.protocol() == self.bench.protocol())
+    }
+
+    /// The inverse of [`Player::enter_tour`].
+    pub fn tour_place(&self) -> Option<TourPlace> {
+        // A demonstration is only an explanation of the place before it.
+        let before = self.undo.last().filter(|_| self.is_demonstrating());
+        let (tour, own, shown) = match before {
+            Some(before) => (before.tour.as_ref()?, before.own.as_ref(), before.shown),
+            None => (self.tour.as_ref()?, self.own.as_ref(), self.shown),
+        };
+        let (bench, parked) = before.map_or((&self.bench, &self.parked), |it| (&it.bench, &it.parked));
+        let is_shown = shown == Shown::Own;
+        let saved = |own: &OwnRun| SavedRun {
+            link: Some(parked.as_ref().unwrap_or(bench).link()),
+            from: own.from,
+            origin: own.origin,
+            is_shown,
+        };
+        Some(TourPlace {
+            stop: own.filter(|_| is_shown).map_or(tour.index(), |own| own.origin),
+            what_if: tour.marked_cell().filter(|_| shown == Shown::WhatIf),
+            slots: self.script_source()?.slots.clone(),
+            own_run: own.map(saved),
+        })
+    }
+
+    /// The stop of the script that the shown run has reached or left, and the cursor position at which it left.
+    pub fn script_place(&self) -> Option<(usize, Option<u32>)> {
+        let tour = self.tour.as_ref()?;
+        Some(match self.own.as_ref().filter(|_| self.shown == Shown::Own) {
+            Some(own) => (own.origin, Some(own.from)),
+            None => (tour.index(), tour.marked_step()),
+        })
+    }
+
+    /// Runs the script again with the reader's words in its slots, if their command differs from the script's next one
+    /// only there. Returns whether the tour has taken them.
+    pub(super) fn fill_slots(&mut self, action: &Action) -> bool {
+        let filled = self.filled_script(action);
+        let Some((script, mut tour, bench)) = filled else { return false };
+        tour.take_place_of(self.tour.as_ref());
+        (self.script, self.tour, self.bench) = (Some(script), Some(tour), bench);
+        self.motion = Motion::Still;
+        true
+    }
+
+    fn filled_script(&mut self, action: &Action) -> Option<(Script, Tour, Box<dyn Workbench>)> {
+        let (script, tour) = (self.script.as_ref()?, self.tour.as_ref()?);
+        let next = self.bench.next_scripted(action).filter(|next| next.step < tour.next_step())?;
+        let changed = changed_slots(&tour.guide().slots, &next.scripted, &next.typed)?;
+        let kept =
+            self.script_source()?.slots.iter().filter(|slot| changed.iter().all(|it| it.name != slot.name));
+        let filled = script.with_slots(kept.chain(&changed).cloned().collect())?;
+        let mut bench = filled.copy_of_run(tour.run())?;
+        bench.seek(self.bench.cursor());
+        // A slot that the run has used already would change the past that the reader has seen.
+        let is_same_past = bench.cursor() == self.bench.cursor() && bench.digest() == self.bench.digest();
+        let is_next = bench.next_scripted(action).is_some_and(|next| next.scripted == next.typed);
+        let tour = filled.new_tour()?;
+        (is_same_past && is_next).then_some((filled, tour, bench))
+    }
+}
+
+/// The values that turn the script's command into the reader's, word by word.
+fn changed_slots(slots: &[Slot], scripted: &str, typed: &str) -> Option<Vec<Slot>> {
+    let (scripted, typed) = (Vec::from_iter(scripted.split(' ')), Vec::from_iter(typed.split(' ')));
+    if scripted.len() != typed.len() {
+        return None;
+    }
+    let mut unused = Vec::from_iter(slots);
+    let mut changed = Vec::new();
+    for (scripted, typed) in scripted.into_iter().zip(typed) {
+        let slot = unused.iter().position(|slot| slot.value == scripted).map(|at| unused.remove(at));
+        if scripted != typed {
+            let name = slot.filter(|_| Slot::accepts(typed))?.name.clone();
+            changed.push(Slot { name, value: typed.to_owned() });
+        }
+    }
+    Some(changed)
+}
