@@ -1,5 +1,7 @@
 // A figure's clock while it plays in beats. The engine plans them; `src/wire/playback.rs` is the other end.
 
+import type { Place } from "./tour-place.ts";
+
 /** The most real time that one frame accounts for, in ms, so that a tab that has slept does not race ahead. */
 const FRAME_MS_MAX = 100;
 
@@ -32,15 +34,8 @@ export interface Manner {
 /** A symbol keeps the method out of the public API of `Cluster`. */
 const ADVANCE = Symbol.for("lamplight.advance");
 
-/** `place` is the reader's place among a script's stops, if the request has a `tour`. */
-interface Reply<Place> {
-  shot: Shot | null;
-  is_another_run: boolean;
-  place: Place | null;
-}
-
 export interface Engine {
-  [ADVANCE]<Place>(request: object): Promise<Reply<Place>>;
+  [ADVANCE](request: object): Promise<Place & { shot: Shot | null }>;
 }
 
 export class Beats {
@@ -71,29 +66,18 @@ export class Beats {
     else this.#heldUs += elapsedUs;
   }
 
-  /** Gets the next shot, and returns whether there is one. */
-  async advance(engine: Engine, manner: Manner): Promise<boolean> {
-    this.#heldUs = 0;
-    return (await this.exchange(engine, { manner })).shot !== null;
-  }
-
   /** Sends a request with the time that has passed, and takes over the shot of the reply. */
-  async exchange<Place>(engine: Engine, request: object): Promise<Reply<Place>> {
+  async exchange(engine: Engine, request: object): Promise<Place> {
     const before = this.shot;
     const askedUs = this.screenUs;
     const elapsedUs = Math.max(0, Math.ceil(before ? askedUs - before.from.screen_us : this.#heldUs));
     this.#heldUs = 0;
-    const reply = await engine[ADVANCE]<Place>({ ...request, is_fresh: !before, elapsed_us: elapsedUs });
+    const reply = await engine[ADVANCE]({ ...request, is_fresh: !before, elapsed_us: elapsedUs });
     this.shot = reply.shot ?? undefined;
     // A reply to a mere question has the same shot, whose clock must not be set back.
     if (this.shot && this.shot.from.screen_us !== before?.from.screen_us) this.screenUs += this.shot.from.screen_us - askedUs;
     this.startsToRepeat = Boolean(this.shot?.repeats) && !(before?.repeats && before.beat === this.shot?.beat);
     return reply;
-  }
-
-  /** Changes a setting of the picture, and returns whether that has started a new run. */
-  async adjust(engine: Engine, adjustment: object): Promise<boolean> {
-    return (await engine[ADVANCE]({ adjustment, is_fresh: false, elapsed_us: 0 })).is_another_run;
   }
 
   /** Call this when anything else has moved the cursor or changed the run. */

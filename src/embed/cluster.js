@@ -248,7 +248,7 @@ export class Cluster {
   /** @internal Plays beats, or moves among stops. `src/wire/playback.rs` defines the request. */
   async [Symbol.for("lamplight.advance")](request) {
     const reply = JSON.parse(await this.#ask("advance", JSON.stringify(request), this.#lang));
-    if (reply.is_another_run) this.#isPlain = false;
+    if (reply.is_another_run || !reply.is_on_script) this.#isPlain = false;
     if (reply.is_another_run || reply.step !== this.#figure.place.step) await this.#changed();
     return reply;
   }

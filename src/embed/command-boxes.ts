@@ -49,6 +49,8 @@ class CommandBox {
       const { argument, live } = this.#control;
       const text = this.#input.value.trim();
       const command = argument ? argument.before + text + argument.after : text;
+      // A phone's keyboard would cover the result.
+      if (matchMedia("(pointer: coarse)").matches) this.#input.blur();
       this.#isEdited = !(await (live?.is_setting ? setText(live.setting, true) : send(this.#control, command)));
       if (!this.#isEdited) this.#input.value = this.#control.suggestion;
     };

@@ -19,7 +19,6 @@ export interface Control {
   size: [number, number];
   client: number;
   suggestion: string;
-  stops_load: boolean;
   argument: { before: string; after: string; label: string; button: string; is_number: boolean } | null;
   live: { setting: string; placeholder: string; is_setting: boolean; has_text: boolean } | null;
 }

@@ -1,6 +1,7 @@
 // The styles that only a live figure needs. They are not part of the loader, which every page with a figure pays for.
 
 import { COMMAND_BOX_STYLE } from "./command-boxes.ts";
+import { COMMENTARY_STYLE } from "./commentary.ts";
 import { GUIDE_STYLE } from "./guide-view.ts";
 import { BAD, GOOD, GOOD_SOFT, PALETTE } from "./palette.ts";
 import { PICTURE_INPUT_STYLE } from "./picture-inputs.ts";
@@ -58,4 +59,4 @@ caption, h3 { text-align: start; font: inherit; font-weight: 600; margin: 0; }
 .palette [role="button"] { cursor: pointer; outline: none; }
 .ring { pointer-events: all; }
 .palette :focus-visible .ring { stroke: var(--focus); stroke-width: 3; opacity: 1; }
-${COMMAND_BOX_STYLE}${PICTURE_INPUT_STYLE}${GUIDE_STYLE}${STORY_STYLE}`;
+${COMMAND_BOX_STYLE}${PICTURE_INPUT_STYLE}${GUIDE_STYLE}${COMMENTARY_STYLE}${STORY_STYLE}`;

@@ -60,10 +60,10 @@ export class Figure {
   #asked;
   #stage;
   #scroller = new StageScroller();
-  #commandBoxes = new CommandBoxes(this.#scroller.element, (control, command) => this.#send(control, command), (adjustment) => this.#adjust(adjustment));
+  #commandBoxes = new CommandBoxes(this.#scroller.element, ({ client }, command) => this.move(() => [{ command: { client, command } }]), (adjustment) => this.#adjust(adjustment));
   #inputs = new PictureInputs(this.#scroller.element, {
-    operate: (operation) => void this.#offer({ operation }),
-    intervene: (interventions) => void this.#intervene(() => interventions).catch((error) => this.#parts.sentence.replaceChildren(error.message)),
+    operate: (operation) => void this.move(() => [{ operation }]),
+    intervene: (interventions) => void this.move(() => interventions),
     adjust: (adjustment) => void this.#adjust(adjustment),
   });
   /** The latest preview that waits for its turn. */
@@ -87,11 +87,6 @@ export class Figure {
   #notices = html("p", { className: "notices", role: "status", part: "notices" });
   #sliders = new Sliders((action) => this.#set(action));
   #hasSliders = false;
-  /**
-   * The reader's changes, oldest first, each as `{ step, interventions }` or `{ step, adjustment }`. Those that a change in their past has discarded stay,
-   * because undoing that change restores them.
-   */
-  #changes = [];
   /** Where the scrubber ends. It is not the end of the recording, which an intervention cuts off and a search extends. */
   #horizon = 0;
   /** The word that says why the run cannot go on as the reader asked. It precedes the sentence until something else is shown. */
@@ -120,8 +115,11 @@ export class Figure {
   /** Whether the stage that is drawn moves by the clock of the beats. */
   #isBeatDrawn = false;
   #isAsking = false;
-  /** The step of the `end` attribute, until the reader changes the run. */
+  /** The step of the `end` attribute, and whether it was found in a run that the reader had not changed. */
   #askedEnd;
+  #isAuthorsEnd = true;
+  /** The steps up to the next goal of a challenge, which playback leads to. */
+  #goalSpan;
   /** The steps of a story that is being played. */
   #storySpan;
   #startStep = 0;
@@ -130,6 +128,8 @@ export class Figure {
   #lookedTo = 0;
   #reached;
   #isTold = false;
+  /** Whether the reader has made a move that the page has not been told of. */
+  #hasMoved = false;
   #wishes = Promise.resolve();
   #onVisibility = () => this.#wake();
 
@@ -139,16 +139,12 @@ export class Figure {
     figure.#host = host;
     figure.#parts = parts;
     figure.#asked = asked;
-    figure.#guide = new Guide(host, parts.sentence, {
+    figure.#guide = new Guide(host, parts, {
       isPlaying: () => figure.#isPlaying,
-      showsMotion: () => figure.#showsMotion,
       exchange: (action, reach) => figure.#exchange(action, reach),
       perform: (act) => figure.#perform(act),
-      enqueue: (command) => figure.#wish(command),
-      moveTo: (step = figure.cluster.state().place.step) => figure.#moveTo(step),
       draw: (request) => figure.cluster.draw(request),
       redraw: () => figure.#redraw(),
-      reopen: () => figure.#reopen(),
       tell: (name, detail) => figure.#tell(name, detail),
     });
     figure.cluster = await Cluster.open(asked.run);
@@ -180,7 +176,9 @@ export class Figure {
 
   /** The step at which the figure ends, if it does. */
   get #endStep() {
-    return this.#guide.view?.fork ? undefined : (this.#askedEnd ?? this.#guide.lastStep);
+    const { is_on_script: isOnScript = true, last_step: lastStep } = this.#guide.place ?? {};
+    // Where the author's run ends says nothing of another one.
+    return (isOnScript === this.#isAuthorsEnd ? this.#askedEnd : undefined) ?? lastStep ?? undefined;
   }
 
   get #lang() {
@@ -189,7 +187,7 @@ export class Figure {
 
   /** @internal Whether the run has interventions of the reader. */
   get isChanged() {
-    return this.#changes.length > 0;
+    return Boolean(this.#guide.place?.commentary?.undo);
   }
 
   /** Begins to play where the author asked for it. */
@@ -241,7 +239,7 @@ export class Figure {
       await this.cluster.seek(step);
       throw error;
     } finally {
-      await this.#guide.follow();
+      await this.#guide.send("follow");
       this.#build();
       // The notices are about the run as it was opened, not about what the reader has done to it since.
       if (isAnotherRun || this.#notices.lang !== this.#lang) await this.#writeNotices();
@@ -269,7 +267,6 @@ export class Figure {
     this.#chosen = undefined;
     this.#violation = undefined;
     this.#storySpan = undefined;
-    this.#changes = [];
     this.#story?.invalidate();
     this.#stills?.forget();
     this.#hasSliders = (await slidersOf(this.cluster)).length > 0;
@@ -288,6 +285,7 @@ export class Figure {
   async #endAt(step) {
     this.#askedEnd = step;
     await this.#guide.endAt(step);
+    this.#isAuthorsEnd = this.#guide.place.is_on_script;
   }
 
   /** Begins to look for the condition of the challenge, which is refused here where it is none. */
@@ -320,6 +318,7 @@ export class Figure {
   /** Plays to the end. */
   play() {
     this.#guide.playThrough();
+    this.#goalSpan = undefined;
     this.#start();
   }
 
@@ -354,20 +353,20 @@ export class Figure {
 
   /** The stop whose caption shows, from 0. Undefined without stops, and while the reader has left the story. */
   get stop() {
-    const { view } = this.#guide;
+    const view = this.#guide.storyView;
     return view && { index: view.stop, count: view.stops };
   }
 
   /** Plays to the next stop, and resolves to the step at which playback pauses. Without stops, it takes one step. */
   async next() {
-    await (this.#guide.view ? this.#guide.next() : this.step(1));
+    await (this.#guide.storyView ? this.#guide.next() : this.step(1));
     await this.#wishes;
     return this.cluster.state().place.step;
   }
 
   /** Returns to the previous stop. Without stops, it takes one step back. */
   async previous() {
-    await (this.#guide.view ? this.#guide.act("previous") : this.step(-1));
+    await (this.#guide.storyView ? this.#guide.press("back") : this.step(-1));
     return this.cluster.state().place.step;
   }
 
@@ -443,32 +442,21 @@ export class Figure {
     return this.#intervene(() => [intervention]);
   }
 
-  /** What a fault button or a drawn line asks for. A refusal is shown in place of the sentence. */
-  #act(action) {
-    if (this.#chosen?.group) this.#chosen = undefined;
-    // A message that the reader has seen die must not arrive after the repair.
-    if (this.#beats.shot?.has_unrecorded_loss && ["heal", "partition", "isolate", "restart"].includes(action.verb)) void this.step(1);
-    this.#intervene(() => interventionsOf(action, this.cluster.state().stage)).catch((error) => this.#parts.sentence.replaceChildren(error.message));
-  }
-
-  /** What a command box asks for. */
-  #send({ client, stops_load: stopsLoad }, command) {
-    return this.#offer({ command: { client, command } }, stopsLoad);
-  }
-
-  /** Plays the effect of one of the picture's controls, and resolves to whether that was accepted. The script's own next action continues the story. */
-  async #offer(intervention, stopsLoad = false) {
+  /** @internal Makes a move of the reader, and plays it to its verdict. Resolves to whether it was accepted. */
+  async move(interventions) {
     try {
-      if (this.#guide.view && (await this.#guide.act({ scripted: intervention }))) return true;
-      // An invalid command must not end the workload.
-      if (stopsLoad) await this.cluster.draw({ picture: "command", key: intervention.command.command });
-      await this.#intervene(() => [...(stopsLoad ? [{ workload: { workload: null } }] : []), intervention]);
+      await this.#guide.act(() => ({ act: interventions() }));
     } catch (error) {
       this.#parts.sentence.replaceChildren(error.message);
       return false;
     }
-    if (!prefersStill()) this.play();
     return true;
+  }
+
+  /** What a fault button or a drawn line asks for. */
+  #act(action) {
+    if (this.#chosen?.group) this.#chosen = undefined;
+    void this.move(() => interventionsOf(action, this.cluster.state().stage));
   }
 
   /** Changes a setting of the picture, and resolves to whether that was accepted. Of the previews that pile up, only the last is drawn. */
@@ -479,9 +467,7 @@ export class Figure {
     const change = async () => {
       const latest = adjustment.is_final ? adjustment : this.#preview;
       if (!adjustment.is_final) this.#preview = undefined;
-      const changes = this.#changes.length;
-      await this.#apply({ step: this.cluster.state().place.step, adjustment: latest });
-      if (this.#changes.length > changes) this.#tell("intervention");
+      await this.#guide.send({ adjust: latest });
       await this.#show();
     };
     return this.#wish(change).then(
@@ -505,51 +491,21 @@ export class Figure {
   #intervene(interventions) {
     return this.#wish(async () => {
       const { step } = this.cluster.state().place;
-      await this.#apply({ step, interventions: interventions() });
+      for (const intervention of interventions()) await this.cluster.intervene(intervention);
+      this.#differsFrom(step);
+      await this.#guide.send("follow");
       this.#tell("intervention");
       await this.#show();
     });
   }
 
-  async #apply(change) {
-    const { step, interventions = [], adjustment } = change;
-    // A lesson has its own way back.
-    const leave = () => !this.#isInLesson && this.#guide.leave(step) && this.#build();
-    if (adjustment) {
-      if (!(await this.#beats.adjust(this.cluster, adjustment))) return;
-      this.#shown = undefined;
-      leave();
-    }
-    for (const intervention of interventions) {
-      await this.cluster.intervene(intervention);
-      leave();
-    }
-    // The caller may reuse its object.
-    this.#changes.push(JSON.parse(JSON.stringify(change)));
+  /** Forgets what it knew about the run after a step. */
+  #differsFrom(step) {
     this.#horizon = step + AHEAD_STEPS;
     this.#story?.invalidate();
-    // In the past it takes away what came after, and perhaps the step that had solved the challenge.
+    // That may have had the step that solved the challenge.
     if (this.#reached > step) [this.#reached, this.#isTold] = [undefined, false];
     this.#lookedTo = Math.min(this.#lookedTo, step);
-    // Where the author's run ends says nothing of this one.
-    this.#askedEnd = undefined;
-  }
-
-  /** Returns to just before the last change. Runs are deterministic, so it opens the run again and repeats the earlier ones. */
-  async #undo() {
-    const earlier = [...this.#changes];
-    const last = earlier.pop();
-    if (!last) return;
-    // It is another run even if the cursor stays, so listeners get a `step` event.
-    this.#shown = undefined;
-    const toldAt = this.#isTold ? this.#reached : undefined;
-    await this.#guide.reopenAtStop();
-    for (const change of earlier) {
-      await this.cluster.seek(change.step);
-      await this.#apply(change);
-    }
-    if (toldAt <= last.step) [this.#reached, this.#isTold] = [toldAt, true];
-    await this.#moveTo(last.step);
   }
 
   /** The first step of this run at which a condition holds, looked for so many steps beyond here; it stays where it is. */
@@ -564,11 +520,27 @@ export class Figure {
     return this.#wish(look).then(() => found);
   }
 
-  async #milestone() {
+  /** A lesson judges its own challenges. */
+  get #goalFinder() {
     const { challenge } = this.#asked;
-    // A lesson judges its own challenges.
-    const findGoal = challenge ? conditionFinder(challenge) : this.#host[Symbol.for("lamplight.goal")];
-    const hasMoved = await toNextMilestone(this.cluster, this.#endStep, findGoal);
+    return challenge ? conditionFinder(challenge) : this.#host[Symbol.for("lamplight.goal")];
+  }
+
+  /** A goal may be only a matter of time, and playback must not stop on the way because the run repeats itself. */
+  async #findGoalSpan() {
+    const { step } = this.cluster.state().place;
+    const isAhead = this.isChanged && this.#isInChallenge;
+    const goal = isAhead ? await this.#goalFinder?.(this.cluster, step) : undefined;
+    if (isAhead) await this.cluster.seek(step);
+    return { from: step, to: goal };
+  }
+
+  get #isInChallenge() {
+    return Boolean(this.#asked.challenge || this.#allowed || this.#host.closest(".solving"));
+  }
+
+  async #milestone() {
+    const hasMoved = await toNextMilestone(this.cluster, this.#endStep, this.#goalFinder);
     await this.#show(hasMoved || this.#endStep !== undefined ? undefined : "no_milestone");
   }
 
@@ -625,39 +597,42 @@ export class Figure {
   /** Shows the next shot, and returns whether there is one. */
   async #advance(manner) {
     const { step } = this.cluster.state().place;
-    const goesOn = await this.#beats.advance(this.cluster, manner);
+    await this.#guide.send({ play: manner });
+    const goesOn = this.#beats.shot !== undefined;
     this.#skippedFrom = step;
     await this.#lookForChallenge();
-    await this.#show(goesOn || manner.goal ? undefined : "at_rest");
+    await this.#present(goesOn || manner.goal ? undefined : "at_rest");
     return goesOn;
   }
 
   /** Sends one of the guide's actions to the engine, and resolves to the reader's place. */
   async #exchange(action, reach) {
     const { step } = this.cluster.state().place;
-    const setting = { reach, glides: this.#showsMotion, loops: Boolean(this.#asked.loop) };
-    const reply = await this.#beats.exchange(this.cluster, { tour: { action, setting } });
-    if (action === "tick" && reply.place?.is_changed) this.#skippedFrom = step;
+    const setting = { reach, glides: this.#showsMotion, loops: Boolean(this.#asked.loop), holds_moves: this.#isInChallenge };
+    const reply = await this.#beats.exchange(this.cluster, { action, setting });
+    if (action === "tick" && reply.is_changed) this.#skippedFrom = step;
     if (reply.is_another_run) {
-      this.#shown = this.#chosen = this.#skippedFrom = undefined;
+      this.#shown = this.#skippedFrom = undefined;
+      // The node of a fault stays selected, so that its buttons can undo that.
+      if (!reply.has_moved && action.press !== "undo") this.#chosen = undefined;
       this.#areFiltersOld = true;
-      this.#story?.invalidate();
       await this.#readNames();
     }
-    return reply.place;
+    if (reply.has_moved || reply.is_another_run) this.#differsFrom(Math.min(step, reply.step));
+    this.#hasMoved ||= reply.has_moved;
+    return reply;
   }
 
   /** Runs one of the guide's actions after the earlier commands. It does not start playback that was paused meanwhile. */
   #perform(act) {
     const interruptions = this.#interruptions;
-    this.#storySpan = undefined;
+    this.#storySpan = this.#goalSpan = undefined;
     const done = this.#wishes.then(async () => this.#showPlace(await act(), this.#interruptions === interruptions));
     this.#wishes = done.catch(() => {});
     return done;
   }
 
   async #showPlace(place, mayStart) {
-    if (!place?.is_done) return;
     if (mayStart && place.reach !== "paused") this.#start();
     if (place.is_changed) {
       await this.#lookForChallenge();
@@ -677,18 +652,20 @@ export class Figure {
     };
     const span = () => this.#storySpan ?? { from: this.#startStep, to: this.#endStep };
     const manner = () => ({
-      goal: span().to === undefined ? undefined : { end: span() },
+      goal: this.#goalSpan?.to === undefined ? (span().to === undefined ? undefined : { end: span() }) : { paragraph: this.#goalSpan },
       is_still: prefersStill(),
       // A host may wait for the `step` event of any step. A run with sliders has too many for that.
-      shows_every_step: !this.#hasSliders,
+      shows_every_step: !this.#hasSliders && this.#goalSpan?.to === undefined,
     });
     this.#isAsking = true;
     try {
-      if (this.#guide.view && !this.#storySpan) return await inTurn(async () => this.#showPlace(await this.#guide.tick(), false));
+      if (this.#isInChallenge && !this.#goalSpan) await inTurn(async () => (this.#goalSpan = await this.#findGoalSpan()));
+      const hasOwnGoal = this.#storySpan || this.#goalSpan?.to !== undefined;
+      if (this.#guide.place.has_stops && !hasOwnGoal) return await inTurn(async () => this.#showPlace(await this.#guide.send("tick"), false));
       const goesOn = await inTurn(() => this.#advance(manner()));
       if (this.#pauses !== pauses) return;
       if (goesOn) return this.#beats.startsToRepeat && !manner().goal ? this.pause() : undefined;
-      const loops = this.#asked.loop && !this.#storySpan;
+      const loops = this.#asked.loop && !hasOwnGoal;
       this.#storySpan = undefined;
       if (!loops) return this.pause();
       await new Promise((done) => setTimeout(done, LOOP_MS));
@@ -714,13 +691,15 @@ export class Figure {
   /** Shows the moment at which the run stands, and the `obstacle` that has kept it there, if any. */
   async #show(obstacle) {
     // A story's beats are not the guide's.
-    if (!this.#storySpan) await this.#guide.follow();
+    if (!this.#storySpan) await this.#guide.send("follow");
     await this.#present(obstacle);
   }
 
   /** The same, once the guide has found its stop. */
   async #present(obstacle) {
     this.#obstacle = obstacle;
+    if (this.#hasMoved) this.#tell("intervention");
+    this.#hasMoved = false;
     const { place } = this.cluster.state();
     const isNew = this.#shown !== place.step;
     this.#shown = place.step;
@@ -743,11 +722,8 @@ export class Figure {
     await this.#notice(place);
   }
 
-  async #writeCaption() {
-    const { view } = this.#guide;
-    const narration = view?.caption.length ? [] : await this.#caption();
-    if (view) await this.#guide.show(narration);
-    else this.#parts.sentence.replaceChildren(...narration);
+  #writeCaption() {
+    return this.#guide.show(() => this.#caption(), this.#lang);
   }
 
   async #caption() {
@@ -788,7 +764,7 @@ export class Figure {
   }
 
   get #pointed() {
-    return [...this.#asked.point, ...(this.#guide.view?.highlighted.map(nameOf) ?? [])];
+    return [...this.#asked.point, ...(this.#guide.place?.commentary?.highlighted.map(nameOf) ?? [])];
   }
 
   /** Draws the stage and the diagram from the engine's display lists. */
@@ -1019,17 +995,10 @@ export class Figure {
     const operations = await this.#operationsOn(selection.party?.node);
     if (this.#chosen !== selection) return;
     const { stage, faults } = this.#parts;
-    const inject = async (button) => {
-      button.click();
-      const pauses = this.#pauses;
-      await this.#wishes;
-      // A challenge may need several faults at one step.
-      if (this.#pauses === pauses && !this.#asked.challenge && !this.#allowed && !prefersStill()) this.play();
-    };
     const buttons = [...faults.querySelectorAll("button:not([name=group], [name=undo])")];
     openStageMenu(stage, place, [
-      ...buttons.map((button) => ({ label: button.textContent, choose: () => void inject(button) })),
-      ...operations.map(({ label, ...operation }) => ({ label, choose: () => void this.#offer({ operation }) })),
+      ...buttons.map((button) => ({ label: button.textContent, choose: () => button.click() })),
+      ...operations.map(({ label, ...operation }) => ({ label, choose: () => void this.move(() => [{ operation }]) })),
     ]);
   }
 
@@ -1090,7 +1059,7 @@ export class Figure {
 
   /** Plays, from the start where the figure stands at its end. */
   #again() {
-    if (this.#guide.view) return void this.#guide.act("play");
+    if (this.#guide.view) return void this.#guide.press("play");
     const { step } = this.cluster.state().place;
     if (step >= this.#endStep || this.#obstacle === "at_rest") {
       this.#wishes = this.#wishes.then(() => this.#moveTo(this.#startStep));
@@ -1161,7 +1130,7 @@ export class Figure {
     where.textContent = `${say(this.#lang, "step_of", place.step)} · ${time(place.now_us)}`;
     scrubber.setAttribute("aria-valuetext", where.textContent);
     if (this.#asked.controls !== "faults") return;
-    const undo = this.isChanged ? () => this.#wish(() => this.#undo()) : undefined;
+    const undo = this.isChanged ? () => void this.#guide.press("undo") : undefined;
     const handlers = { select: (selection) => this.#choose(selection), act: (action) => this.#act(action), pause: () => this.pause(), undo };
     writeFaultBar(this.#parts.faults, stage, new Map([...this.#names, ...this.#guide.names]), this.#chosen, this.#lang, handlers, this.#allowed?.interventions);
   }

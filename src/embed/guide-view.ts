@@ -2,7 +2,7 @@
 
 import { html } from "./dom.ts";
 import { iconButton } from "./icon-button.ts";
-import { TRACK_END, type TourView } from "./tour-place.ts";
+import { type Button, TRACK_END, type TourView } from "./tour-place.ts";
 import { Strip, TRACK_STYLE, Track, type TrackHandlers } from "./tour-track.ts";
 import { say } from "./words.js";
 
@@ -30,7 +30,7 @@ figure .sentence.guided.on-slide { min-block-size: 2.9em; }
 .dots > * { flex: 0 1 8px; box-sizing: border-box; block-size: 8px; border: 1px solid var(--lamplight-muted); border-radius: 50%; background: var(--lamplight-paper); }
 .dots > .is-passed { border-color: var(--lamplight-accent); background: var(--lamplight-accent); }
 .where.count { min-inline-size: 3.6em; text-align: center; white-space: nowrap; direction: ltr; }
-.track ~ .open { margin-inline-start: auto; }
+.track ~ .why { margin-inline-start: auto; }
 .bar > .return { border-color: var(--lamplight-accent); }
 .detour { display: flex; gap: 0.6rem; align-items: center; justify-content: space-between; }
 .detour button { flex: none; border-color: var(--lamplight-accent); }
@@ -48,12 +48,10 @@ figure .sentence.guided.on-slide { min-block-size: 2.9em; }
 @media print { .detour button { display: none; } }
 `;
 
-export interface GuideHandlers extends TrackHandlers {
-  jumpTo(stop: number): void;
-}
+export type GuideHandlers = TrackHandlers;
 
-export function returnButton(lang: string, onclick: () => void): HTMLButtonElement {
-  const button = html("button", { type: "button", className: "return", onclick }, say(lang, "return"));
+export function returnButton(label: string, onclick: () => void): HTMLButtonElement {
+  const button = html("button", { type: "button", className: "return", onclick }, label);
   button.setAttribute("part", "button return");
   return button;
 }
@@ -68,7 +66,7 @@ class Dots {
     this.#dots = html("span", { className: "dots" }, ...Array.from({ length: stops }, () => html("span")));
     this.#scrubber = html("input", { type: "range", min: "1", max: String(stops), ariaLabel: say(lang, "position") });
     this.#scrubber.setAttribute("part", "scrubber");
-    this.#scrubber.oninput = () => handlers.jumpTo(this.#scrubber.valueAsNumber - 1);
+    this.#scrubber.oninput = () => handlers.drag({ stop: this.#scrubber.valueAsNumber - 1 });
     this.element = html("span", { className: "stops" }, this.#dots, this.#scrubber);
   }
 
@@ -86,11 +84,14 @@ export class GuideView {
   readonly #count = html("span", { className: "where count" });
   readonly #previous: HTMLButtonElement;
   readonly #next: HTMLButtonElement;
-  /** Leads back from a fork of the strip. It is in the bar, so that the strip stays under the pointer. */
-  readonly #return: HTMLButtonElement;
-  readonly #position: Track | Dots;
+  /** Leads to the tour or to the reader's run. It is in the bar, so that the strip stays under the pointer. */
+  readonly #swap: HTMLButtonElement;
+  #swapped: Button | null = null;
+  readonly #track: Track;
+  /** They take the track's place while a figure without chapters is on its script. */
+  readonly #dots: Dots;
+  #position: Track | Dots;
   readonly #strip: Strip | undefined;
-  #stop = 0;
   readonly caption: HTMLElement;
 
   constructor(view: TourView, captions: string[], handlers: GuideHandlers, lang: string) {
@@ -101,46 +102,50 @@ export class GuideView {
       return spacer;
     });
     this.caption = html("span", { className: "captions" }, ...spacers, this.#text);
-    this.#previous = iconButton("previous", lang, () => handlers.step(false));
-    this.#next = html("button", { type: "button", className: "next", onclick: () => handlers.step(true) }, say(lang, "next"));
+    this.#previous = iconButton("previous", lang, () => handlers.press("back"));
+    this.#next = html("button", { type: "button", className: "next", onclick: () => handlers.press("next") });
     this.#next.setAttribute("part", "button next");
     // keys.ts finds the buttons by these.
     this.#previous.setAttribute("aria-keyshortcuts", "ArrowLeft");
     this.#next.setAttribute("aria-keyshortcuts", "ArrowRight");
-    this.#return = returnButton(lang, () => {
+    this.#swap = returnButton("", () => {
       this.#next.focus({ preventScroll: true });
-      handlers.jumpTo(this.#stop);
+      if (this.#swapped?.press) handlers.press(this.#swapped.press);
     });
-    const hasTrack = view.strip !== null || view.chapters.some(([title]) => title);
-    this.#position = hasTrack ? new Track(handlers, lang) : new Dots(view.stops, handlers, lang);
+    this.#track = new Track(handlers, lang);
+    this.#dots = new Dots(view.stops, handlers, lang);
+    this.#position = view.has_track ? this.#track : this.#dots;
     this.#strip = view.strip ? new Strip(handlers, view.strip, lang) : undefined;
   }
 
-  /** The content of the bar, with two of the figure's ordinary controls. */
-  controls(play: HTMLElement, open: HTMLElement): HTMLElement[] {
-    return [this.#previous, play, this.#next, this.#position.element, ...(this.#strip ? [this.#strip.element] : []), this.#count, open];
+  /** The content of the bar, with three of the figure's other controls. */
+  controls(play: HTMLElement, why: HTMLElement, open: HTMLElement): HTMLElement[] {
+    return [this.#previous, play, this.#next, this.#position.element, ...(this.#strip ? [this.#strip.element] : []), this.#count, why, open];
   }
 
-  /** `narration` is shown where the author has no sentence. */
-  async show(view: TourView, narration: (Node | string)[]): Promise<void> {
-    const { stop, stops, is_ahead: isAhead, fork, strip } = view;
-    this.#stop = stop;
-    const spans = view.caption.map(({ text, is_strong: isStrong, is_code: isCode }) => (isStrong || isCode ? html(isCode ? "code" : "strong", {}, text) : text));
-    const text = html("span", {}, ...(spans.length ? spans : narration));
+  async show(view: TourView, caption: (Node | string)[], isAhead: boolean, spoken: string): Promise<void> {
+    const { stop, stops, back, next, swap, strip } = view;
+    const text = html("span", {}, ...caption);
     // A screen reader would repeat a text that is written again.
     if (this.#text.textContent !== text.textContent) this.#text.replaceChildren(...text.childNodes);
     this.#text.classList.toggle("is-ahead", isAhead);
-    this.#previous.setAttribute("aria-disabled", String(!fork && stop === 0));
-    this.#next.setAttribute("aria-disabled", String(!fork && !isAhead && stop === stops - 1));
+    this.#previous.setAttribute("aria-disabled", String(!back.press));
+    this.#next.setAttribute("aria-disabled", String(!next.press));
+    if (this.#next.textContent !== next.label) this.#next.textContent = next.label;
     this.#count.textContent = [stop + 1, stops].join(" / ");
-    if (fork) this.#count.replaceWith(this.#return);
-    else this.#return.replaceWith(this.#count);
-    await this.#position.show(view, say(this.#lang, "stop_of", stop + 1, stops));
+    this.#swapped = swap;
+    if (swap && this.#swap.textContent !== swap.label) this.#swap.textContent = swap.label;
+    if (swap) this.#count.replaceWith(this.#swap);
+    else this.#swap.replaceWith(this.#count);
+    const position = view.has_track ? this.#track : this.#dots;
+    if (position !== this.#position) this.#position.element.replaceWith(position.element);
+    this.#position = position;
+    await position.show(view, view.has_track ? spoken : say(this.#lang, "stop_of", stop + 1, stops));
     if (strip) await this.#strip?.show(strip);
   }
 
   close(): void {
-    if (this.#position instanceof Track) this.#position.close();
+    this.#track.close();
     this.#strip?.close();
   }
 }

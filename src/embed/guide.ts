@@ -1,29 +1,22 @@
-// What a script adds to its figure: the author's stops, and the way back for a reader who has changed the run. The engine
-// decides where each control leads, as it does in the workbench.
+// The reader's place in a figure: the author's stops, and the verdicts on their own moves. The engine decides where each
+// control leads and what it says, as it does in the workbench.
 
 import { nameOf } from "./actions.js";
+import { CommentaryView, spansOf } from "./commentary.ts";
 import { html } from "./dom.ts";
 import { DeckFragments } from "./guide-deck.ts";
 import { type GuideHandlers, GuideView, returnButton } from "./guide-view.ts";
 import type { Address } from "./lamplight.d.ts";
 import { scriptProtocol } from "./script-source.ts";
-import type { TourAction, TourPlace, TourView } from "./tour-place.ts";
+import type { FigureAction, Place, Press, TourView } from "./tour-place.ts";
 import { say } from "./words.js";
 
 interface GuidedFigure {
   isPlaying(): boolean;
-  /** False if the figure is out of view, or the reader prefers reduced motion. */
-  showsMotion(): boolean;
   /** Sends an action to the engine, without drawing. */
-  exchange(action: TourAction, reach: TourPlace["reach"]): Promise<TourPlace | null>;
+  exchange(action: FigureAction, reach: Place["reach"]): Promise<Place>;
   /** Runs `act` after the earlier commands, draws its result, and plays or pauses as that says. */
-  perform(act: () => Promise<TourPlace | undefined>): Promise<unknown>;
-  /** Pauses, and runs a command after the earlier ones. */
-  enqueue(command: () => Promise<void>): Promise<number>;
-  /** Shows a step as a still: by default, the one at the cursor. */
-  moveTo(step?: number): Promise<void>;
-  /** Opens the author's run again, without drawing it. */
-  reopen(): Promise<void>;
+  perform(act: () => Promise<Place>): Promise<unknown>;
   draw(request: object): Promise<string>;
   redraw(): void;
   tell(event: string, detail: object): void;
@@ -36,29 +29,30 @@ interface Script {
 }
 
 export class Guide {
+  place: Place | undefined;
   readonly #host: HTMLElement;
   readonly #sentence: HTMLElement;
   readonly #figure: GuidedFigure;
+  readonly #commentary: CommentaryView;
   #script: Script | undefined;
-  #place: TourPlace | undefined;
   #captions: string[] = [];
   #view: GuideView | undefined;
   #deck: DeckFragments | undefined;
+  /** A script without stops has no track to show that the reader has left it. */
   readonly #detour = html("div", { className: "notices detour" });
-  /** Where the reader first intervened. */
-  #leftAt: { step: number; view: TourView | undefined } | undefined;
   /** The stop of the last `stop` event, while the figure stays there. */
   #told: number | undefined;
-  #reach: TourPlace["reach"] = "end";
+  #reach: Place["reach"] = "end";
   /** How many actions wait for their turn, and the latest of those that come from a drag. */
   #pending = 0;
-  #dragged: TourAction | undefined;
+  #dragged: Press | undefined;
   #onPause: (() => void)[] = [];
 
-  constructor(host: HTMLElement, sentence: HTMLElement, figure: GuidedFigure) {
+  constructor(host: HTMLElement, parts: Record<string, HTMLElement>, figure: GuidedFigure) {
     this.#host = host;
-    this.#sentence = sentence;
+    this.#sentence = parts.sentence;
     this.#figure = figure;
+    this.#commentary = new CommentaryView(parts, (press) => void this.press(press));
     this.#detour.setAttribute("part", "notices");
   }
 
@@ -66,14 +60,14 @@ export class Guide {
     return this.#script !== undefined;
   }
 
-  /** Undefined without stops, and while the reader has left the story. */
+  /** Undefined without stops. */
   get view(): TourView | undefined {
-    return this.#place?.view;
+    return this.place?.view ?? undefined;
   }
 
-  /** The step of the last stop in the run that is shown. A fork of the strip has none. */
-  get lastStep(): number | undefined {
-    return this.view?.fork ? undefined : this.#place?.last_step;
+  /** The same, and also undefined while the reader is on their own run. */
+  get storyView(): TourView | undefined {
+    return this.view?.is_own_run ? undefined : this.view;
   }
 
   /** The author's names, by address. */
@@ -84,15 +78,14 @@ export class Guide {
   /** Reads the run that was just opened from `file`, and returns the step of its first stop. */
   async read(file = ""): Promise<number | undefined> {
     this.#script = scriptProtocol(file) ? (JSON.parse(await this.#figure.draw({ picture: "guide" })) as Script) : undefined;
-    this.#leftAt = this.#place = this.#told = undefined;
+    this.place = this.#told = undefined;
     this.paused();
     return this.#script?.stops.at(0)?.step;
   }
 
   /** Takes up the stops up to the step of the `end` attribute. */
   async endAt(end: number | undefined): Promise<void> {
-    if (this.#leftAt) return;
-    if (this.#script?.stops.length) await this.#send({ open: { end } });
+    await this.send(this.#script ? { open: { end } } : "follow");
     // While the same script opens again, the deck's keys must not leave the slide.
     if (this.#deck?.count === 2 * (this.view?.stops ?? 0) - 2) return;
     this.#deck?.close();
@@ -101,35 +94,33 @@ export class Guide {
 
   /** Plays to the next stop, or skips the rest of the way if it is playing there. Resolves when playback pauses. */
   async next(): Promise<void> {
-    await this.act("next");
+    await this.press("next");
     if (this.#figure.isPlaying()) await new Promise<void>((resolve) => this.#onPause.push(resolve));
   }
 
-  /** Every one of several quick presses counts. Resolves to whether the action was possible. */
-  async act(action: TourAction | (() => TourAction)): Promise<boolean> {
-    let isDone = false;
+  press(press: Press): Promise<void> {
+    return this.act(() => ({ press }));
+  }
+
+  /** Every one of several quick presses counts. The action is chosen when its turn comes. */
+  async act(action: () => FigureAction): Promise<void> {
     this.#pending += 1;
     await this.#figure.perform(async () => {
-      const wanted = typeof action === "function" ? action() : action;
       try {
-        const place = this.#place && (await this.#send(wanted));
-        isDone = place?.is_done ?? false;
-        return place;
+        return await this.send(action());
       } finally {
         this.#pending -= 1;
       }
     });
-    return isDone;
   }
 
-  /** Lets the time pass that the figure has played. */
-  tick(): Promise<TourPlace | undefined> {
-    return this.#send("tick");
-  }
-
-  /** Finds the stop of the step that is about to be drawn, after something else has moved the cursor. */
-  async follow(): Promise<void> {
-    if (this.#place) await this.#send("follow");
+  /** Sends an action without drawing. */
+  async send(action: FigureAction): Promise<Place> {
+    const place = await this.#figure.exchange(action, this.#figure.isPlaying() ? this.#reach : "paused");
+    this.place = place;
+    this.#captions = place.captions ?? this.#captions;
+    if (place.reach !== "paused" && action !== "follow") this.#reach = place.reach;
+    return place;
   }
 
   /** Makes playback go on through all stops. */
@@ -137,36 +128,27 @@ export class Guide {
     this.#reach = "end";
   }
 
-  /** An intervention discards the rest of the script, so its captions no longer hold. Returns whether this is the first. */
-  leave(step: number): boolean {
-    if (!this.#script || this.#leftAt) return false;
-    this.#leftAt = { step, view: this.view };
-    this.#place = undefined;
-    this.paused();
-    return true;
-  }
-
-  /** Shows the caption or the way back, and returns the controls that replace the ordinary ones. */
+  /** Returns the controls that replace the ordinary ones. */
   build(lang: string, { play, open }: Record<string, HTMLElement>): HTMLElement[] | undefined {
     this.#view?.close();
     this.#view = this.view && new GuideView(this.view, this.#captions, this.#handlers(), lang);
     this.#sentence.classList.toggle("guided", Boolean(this.#view));
     this.#sentence.classList.toggle("on-slide", Boolean(this.#slide()));
-    if (this.#leftAt) {
-      this.#detour.lang = lang;
-      this.#detour.replaceChildren(html("span", { role: "alert" }, say(lang, "left")), returnButton(lang, () => void this.#return()));
-      this.#sentence.before(this.#detour);
-    } else this.#detour.remove();
-    return this.#view?.controls(play, open);
+    return this.#view?.controls(play, this.#commentary.whyButton, open);
   }
 
-  /** Brings the caption, the controls and the deck up to date. `narration` is shown where the author has no sentence. */
-  async show(narration: (Node | string)[]): Promise<void> {
-    if (!this.#view || !this.view) return;
+  /** Brings the sentence, the controls and the deck up to date. `narration` is shown where the engine has no caption. */
+  async show(narration: () => Promise<(Node | string)[]>, lang: string): Promise<void> {
+    const { commentary, view, spoken } = this.place ?? {};
+    const lead = commentary?.lead && !commentary.undo ? [html("em", { className: "lead" }, commentary.lead), " "] : [];
+    const caption = [...lead, ...(commentary?.caption.length ? spansOf(commentary.caption) : await narration())];
+    this.#commentary.show(commentary, Boolean(view), lang);
+    this.#showDetour(lang);
+    if (!this.#view || !view) return this.#sentence.replaceChildren(...caption);
     // A refused fault shows its reason in place of the caption, until now.
     if (!this.#view.caption.parentNode) this.#sentence.replaceChildren(this.#view.caption);
     this.#writeDeck();
-    await this.#view.show(this.view, narration);
+    await this.#view.show(view, caption, Boolean(commentary?.is_ahead), spoken ?? "");
   }
 
   paused(): void {
@@ -175,47 +157,46 @@ export class Guide {
 
   /** Emits `stop` if what was just drawn is an arrival. */
   drawn(step: number): void {
-    const { view } = this;
+    const view = this.storyView;
     const before = this.#told;
-    this.#told = view && !view.is_ahead && step <= (this.lastStep ?? -1) ? view.stop : undefined;
+    this.#told = view && !view.is_ahead && step <= (this.place?.last_step ?? -1) ? view.stop : undefined;
     if (!view) return;
     this.#joinDeck(view.stops);
     if (this.#told !== undefined && this.#told !== before) this.#figure.tell("stop", { index: view.stop, count: view.stops });
   }
 
-  /** Opens the author's run again at the place that the reader has left, but does not draw it. */
-  async reopenAtStop(keepsFork = true): Promise<void> {
-    const view = this.#leftAt?.view ?? this.view;
-    await this.#figure.reopen();
-    const cell = keepsFork ? (view?.strip?.marker ?? null) : null;
-    if (view && this.#place) await this.#send(cell === null ? { stop: view.stop } : { what_if: { cell, plays: false } });
-  }
-
   close(): void {
-    this.#script = this.#place = undefined;
+    this.#script = this.place = undefined;
     this.paused();
     this.#view?.close();
     this.#deck?.close();
+    this.#commentary.close();
     this.#detour.remove();
     this.#sentence.classList.remove("guided");
   }
 
-  async #send(action: TourAction): Promise<TourPlace | undefined> {
-    this.#place = (await this.#figure.exchange(action, this.#figure.isPlaying() ? this.#reach : "paused")) ?? undefined;
-    this.#captions = this.#place?.captions ?? this.#captions;
-    if (this.#place && this.#place.reach !== "paused" && action !== "tick" && action !== "follow") this.#reach = this.#place.reach;
-    return this.#place;
+  /** A lesson has its own way back. */
+  #showDetour(lang: string): void {
+    if (!this.#script || this.view || this.place?.is_on_script !== false || Symbol.for("lamplight.parts") in this.#host) return this.#detour.remove();
+    if (this.#detour.parentNode && this.#detour.lang === lang) return;
+    this.#detour.lang = lang;
+    this.#detour.replaceChildren(html("span", { role: "alert" }, say(lang, "left")), returnButton(say(lang, "return"), () => void this.#undoAll()));
+    this.#sentence.before(this.#detour);
+  }
+
+  async #undoAll(): Promise<void> {
+    while (this.place?.commentary?.undo) await this.press("undo");
   }
 
   /** A drag gives many actions, of which only the latest is performed. */
-  #drag(action: TourAction): void {
+  #drag(press: Press): void {
     const isWaiting = this.#dragged !== undefined;
-    this.#dragged = action;
+    this.#dragged = press;
     if (isWaiting) return;
     void this.act(() => {
-      const latest = this.#dragged ?? action;
+      const latest = this.#dragged ?? press;
       this.#dragged = undefined;
-      return latest;
+      return { press: latest };
     });
   }
 
@@ -223,24 +204,9 @@ export class Guide {
     return {
       draw: (request) => this.#figure.draw(request),
       redraw: () => this.#figure.redraw(),
-      step: (isForward) => void this.act(isForward ? "next" : "previous"),
-      jumpTo: (stop) => this.#drag({ stop }),
-      seek: (seek) => this.#drag({ seek }),
-      whatIf: (cell) => this.#drag({ what_if: { cell, plays: this.#figure.showsMotion() } }),
+      press: (press) => void this.press(press),
+      drag: (press) => this.#drag(press),
     };
-  }
-
-  async #return(): Promise<void> {
-    const restore = async () => {
-      if (!this.#leftAt) return;
-      const { step, view } = this.#leftAt;
-      await this.reopenAtStop(false);
-      // A step of the strip's fork is not one of the story.
-      await this.#figure.moveTo(view?.fork ? undefined : step);
-    };
-    await this.#figure.enqueue(restore).catch((error: unknown) => {
-      if (this.#script && error instanceof Error) this.#sentence.replaceChildren(error.message);
-    });
   }
 
   #slide(): Element | null {
@@ -252,13 +218,15 @@ export class Guide {
     const slide = this.#slide();
     if (this.#deck || !slide) return;
     this.#deck = new DeckFragments(this.#host, slide, 2 * stops - 2, (from, to) => {
-      void (this.view ? this.act(to === from + 1 ? "next" : { stop: Math.floor(to / 2) }) : this.#return());
+      const { view } = this;
+      if (view) void this.press(view.is_own_run ? { stop: view.stop } : to === from + 1 ? "next" : { stop: Math.floor(to / 2) });
     });
     this.#writeDeck();
   }
 
   /** While an action waits, the deck is ahead of the figure. */
   #writeDeck(): void {
-    if (this.view && !this.#pending) this.#deck?.write(Math.max(0, 2 * this.view.stop - Number(this.view.is_ahead)));
+    const view = this.storyView;
+    if (view && !this.#pending) this.#deck?.write(Math.max(0, 2 * view.stop - Number(view.is_ahead)));
   }
 }

@@ -9,4 +9,6 @@ export function scriptProtocol(text: string): string | undefined {
 }
 
 /** The captions of a script's `say` lines, for use before the engine has loaded. */
-export const stopTexts = (script = "") => [...script.matchAll(/^(?:[^#"\r\n]*[:：])?[ \t]*say\b[^"“\r\n]*["“](.*)["”]/gim)].map(([, text]) => text);
+export const stopTexts = (script = "") => [...script.matchAll(/^(?:[^#"\r\n]*[:：])?[ \t]*say\b[^"“\r\n]*["“](.*)["”]/gim)].map(([, text]) =>
+  text.replace(/\{(\w+)\}/g, (whole, name: string) => new RegExp(`^slot ${name} *= *(\\S+)`, "m").exec(script)?.[1] ?? whole),
+);

@@ -1,29 +1,61 @@
-// The reader's place among a script's stops, as the engine reports it. `src/wire/playback.rs` is the other end.
+// The reader's place among a script's stops and in their own run, as the engine reports it. `src/wire/playback.rs` is the other end.
 
 import type { Address } from "./lamplight.d.ts";
 
 /** The length of a tour's track. */
 export const TRACK_END = 1_000;
 
-export type TourAction =
-  | "follow"
-  | "tick"
+/** `Press` in src/draw/kit/commentary.rs. The engine's buttons have other values too, which the figure only hands back. */
+export type Press =
   | "next"
-  | "previous"
+  | "back"
   | "play"
-  | { open: { end: number | undefined } }
+  | "undo"
   | { stop: number }
   | { seek: number }
-  | { what_if: { cell: number; plays: boolean } }
-  | { scripted: object };
+  | { why: boolean }
+  | { repair: number }
+  | { move_marker: { forward: boolean } }
+  | { drag_marker: { position: number; width: number } };
 
-export interface TourPlace {
-  view: TourView;
+export type FigureAction = "follow" | "tick" | { open: { end: number | undefined } } | { play: object } | { press: Press } | { act: unknown[] } | { adjust: object };
+
+export interface Place {
   reach: "paused" | "next_stop" | "end";
-  is_done: boolean;
   is_changed: boolean;
-  last_step: number;
+  is_another_run: boolean;
+  is_on_script: boolean;
+  has_moved: boolean;
+  has_stops: boolean;
+  last_step: number | null;
+  view: TourView | null;
+  spoken: string | null;
+  commentary: Commentary | null;
   captions: string[] | null;
+}
+
+export interface Button {
+  label: string;
+  press: Press | null;
+}
+
+export interface Span {
+  text: string;
+  is_strong: boolean;
+  is_code: boolean;
+}
+
+/** `Commentary` in src/draw/kit/commentary.rs. */
+export interface Commentary {
+  caption: Span[];
+  is_ahead: boolean;
+  highlighted: Address[];
+  verdict: string | null;
+  lead: string;
+  offers: Button[];
+  undo: Button | null;
+  goals: { title: string; is_reached: boolean }[];
+  why: { title: string; paragraphs: Span[][]; citation: string | null; without_rule: [Button, string] | null } | null;
 }
 
 /** `TourView` in src/draw/kit/tour.rs. */
@@ -31,20 +63,19 @@ export interface TourView {
   stop: number;
   stops: number;
   is_ahead: boolean;
-  caption: { text: string; is_strong: boolean; is_code: boolean }[];
-  highlighted: Address[];
-  chapters: [title: string, position: number][];
+  is_own_run: boolean;
+  has_track: boolean;
   position: number;
-  /** In a figure, only the strip's marker opens one. */
-  fork: object | null;
   strip: StripView | null;
+  count: string;
+  back: Button;
+  next: Button;
+  swap: Button | null;
 }
 
 export interface StripView {
   question: string;
   assumptions: string[];
   actions: string[];
-  cells: unknown[];
-  marker: number | null;
   is_relevant: boolean;
 }

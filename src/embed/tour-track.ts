@@ -3,7 +3,7 @@
 import type { DisplayList } from "./display-list.ts";
 import { html } from "./dom.ts";
 import { Drawing } from "./drawing.ts";
-import { type StripView, TRACK_END, type TourView } from "./tour-place.ts";
+import { type Press, type StripView, TRACK_END, type TourView } from "./tour-place.ts";
 import { say } from "./words.js";
 
 const THUMB = "appearance: none; inline-size: 24px; block-size: 44px; border: 0; opacity: 0;";
@@ -20,6 +20,8 @@ export const TRACK_STYLE = `
 .track svg { pointer-events: none; }
 .what-if { order: -1; flex-basis: 100%; display: grid; grid-template-columns: minmax(0, 1fr) auto; align-items: center; }
 .what-if:not(.is-relevant) { visibility: hidden; }
+.track.has-moves { margin-block-start: -0.4rem; }
+.track.has-moves ~ .what-if { display: none; }
 .what-if > p { margin: 0; font-size: 0.93em; font-weight: 600; }
 .what-if > .strip { grid-column: 1 / -1; }
 .what-if > button { min-block-size: 1.5rem; border: 0; background: none; color: var(--lamplight-muted); font-size: 0.875em; text-decoration: underline; }
@@ -30,16 +32,14 @@ export const TRACK_STYLE = `
 export interface TrackHandlers {
   draw(request: object): Promise<string>;
   redraw(): void;
-  /** Goes to the next stop, or to the previous one. */
-  step(isForward: boolean): void;
-  seek(position: number): void;
-  whatIf(cell: number): void;
+  press(press: Press): void;
+  /** Of the presses that pile up during a drag, only the latest counts. */
+  drag(press: Press): void;
 }
 
 interface DrawnStrip {
   list: DisplayList;
-  edges: number[];
-  marker_x: number;
+  position: number;
   result: string;
 }
 
@@ -68,21 +68,22 @@ export class Track {
 
   constructor(handlers: TrackHandlers, lang: string) {
     this.#handlers = handlers;
-    this.#range = new DrawnRange("track", () => handlers.redraw(), (isForward) => handlers.step(isForward));
+    this.#range = new DrawnRange("track", () => handlers.redraw(), (isForward) => handlers.press(isForward ? "next" : "back"));
     const { input } = this.#range;
     input.ariaLabel = say(lang, "position");
     input.setAttribute("part", "scrubber");
-    input.oninput = () => handlers.seek(input.valueAsNumber);
+    input.oninput = () => handlers.drag({ seek: input.valueAsNumber });
   }
 
   get element(): HTMLElement {
     return this.#range.element;
   }
 
-  async show({ position, chapters }: TourView, count: string): Promise<void> {
+  async show({ position, is_own_run: isOwnRun }: TourView, spoken: string): Promise<void> {
     const { input, drawing } = this.#range;
+    this.element.classList.toggle("has-moves", isOwnRun);
     input.valueAsNumber = position;
-    input.ariaValueText = `${chapters.findLast(([, start]) => start <= position)?.[0] ?? ""} ${count}`;
+    input.ariaValueText = spoken;
     await drawing.show(undefined, async ({ width }) => JSON.parse(await this.#handlers.draw({ picture: "track", width })) as DisplayList);
   }
 
@@ -95,39 +96,30 @@ export class Strip {
   readonly element: HTMLElement;
   readonly #range: DrawnRange;
   readonly #handlers: TrackHandlers;
-  #marker: number | null = null;
-  #drawn: DrawnStrip | undefined;
+  #width = 0;
 
-  constructor(handlers: TrackHandlers, { question, assumptions, actions, cells }: StripView, lang: string) {
+  constructor(handlers: TrackHandlers, { question, assumptions, actions }: StripView, lang: string) {
     this.#handlers = handlers;
-    const mark = (cell: number) => {
-      const nearest = Math.max(0, Math.min(cell, cells.length - 1));
-      if (nearest !== this.#marker) handlers.whatIf((this.#marker = nearest));
-    };
-    this.#range = new DrawnRange("strip", () => handlers.redraw(), (isForward) => mark((this.#marker ?? -1) + (isForward ? 1 : -1)));
+    this.#range = new DrawnRange("strip", () => handlers.redraw(), (forward) => handlers.press({ move_marker: { forward } }));
     const { input } = this.#range;
     input.ariaLabel = question;
     input.setAttribute("part", "what-if");
-    input.oninput = () => {
-      const x = ((this.#drawn?.list.width ?? 0) * input.valueAsNumber) / TRACK_END;
-      mark((this.#drawn?.edges.filter((edge) => edge <= x).length ?? 0) - 1);
-    };
+    input.oninput = () => handlers.drag({ drag_marker: { position: input.valueAsNumber, width: this.#width } });
     const paragraphs = assumptions.map((sentence) => html("p", {}, sentence));
     const note = html("div", { popover: "auto", tabIndex: 0, role: "note" }, ...paragraphs, html("pre", { lang: "en" }, actions.join("\n")));
     const opener = html("button", { type: "button", popoverTargetElement: note }, say(lang, "assumptions"));
     this.element = html("div", { className: "what-if" }, html("p", { ariaHidden: "true" }, question), opener, note, this.#range.element);
   }
 
-  async show({ marker, is_relevant: isRelevant }: StripView): Promise<void> {
+  async show({ is_relevant: isRelevant }: StripView): Promise<void> {
     const { input, drawing } = this.#range;
-    this.#marker = marker;
     this.element.classList.toggle("is-relevant", isRelevant);
     if (!isRelevant) return;
     await drawing.show(undefined, async ({ width }) => {
-      this.#drawn = JSON.parse(await this.#handlers.draw({ picture: "strip", width })) as DrawnStrip;
-      input.valueAsNumber = (TRACK_END * this.#drawn.marker_x) / width;
-      input.ariaValueText = this.#drawn.result;
-      return this.#drawn.list;
+      const { list, position, result } = JSON.parse(await this.#handlers.draw({ picture: "strip", width })) as DrawnStrip;
+      this.#width = width;
+      Object.assign(input, { valueAsNumber: position, ariaValueText: result });
+      return list;
     });
   }
 

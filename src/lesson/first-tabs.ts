@@ -34,8 +34,7 @@ function connectButtons(panel: HTMLElement, figure: LamplightCluster): void {
   crash.addEventListener("click", async () => {
     const node = leaderOf(figure);
     if (node === undefined) return;
-    await figure.intervene({ crash: { node } });
-    await figure.play();
+    await ((await figure.ready()) as unknown as { move(interventions: () => object[]): Promise<boolean> }).move(() => [{ crash: { node } }]);
   });
 }
 

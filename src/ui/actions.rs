@@ -75,6 +75,7 @@ pub(crate) fn shorten(subject: Subject, items: &mut Vec<Item>, lang: Lang) {
             action,
             I::Restart { .. }
                 | I::Resume { .. }
+                | I::LoseDisk { .. }
                 | I::Partition { .. }
                 | I::Heal
                 | I::Drop { .. }
@@ -206,7 +207,7 @@ fn node_items(node: NodeId, party: &Party, stage: &Stage, known: &Known, lang: L
         .harsh(),
     );
     items.push(
-        Item::new(word!(lang, "Lose its disk", "丢失磁盘"), act(Intervention::LoseDisk { node })).harsh(),
+        Item::new(word!(lang, "Wipe its disk", "清空磁盘"), act(Intervention::LoseDisk { node })).harsh(),
     );
     items
 }

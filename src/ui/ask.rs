@@ -26,11 +26,8 @@ pub enum Ask {
     /// Opens the tour of this protocol or scenario.
     #[doc(hidden)]
     Tour(String),
-    /// Leaves the reader's fork.
-    #[doc(hidden)]
-    BackToTour,
-    /// Opens the fork of this cell of a tour's strip.
-    WhatIf(usize),
+    /// Presses one of the controls that the engine describes.
+    Press(crate::scene::commentary::Press),
     /// Changes a setting of the picture.
     Adjust(crate::scene::control::Adjustment),
     /// Opens what stands in a file: its beginning, and how many bytes it has.

@@ -138,6 +138,15 @@ pub(crate) fn query_parameter(name: &str) -> Option<String> {
     search.split(['?', '&']).find_map(|pair| Some(pair.strip_prefix(name)?.strip_prefix('=')?.to_owned()))
 }
 
+/// All parameters of the URL's query, with their values decoded.
+pub(crate) fn query_parameters() -> Vec<(String, String)> {
+    let search = window().location().search().unwrap_or_default();
+    let decoded = |(name, value): (&str, &str)| {
+        Some((name.to_owned(), js_sys::decode_uri_component(value).ok()?.into()))
+    };
+    search.split(['?', '&']).filter_map(|pair| decoded(pair.split_once('=')?)).collect()
+}
+
 /// Sets or removes a parameter of the URL's query, without a new entry in the history. The value is not encoded.
 pub(crate) fn set_query_parameter(name: &str, value: Option<&str>) {
     if query_parameter(name).as_deref() == value {
@@ -160,6 +169,12 @@ pub(crate) fn set_query_parameter(name: &str, value: Option<&str>) {
 /// The first element that matches a selector.
 pub(crate) fn find(selector: &str) -> Option<Element> {
     document().query_selector(selector).ok().flatten()
+}
+
+/// All elements that match a selector.
+pub(crate) fn find_all(selector: &str) -> Vec<Element> {
+    let Ok(found) = document().query_selector_all(selector) else { return Vec::new() };
+    (0..found.length()).filter_map(|at| found.get(at)?.dyn_into().ok()).collect()
 }
 
 /// The whole address with this fragment.

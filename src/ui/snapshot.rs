@@ -337,9 +337,10 @@ impl Snapshot {
         if !view.why && !view.diagram {
             return false;
         }
+        let explained = self.annotations.commentary.as_ref().and_then(|it| it.why.as_ref()?.step);
         let step = self.asked.unwrap_or_else(|| match run.selection() {
             Some(Selection::Step(step)) => step,
-            _ => run.state().cursor,
+            _ => explained.unwrap_or(run.state().cursor),
         });
         let Some(Why { causes, cone, spots }) = run.why(step, steps_max, view.diagram, view.why, lang).await
         else {

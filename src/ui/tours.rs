@@ -5,22 +5,19 @@
 use web_sys::Element;
 
 use super::dom;
-use crate::wire::TourPlace;
+use crate::scene::player::{SavedRun, TourPlace};
+use crate::scene::script::Slot;
 
 const TOUR: &str = "tour";
 const REVISION: &str = "rev";
 const STOP: &str = "stop";
 const FORK: &str = "fork";
 const WHAT_IF: &str = "whatif";
-
-/// A place as a URL gives it. Stops and cells count from 1, in the revision of the script that the URL names.
-#[derive(Clone, Copy, Default)]
-pub(crate) struct UrlPlace {
-    pub stop: Option<usize>,
-    /// The cursor position at which the run in the URL's fragment left the tour.
-    pub fork: Option<u32>,
-    pub what_if: Option<usize>,
-}
+/// These two stand in for `fork` and `stop` of the reader's run while the tour is shown.
+const KEPT_FORK: &str = "kept";
+const KEPT_STOP: &str = "kept-stop";
+/// It is followed by a slot's name.
+const SLOT_PREFIX: &str = "slot-";
 
 fn number<T: std::str::FromStr>(parameter: &str) -> Option<T> {
     dom::query_parameter(parameter)?.parse().ok()
@@ -54,32 +51,58 @@ pub(crate) fn requested() -> Option<String> {
 
 /// The URL's place in today's revision of this tour.
 pub(crate) fn requested_place(name: &str) -> TourPlace {
-    let index = |parameter: &str| {
+    let index = |parameter: &str, kind: &str| {
         let index = number::<usize>(parameter)?.saturating_sub(1);
         let asked = requested_revision();
         if revision(name) == Some(asked) {
             return Some(index);
         }
-        let today = link(name)?.get_attribute(&format!("data-{parameter}-{asked}"))?;
+        let today = link(name)?.get_attribute(&format!("data-{kind}-{asked}"))?;
         today.split(' ').nth(index)?.parse::<usize>().ok()?.checked_sub(1)
     };
-    let stop = index(STOP).unwrap_or(0);
-    match (index(WHAT_IF), number(FORK).filter(|_| number::<usize>(WHAT_IF).is_none())) {
-        (Some(cell), _) => TourPlace::WhatIf { cell, plays: false },
-        (None, Some(step)) => TourPlace::Fork { stop, step, link: dom::fragment() },
-        (None, None) => TourPlace::Stop(stop),
+    let (stop, what_if) = (index(STOP, STOP).unwrap_or(0), index(WHAT_IF, WHAT_IF));
+    let saved = |from, origin, is_shown| SavedRun { link: Some(dom::fragment()), from, origin, is_shown };
+    let shown =
+        number(FORK).filter(|_| number::<usize>(WHAT_IF).is_none()).map(|from| saved(from, stop, true));
+    let kept = number(KEPT_FORK).map(|from| saved(from, index(KEPT_STOP, STOP).unwrap_or(0), false));
+    let slot = |(name, value): (String, String)| {
+        Some(Slot { name: name.strip_prefix(SLOT_PREFIX)?.to_owned(), value })
+    };
+    TourPlace {
+        stop,
+        what_if,
+        slots: dom::query_parameters().into_iter().filter_map(slot).collect(),
+        own_run: shown.or(kept),
     }
 }
 
-/// Writes the open tour and the reader's place into the URL's query.
-pub(crate) fn write_query(name: Option<&str>, UrlPlace { stop, fork, what_if }: UrlPlace) {
-    let has_place = stop.is_some() || fork.is_some() || what_if.is_some();
-    let revision = name.filter(|_| has_place).and_then(revision);
+/// Writes the open tour and the reader's place into the URL's query. Stops and cells count from 1 there.
+pub(crate) fn write_query(open: Option<(&str, &TourPlace)>) {
+    let (name, place) = open.unzip();
+    let own_run = |is_shown| place?.own_run.as_ref().filter(|run| run.is_shown == is_shown);
+    let numbers = [
+        (STOP, place.filter(|place| place.stop > 0).map(|place| place.stop + 1)),
+        (FORK, own_run(true).map(|run| run.from as usize)),
+        (WHAT_IF, place.and_then(|place| Some(place.what_if? + 1))),
+        (KEPT_FORK, own_run(false).map(|run| run.from as usize)),
+        (KEPT_STOP, own_run(false).map(|run| run.origin + 1)),
+    ];
+    let revision = name.filter(|_| numbers.iter().any(|(_, number)| number.is_some())).and_then(revision);
     dom::set_query_parameter(TOUR, name);
-    dom::set_query_parameter(REVISION, revision.map(|it| it.to_string()).as_deref());
-    dom::set_query_parameter(STOP, stop.map(|it| it.to_string()).as_deref());
-    dom::set_query_parameter(FORK, fork.map(|it| it.to_string()).as_deref());
-    dom::set_query_parameter(WHAT_IF, what_if.map(|it| it.to_string()).as_deref());
+    for (parameter, number) in [(REVISION, revision.map(|it| it as usize))].into_iter().chain(numbers) {
+        dom::set_query_parameter(parameter, number.map(|it| it.to_string()).as_deref());
+    }
+    let slots = place.map_or(&[][..], |place| &place.slots);
+    for (parameter, _) in dom::query_parameters() {
+        if parameter.strip_prefix(SLOT_PREFIX).is_some_and(|name| slots.iter().all(|slot| slot.name != name))
+        {
+            dom::set_query_parameter(&parameter, None);
+        }
+    }
+    for Slot { name, value } in slots {
+        let value = String::from(js_sys::encode_uri_component(value));
+        dom::set_query_parameter(&format!("{SLOT_PREFIX}{name}"), Some(&value));
+    }
 }
 
 fn link(name: &str) -> Option<Element> {

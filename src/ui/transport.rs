@@ -142,14 +142,14 @@ fn Buttons(props: &ButtonsProps) -> Html {
 }
 
 #[derive(Properties, PartialEq)]
-struct SpeedProps {
-    ui: Ui,
-    slowdown: u32,
-    normal: Option<u32>,
+pub(crate) struct SpeedProps {
+    pub ui: Ui,
+    pub slowdown: u32,
+    pub normal: Option<u32>,
 }
 
 #[component]
-fn SpeedMenu(props: &SpeedProps) -> Html {
+pub(crate) fn SpeedMenu(props: &SpeedProps) -> Html {
     let lang = props.ui.lang;
     let onchange = {
         let ui = props.ui.clone();

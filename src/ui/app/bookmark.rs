@@ -24,19 +24,6 @@ impl Page {
         dom::set_query_parameter(PARAMETER, text.as_deref());
     }
 
-    /// Notes the moment that is still shown when an intervention has become this step.
-    pub(super) fn note_interruption(&mut self, step: u32) {
-        self.interrupted.retain(|(earlier, _)| *earlier < step);
-        self.interrupted.extend(self.bookmark().map(|bookmark| (step, bookmark)));
-    }
-
-    /// Shows what the reader saw before the intervention at this step.
-    pub(super) async fn resume_interrupted(&mut self, step: u32) {
-        if let Some((_, bookmark)) = self.interrupted.pop_if(|(latest, _)| *latest == step) {
-            self.show_beat(bookmark).await;
-        }
-    }
-
     pub(super) async fn show_beat(&mut self, bookmark: Bookmark) {
         let Some(run) = self.run.clone() else { return };
         let change = run.show_beat(bookmark).await;

@@ -15,7 +15,6 @@ use super::story::requested_story;
 use super::tour::requested_tour;
 use super::{App, Entry, Msg, Opening, Post, Sequel};
 use crate::protocol::{ClientId, NodeId};
-use crate::scene::playback::traffic::Bookmark;
 use crate::scene::workbench::Layouts;
 use crate::scene::{Command, Lang};
 use crate::sim::Address;
@@ -100,12 +99,12 @@ pub struct Page {
     pub(super) mode: Mode,
     /// The tour's name, if the run is one of the site's tours.
     pub(super) tour: Option<String>,
+    /// The reader's place in it when the run was saved last.
+    pub(super) tour_place: Option<crate::scene::player::TourPlace>,
     /// The story that covers Watch or Inspect.
     pub(super) telling: Option<Telling>,
     /// Whether the run was opened at a failure that only a checker finds.
     pub(super) opened_at_failure: bool,
-    /// Whether Watch shows the causes and the source of the current step.
-    pub(super) is_why_open: bool,
     /// Whether Watch shows the fields of a selected node or message.
     pub(super) shows_details: bool,
     /// Whether Watch shows the selection's fields on the left, or at the top of a narrow window.
@@ -136,8 +135,6 @@ pub struct Page {
     pub(super) failure: Option<Failure>,
     /// Where the run differs from its link or file. `None` if it does not, or the reader has dismissed them.
     pub(super) notices: Option<Vec<String>>,
-    /// The step of each intervention that interrupted a beat, and that moment. *Undo* returns to it.
-    pub(super) interrupted: Vec<(u32, Bookmark)>,
     pub(super) story_steps: u32,
     /// Decides when each part of the page is drawn.
     pub(super) pacing: Pacing,
@@ -181,9 +178,9 @@ impl Page {
             layout: Layout::now(),
             mode: Mode::load(),
             tour: None,
+            tour_place: None,
             telling: None,
             opened_at_failure: false,
-            is_why_open: false,
             shows_details: false,
             is_aside_at_start: false,
             table: 0,
@@ -207,7 +204,6 @@ impl Page {
             announcement: AttrValue::default(),
             failure,
             notices: None,
-            interrupted: Vec::new(),
             story_steps: STORY_STEPS,
             pacing: Pacing::default(),
             frame: None,
@@ -421,9 +417,8 @@ impl Page {
         // The URL follows when the run is saved, so that the previous history entry keeps its story.
         self.telling = None;
         self.tour = None;
-        run.enter_tour(self.ui.lang).await;
+        run.enter_tour(None).await;
         self.keep_link(&run).await;
-        self.interrupted.clear();
         self.story_steps = STORY_STEPS;
         self.pacing.rest();
         self.shot = Snapshot::default();
@@ -674,8 +669,13 @@ impl Page {
     /// Keeps a link to the run as it is now, in case its engine stops. Returns whether there is one: an engine that has
     /// stopped gives none.
     pub(super) async fn keep_link(&mut self, run: &Remote) -> bool {
-        // The URL's query names a tour of the site.
-        let mut link = if self.tour.is_some() { run.link().await } else { run.shared_link().await };
+        // The URL's query names a tour of the site. Its fragment has the reader's own run, even while the tour is shown.
+        self.tour_place = if self.tour.is_some() { run.tour_place().await } else { None };
+        let mut link = match self.tour_place.as_mut().and_then(|place| place.own_run.as_mut()?.link.take()) {
+            Some(link) => link,
+            None if self.tour.is_some() => run.link().await,
+            None => run.shared_link().await,
+        };
         if link.len() > crate::scene::scenario::link::LINK_CHARS_MAX {
             // Such a link would be refused. A file opens wherever a link does.
             link = run.file().await;
@@ -690,7 +690,7 @@ impl Page {
     /// Gives screen readers the current sentence, or nothing while a run plays.
     pub(super) fn announce(&mut self) {
         let is_playing = self.run.as_ref().is_some_and(|run| run.is_playing());
-        let stop = self.authored_caption();
+        let stop = self.commentary().filter(|it| !it.caption.is_empty());
         let text = match &self.shot.annotations.traffic.shot {
             _ if stop.is_some() => stop.map(|stop| stop.text()),
             Some(shot) => Some(format!("{} {}", shot.caption.action, shot.caption.outcome)),

@@ -2,12 +2,13 @@
 
 use super::page::Page;
 use super::{Entry, Sequel};
+use crate::scene::commentary::{Commentary, Press};
 use crate::scene::control::Adjustment;
+use crate::scene::player::TourPlace;
 use crate::scene::tour::TourView;
 use crate::ui::prefs::Mode;
 use crate::ui::session::Wanted;
-use crate::ui::tours::{self, UrlPlace};
-use crate::wire::TourPlace;
+use crate::ui::tours;
 use crate::{say, word};
 
 /// A tour of the site, and a place in it.
@@ -46,7 +47,7 @@ impl Page {
     }
 
     pub(super) async fn start_tour(&mut self, name: String) -> bool {
-        self.open_tour(TourRequest { name, place: TourPlace::Stop(0) }, Entry::New).await
+        self.open_tour(TourRequest { name, place: TourPlace::default() }, Entry::New).await
     }
 
     pub(super) async fn open_tour(&mut self, request: TourRequest, entry: Entry) -> bool {
@@ -63,25 +64,38 @@ impl Page {
     pub(super) async fn enter_tour(&mut self, request: &TourRequest) {
         self.tour = Some(request.name.clone());
         self.set_mode(Mode::Watch).await;
-        self.resume_tour(request.place.clone()).await;
-        let has_fork = self.shown_tour().is_some_and(|tour| tour.fork.is_some());
-        if !matches!(request.place, TourPlace::Stop(_)) && !has_fork {
+        let Some(run) = self.run.clone() else { return };
+        self.toasts.clear();
+        self.is_unsaid = true;
+        let change = run.enter_tour(Some(request.place.clone())).await;
+        self.follow(change).await;
+        let is_shown = request.place.own_run.as_ref().is_some_and(|run| run.is_shown);
+        if (is_shown || request.place.what_if.is_some())
+            && self.shown_tour().is_some_and(TourView::is_on_script)
+        {
             let text = word!(
                 self.ui.lang,
-                "The run in this link could not be read, so the tour starts from its beginning.",
-                "无法读取链接中的运行，导览将从头开始。"
+                "The run in this link could not be read, so the tour opens without it.",
+                "无法读取链接中的运行，因此只打开导览。"
             );
             self.toast(text.to_owned());
         }
     }
 
-    pub(super) async fn back_to_tour(&mut self) -> bool {
-        let Some(tour) = &self.shot.annotations.tour else { return false };
-        self.resume_tour(TourPlace::Stop(tour.stop)).await
-    }
-
-    pub(super) async fn try_what_if(&mut self, cell: usize) -> bool {
-        self.resume_tour(TourPlace::WhatIf { cell, plays: !self.reduced_motion }).await
+    pub(super) async fn press(&mut self, press: Press) -> bool {
+        let Some(run) = self.run.clone() else { return false };
+        self.is_fault_said = false;
+        // The hint for a refused command would cover the next picture.
+        self.toasts.retain(|_| self.shot.annotations.commentary.is_none());
+        match run.press(press, !self.reduced_motion, self.ui.lang).await {
+            Ok(change) => {
+                self.is_unsaid |= change.cursor;
+                self.follow(change).await;
+                self.keep_moving();
+            }
+            Err(text) => self.toast(text),
+        }
+        true
     }
 
     pub(super) async fn adjust(&mut self, adjustment: Adjustment) -> bool {
@@ -89,7 +103,6 @@ impl Page {
         match run.adjust(adjustment, self.ui.lang).await {
             Ok(change) => {
                 if change.branches {
-                    self.interrupted.clear();
                     self.toasts.clear();
                 }
                 self.is_unsaid = true;
@@ -102,28 +115,11 @@ impl Page {
         }
     }
 
-    /// The author's sentence for this moment.
-    pub(super) fn authored_caption(&self) -> Option<&TourView> {
-        self.shown_tour().filter(|tour| !tour.caption.is_empty())
-    }
-
-    async fn resume_tour(&mut self, place: TourPlace) -> bool {
-        let Some(run) = self.run.clone() else { return false };
-        self.interrupted.clear();
-        self.toasts.clear();
-        self.is_unsaid = true;
-        let change = run.resume_tour(place, self.ui.lang).await;
-        let drawn = self.follow(change).await;
-        self.keep_moving();
-        drawn
+    pub(super) fn commentary(&self) -> Option<&Commentary> {
+        self.shot.annotations.commentary.as_ref()
     }
 
     pub(super) fn write_tour_query(&self) {
-        let tour = self.shot.annotations.tour.as_ref().filter(|_| self.tour.is_some());
-        let what_if = tour.and_then(|tour| tour.strip.as_ref()?.marker).map(|cell| cell + 1);
-        let fork =
-            tour.and_then(|tour| tour.fork.as_ref()).filter(|_| what_if.is_none()).map(|fork| fork.step);
-        let stop = tour.filter(|tour| tour.stop > 0).map(|tour| tour.stop + 1);
-        tours::write_query(self.tour.as_deref(), UrlPlace { stop, fork, what_if });
+        tours::write_query(self.tour.as_deref().zip(self.tour_place.as_ref()));
     }
 }

@@ -44,7 +44,7 @@ use crate::ui::story::StoryView;
 use crate::ui::tables::TableView;
 use crate::ui::toasts::Toasts;
 use crate::ui::top_bar::TopBar;
-use crate::ui::transport::Transport;
+use crate::ui::transport::{SpeedMenu, Transport};
 use crate::ui::watch::onward::Onward;
 use crate::ui::watch::tour_bar::TourBar;
 use crate::word;
@@ -116,6 +116,7 @@ impl Page {
                 if self.telling.is_none() {
                     if let Some(tour) = self.shown_tour() {
                         <TourBar ui={ui.clone()} tour={tour.clone()} is_playing={self.shot.figures.playing}
+                            speed={html! { <SpeedMenu ui={ui.clone()} slowdown={self.shot.figures.slowdown} normal={normal_slowdown} /> }}
                             onward={self.tour.clone().map(|tour| html! { <Onward ui={ui.clone()} {tour} cards={self.cards.clone()} /> })} />
                     } else {
                         { transport }

@@ -1,6 +1,7 @@
 //! Switching between Watch and Inspect, and the state of Watch's panel.
 
 use super::page::{Layout, Page};
+use crate::scene::commentary::Press;
 use crate::scene::{Command, Selection};
 use crate::ui::ask::Ask;
 use crate::ui::diagram::Diagram;
@@ -12,7 +13,7 @@ use crate::ui::watch::caption::WHY_ID;
 /// The panel that Watch shows with the stage.
 #[derive(Clone, Copy, PartialEq, Debug)]
 pub(super) enum Aside {
-    /// The causes and the source of the current step.
+    /// The explanation of the sentence.
     Why,
     /// The fields of what is selected.
     Fields(Selection),
@@ -28,7 +29,7 @@ impl Page {
         if mode == self.mode {
             return;
         }
-        (self.mode, self.is_why_open) = (mode, false);
+        self.mode = mode;
         if !self.is_lab() {
             mode.save();
         }
@@ -41,21 +42,10 @@ impl Page {
         self.mode == Mode::Watch && self.prefs.skips_routine
     }
 
-    /// Goes to the next or previous beat. Returns whether the page is redrawn.
-    pub(super) async fn step_beat(&mut self, forward: bool) -> bool {
-        let Some(run) = self.run.clone() else { return false };
-        self.is_fault_said = false;
-        let change = run.step_beat(forward, !self.reduced_motion).await;
-        self.is_unsaid |= change.cursor;
-        let drawn = self.follow(change).await;
-        self.keep_moving();
-        drawn
-    }
-
     pub(super) fn aside(&self) -> Option<Aside> {
         match self.run.as_ref()?.selection() {
             _ if self.mode != Mode::Watch => None,
-            _ if self.is_why_open => Some(Aside::Why),
+            _ if self.commentary().is_some_and(|it| it.why.is_some()) => Some(Aside::Why),
             None | Some(Selection::Step(_)) => None,
             Some(Selection::Party(_) | Selection::Message(_)) if !self.shows_details => None,
             Some(selection) => Some(Aside::Fields(selection)),
@@ -79,14 +69,15 @@ impl Page {
         if dom::find(".aside:focus-within").is_some() {
             self.opener = dom::document().get_element_by_id(WHY_ID);
         }
-        self.is_why_open = false;
+        if self.aside() == Some(Aside::Why) {
+            self.press(Press::Why(false)).await;
+        }
         self.shows_details = false;
         self.command(Command::Select(None)).await;
     }
 
     /// Shows the fields of a new selection in the half of the stage that does not hold it.
     pub(super) fn place_aside(&mut self) {
-        self.is_why_open = false;
         let selected =
             dom::find(".stage [tabindex='0'] .ring").or_else(|| dom::find(".stage [tabindex='0']"));
         let (Some(selected), Some(frame)) = (selected, dom::find(".stage-frame")) else { return };

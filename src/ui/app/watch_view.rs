@@ -1,5 +1,7 @@
 //! How Watch is put together: headline, stage, sliders and caption.
 
+use std::rc::Rc;
+
 use yew::prelude::*;
 
 use super::page::{Layout, Page};
@@ -12,6 +14,8 @@ use crate::ui::source::Source;
 use crate::ui::toasts::Toasts;
 use crate::ui::watch::caption::Caption;
 use crate::ui::watch::fault_buttons::FaultButtons;
+use crate::ui::watch::goals::goals;
+use crate::ui::watch::why::WhyCard;
 use crate::ui::{dom, inspector, sliders};
 use crate::word;
 
@@ -25,7 +29,12 @@ impl Page {
             .as_ref()
             .filter(|_| shot.figures.now_us == 0 && shot.annotations.traffic.shot.is_none());
         let aside = self.aside();
-        let stop = self.authored_caption();
+        let commentary = self.commentary().cloned().unwrap_or_default();
+        // The engine offers to undo the reader's own moves. A link's interventions can be removed too.
+        let last_intervention =
+            shot.last_deed().filter(|_| self.shown_tour().is_none() && commentary.undo.is_none());
+        let has_offers = self.shown_tour().is_some_and(|tour| tour.is_own_run) || commentary.undo.is_some();
+        let is_narrow = self.layout == Layout::Narrow;
         // A new run says how to begin, unless the sentence is about the reader's adjustment instead of a node's start.
         let sentence = shot.sentence.clone().filter(|it| !shot.is_fresh() || it.address.is_none());
         html! {
@@ -33,7 +42,9 @@ impl Page {
                 <div class="watch-head">
                     <div class="watch-titles">
                         <p class={classes!("headline", shot.annotations.violated().map(|_| "is-violated"), shot.annotations.shows_harm().then_some("is-harm"))} title={headline.clone()}>{ headline.clone() }</p>
-                        if let Some(look_for) = look_for {
+                        if !commentary.goals.is_empty() {
+                            { goals(&commentary.goals, lang) }
+                        } else if let Some(look_for) = look_for {
                             // It has one line, and opens to show the rest.
                             <details class="look-for" onclick={Callback::from(|event: MouseEvent| dom::let_go(&event))}>
                                 <summary><span><strong>{ word!(lang, "Look for", "看点") }</strong>{ " " }{ look_for.clone() }</span></summary>
@@ -49,15 +60,14 @@ impl Page {
                 </div>
                 if let Some(Aside::Fields(selection)) = aside { { self.fields_aside(selection) } }
                 { sliders::row(ui, shot.annotations.sliders()) }
-                <Caption ui={ui.clone()} {sentence} last_intervention={shot.last_deed().filter(|_| stop.is_none()).cloned()} stop={stop.cloned()}
-                    shot={shot.annotations.traffic.shot.clone()} is_why_open={self.is_why_open} is_narrow={self.layout == Layout::Narrow} />
-                if aside == Some(Aside::Why) {
-                    <section class="aside aside-why" aria-label={word!(lang, "Causes and source", "起因与源代码")}>
-                        <div class="aside-tools">{ self.close_aside_button() }</div>
+                <Caption ui={ui.clone()} {sentence} last_intervention={last_intervention.cloned()} commentary={commentary.clone()}
+                    shot={shot.annotations.traffic.shot.clone()} {has_offers} {is_narrow} />
+                if let Some(why) = commentary.why {
+                    <WhyCard ui={ui.clone()} why={Rc::new(why)}>
                         { self.context() }
                         <Why ui={ui.clone()} causes={shot.causes.clone()} />
                         <Source ui={ui.clone()} spots={shot.spots.clone()} />
-                    </section>
+                    </WhyCard>
                 }
             </section>
         }

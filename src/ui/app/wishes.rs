@@ -6,8 +6,9 @@ use wasm_bindgen_futures::spawn_local;
 
 use super::page::{Layout, Page, STORY_STEPS};
 use super::story::leaves_story;
-use super::watch::needs_inspect;
+use super::watch::{Aside, needs_inspect};
 use super::{Entry, Sequel};
+use crate::scene::commentary::Press;
 use crate::scene::player::Notice;
 use crate::scene::story::StoryRequest;
 use crate::scene::{Command, Selection};
@@ -44,11 +45,7 @@ impl Page {
         }
         match ask {
             Ask::Next { forward } if self.skips_routine() || self.shown_tour().is_some() => {
-                // The hint for a refused command would cover the tour's next picture.
-                if self.shown_tour().is_some() {
-                    self.toasts.clear();
-                }
-                self.step_beat(forward).await
+                self.press(if forward { Press::Next } else { Press::Back }).await
             }
             Ask::Next { forward } => self.command(Command::Step(if forward { 1 } else { -1 })).await,
             Ask::Details => {
@@ -69,9 +66,8 @@ impl Page {
             Ask::Player(command) => self.command(command).await,
             Ask::Open(source) => self.open(Wanted::text(source), Entry::New).await,
             Ask::Tour(name) => self.start_tour(name).await,
-            Ask::WhatIf(cell) => self.try_what_if(cell).await,
+            Ask::Press(press) => self.press(press).await,
             Ask::Adjust(adjustment) => self.adjust(adjustment).await,
-            Ask::BackToTour => self.back_to_tour().await,
             Ask::Replace(link) => self.open(Wanted::text(link), Entry::Same).await,
             Ask::OpenFile(bytes, length) => {
                 let wanted = Wanted::from(Source::File(bytes, length));
@@ -212,8 +208,8 @@ impl Page {
                 self.prefs.save();
                 true
             }
-            Ask::ToggleWhy if !self.is_why_open => {
-                self.is_why_open = true;
+            Ask::ToggleWhy if self.aside() != Some(Aside::Why) => {
+                self.press(Press::Why(true)).await;
                 self.refresh_reading().await;
                 true
             }
@@ -330,14 +326,10 @@ impl Page {
         let before = run.state().cursor;
         let changes_branch = matches!(command, Command::Undo(_) | Command::Switch(_) | Command::Delete(_));
         let intervenes = matches!(command, Command::Act(_));
-        let undone = if let Command::Undo(step) = command { Some(step) } else { None };
         match run.apply(command, !self.reduced_motion, self.prefs.hurries, lang).await {
             Ok(change) => {
                 if is_act && !matches!(self.dialog, Some(Dialog::Links(_))) {
                     self.dialog = None;
-                }
-                if intervenes {
-                    self.note_interruption(run.state().cursor);
                 }
                 if is_act || (run.is_playing() && !self.shot.figures.playing) {
                     // A toast that says why the run has paused is no longer true.
@@ -363,9 +355,6 @@ impl Page {
                     let _ = run
                         .apply(Command::Point(self.point()), !self.reduced_motion, self.prefs.hurries, lang)
                         .await;
-                }
-                if let Some(step) = undone {
-                    self.resume_interrupted(step).await;
                 }
                 self.keep_moving();
                 drawn

@@ -9,6 +9,7 @@ use crate::scene::control::{Adjustment, Control, Value};
 use crate::scene::picture::Argument;
 use crate::sim::Intervention;
 use crate::ui::ask::{Ask, Ui};
+use crate::ui::dom;
 use crate::word;
 
 #[derive(Properties, PartialEq)]
@@ -62,6 +63,10 @@ pub(super) fn CommandBox(Props { ui, control, scale, is_on_fork }: &Props) -> Ht
             event.prevent_default();
             let Some(input) = input.cast::<HtmlInputElement>() else { return };
             *is_edited.borrow_mut() = false;
+            // A phone's keyboard would cover the result.
+            if dom::matches_media("(pointer: coarse)") {
+                let _ = input.blur();
+            }
             if let Some(live) = control.live.as_ref().filter(|live| live.is_setting) {
                 return ui.ask(adjust(&live.setting, input.value(), true));
             }

@@ -72,13 +72,13 @@ pub(crate) fn StageView(props: &StageProps) -> Html {
     (view.selection, view.acting) = (props.selection, props.here);
     view.composed = props.composed;
     view.has_controls = true;
-    if let Some(tour) =
-        props.frame.annotations.tour.as_ref().filter(|tour| !tour.caption.is_empty() && props.composed)
+    if let Some(said) =
+        props.frame.annotations.commentary.as_ref().filter(|it| !it.caption.is_empty() || it.why.is_some())
     {
-        // The author's choice must be the only mark.
+        // What the sentence is about must be the only mark.
         view.acting = None;
-        view.keeps_machines_clear = true;
-        view.highlighted.clone_from(&tour.highlighted);
+        view.highlighted.clone_from(&said.highlighted);
+        view.keeps_machines_clear = !said.caption.is_empty();
     }
     (view.partition_line, view.hovered_key) = (*drag, *hovered_key);
     let inputs = Inputs {
@@ -108,7 +108,7 @@ pub(crate) fn StageView(props: &StageProps) -> Html {
         placed.flatten().into_iter().for_each(|placed| set_controls.set(placed));
     });
 
-    let is_on_fork = props.frame.annotations.tour.as_ref().is_some_and(|tour| tour.fork.is_some());
+    let is_on_fork = props.frame.annotations.tour.as_ref().is_some_and(|tour| !tour.is_on_script());
     let class = classes!("stage", hovered_key.is_some().then_some("is-over-key"));
     let (ui, motion, selection) = (props.ui.clone(), props.motion.clone(), props.selection);
     let input = Rc::new(Input {

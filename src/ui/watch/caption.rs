@@ -1,13 +1,13 @@
-//! The sentence below the stage, with its source and the *Undo* and *Why?* buttons.
+//! The sentence below the stage, with its source, the *Undo* and *Why?* buttons, and what a verdict offers.
 
 use std::rc::Rc;
 
 use yew::prelude::*;
 
 use crate::scene::Command;
+use crate::scene::commentary::{Button, Commentary, Press, Span};
 use crate::scene::model::{Deed, Sentence};
 use crate::scene::playback::traffic::Shot;
-use crate::scene::tour::TourView;
 use crate::ui::ask::{Ask, Ui};
 use crate::ui::icons::{Icon, icon};
 use crate::ui::{dom, words};
@@ -25,12 +25,12 @@ pub(crate) struct CaptionProps {
     pub sentence: Option<Rc<Sentence>>,
     /// The current beat, whose caption replaces that sentence.
     pub shot: Option<Shot>,
-    /// The stop of a tour, whose caption replaces both.
-    pub stop: Option<TourView>,
-    /// The intervention that *Undo* removes.
+    /// Its caption replaces both.
+    pub commentary: Commentary,
+    /// An intervention that the run was opened with, which *Undo* removes.
     pub last_intervention: Option<Deed>,
-    /// Whether the causes are shown.
-    pub is_why_open: bool,
+    /// Whether the row of offers has its room. It keeps that between verdicts, so that the stage does not jump.
+    pub has_offers: bool,
     /// Whether the window is as narrow as a phone's.
     pub is_narrow: bool,
 }
@@ -53,29 +53,71 @@ pub(crate) fn Caption(props: &CaptionProps) -> Html {
         },
         (None, None) => html! { <p>{ words::how_to_watch(lang, props.is_narrow) }</p> },
     };
-    let text = props.stop.as_ref().map_or(text, |stop| {
-        html! {
-            <p class={classes!("stop", stop.is_ahead.then_some("is-ahead"))}>
-                for span in &stop.caption {
-                    if span.is_strong { <strong>{ span.text.clone() }</strong> } else if span.is_code { <code>{ span.text.clone() }</code> } else { { span.text.clone() } }
-                }
+    let Commentary { caption, is_ahead, verdict, lead, offers, undo, why, .. } = &props.commentary;
+    let text = match caption.is_empty() && lead.is_empty() {
+        true => text,
+        false => html! {
+            <p class={classes!("stop", is_ahead.then_some("is-ahead"), verdict.map(|_| "verdict"))}>
+                if !props.has_offers && !lead.is_empty() { <em class="lead">{ lead.clone() }</em>{ " " } }
+                { spans(caption) }
             </p>
+        },
+    };
+    let undo = match (undo, &props.last_intervention) {
+        (Some(Button { label, press }), _) => Some((pressed(ui, *press), label.clone())),
+        (None, Some(Deed { step, text, .. })) => {
+            Some((Some(ui.on_play(Command::Undo(*step))), say!(lang, "Undo: {text}", "撤销：{text}")))
         }
-    });
+        (None, None) => None,
+    };
+    let offer = |Button { label, press }: &Button| {
+        let class = if matches!(press, Some(Press::Repair(_))) { "repair" } else { "link-like" };
+        html! { <button type="button" {class} onclick={pressed(ui, *press)}>{ label.clone() }</button> }
+    };
+    let let_go = Callback::from(|event: MouseEvent| dom::let_go(&event));
     html! {
-        <section class="narration caption" aria-label={word!(lang, "What happened", "发生了什么")}
-            onclick={Callback::from(|event: MouseEvent| dom::let_go(&event))}>
-            <div class="caption-text" tabindex="0">{ text }</div>
-            if let Some(Deed { step, text, .. }) = &props.last_intervention {
-                <button type="button" class="boxed undo" onclick={ui.on_play(Command::Undo(*step))}
-                    title={say!(lang, "Undo: {text}", "撤销：{text}")}>
-                    { icon(Icon::Undo) }<span>{ word!(lang, "Undo", "撤销") }</span>
+        <>
+            <section class="narration caption" aria-label={word!(lang, "What happened", "发生了什么")} onclick={let_go.clone()}>
+                <div class="caption-text" tabindex="0">{ text }</div>
+                if let Some((onclick, title)) = undo {
+                    <button type="button" class="boxed undo" {onclick} {title}>
+                        { icon(Icon::Undo) }<span>{ word!(lang, "Undo", "撤销") }</span>
+                    </button>
+                }
+                <button type="button" id={WHY_ID} class="boxed" aria-expanded={why.is_some().to_string()} onclick={ui.on(Ask::ToggleWhy)}
+                    title={word!(lang, "Explain this sentence", "解释这句话")}>
+                    { word!(lang, "Why?", "为什么？") }
                 </button>
+            </section>
+            if props.has_offers {
+                <div class="offers" role="group" aria-label={word!(lang, "What you can do next", "接下来可以做什么")} onclick={let_go}>
+                    if !lead.is_empty() { <span>{ lead.clone() }</span> }
+                    { for offers.iter().map(offer) }
+                </div>
             }
-            <button type="button" id={WHY_ID} class="boxed" aria-expanded={props.is_why_open.to_string()} onclick={ui.on(Ask::ToggleWhy)}
-                title={word!(lang, "Show what caused this step, and the code that ran", "显示这一步的起因和执行的代码")}>
-                { word!(lang, "Why?", "为什么？") }
-            </button>
-        </section>
+        </>
     }
+}
+
+pub(super) fn spans(spans: &[Span]) -> Html {
+    html! {
+        for span in spans {
+            if span.is_strong { <strong>{ span.text.clone() }</strong> } else if span.is_code { <code>{ span.text.clone() }</code> } else { { span.text.clone() } }
+        }
+    }
+}
+
+/// The handler of a button that the engine describes. Such a button may disappear when it is pressed, so the keyboard's focus
+/// moves to one that stays.
+pub(super) fn pressed(ui: &Ui, press: Option<Press>) -> Option<Callback<MouseEvent>> {
+    let stays = matches!(press, Some(Press::Next | Press::Back));
+    Some(ui.on(Ask::Press(press?)).reform(move |event: MouseEvent| {
+        // A key makes a click of 0 presses.
+        if let Some(next) =
+            dom::find(".tour-next, .transport .play").filter(|_| event.detail() == 0 && !stays)
+        {
+            dom::focus(&next);
+        }
+        event
+    }))
 }

@@ -2,6 +2,8 @@
 
 pub(crate) mod caption;
 pub(crate) mod fault_buttons;
+pub(crate) mod goals;
 pub(crate) mod onward;
 pub(crate) mod tour_bar;
 mod what_if;
+pub(crate) mod why;

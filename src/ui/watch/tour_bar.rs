@@ -3,8 +3,10 @@
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
+use super::caption::pressed;
 use super::what_if::WhatIf;
 use crate::scene::Command;
+use crate::scene::commentary::{Button, Press};
 use crate::scene::draw::DisplayList;
 use crate::scene::draw::svg::{Theme, elements};
 use crate::scene::draw::track::track;
@@ -12,7 +14,7 @@ use crate::scene::tour::{TRACK_END, TourView};
 use crate::ui::ask::{Ask, Subject, Ui};
 use crate::ui::dom;
 use crate::ui::icons::{Icon, icon};
-use crate::{say, word};
+use crate::word;
 
 /// What the bar is drawn from.
 #[derive(Properties, PartialEq)]
@@ -23,13 +25,15 @@ pub(crate) struct TourBarProps {
     pub tour: TourView,
     /// Whether the run plays.
     pub is_playing: bool,
+    /// The menu of speeds.
+    pub speed: Html,
     /// What replaces the count at the last stop.
     pub onward: Option<Html>,
 }
 
 /// The bar.
 #[component]
-pub(crate) fn TourBar(TourBarProps { ui, tour, is_playing, onward }: &TourBarProps) -> Html {
+pub(crate) fn TourBar(TourBarProps { ui, tour, is_playing, speed, onward }: &TourBarProps) -> Html {
     let lang = ui.lang;
     let (play, play_label) = if *is_playing {
         (Icon::Pause, word!(lang, "Pause", "暂停"))
@@ -38,48 +42,45 @@ pub(crate) fn TourBar(TourBarProps { ui, tour, is_playing, onward }: &TourBarPro
     };
     let strip = tour.strip.as_ref();
     let shown = strip.filter(|strip| strip.is_relevant);
-    let is_at_start = tour.fork.is_none() && tour.stop == 0;
     // A `disabled` button would lose the keyboard's focus.
-    let step = |forward: bool, is_disabled: bool| {
-        let (what, label, key) = match forward {
-            true => (Icon::Next, word!(lang, "Next", "下一步"), "→"),
-            false => (Icon::Previous, word!(lang, "Back", "上一步"), "←"),
-        };
+    let step = |Button { label, press }: &Button, forward: bool| {
+        let (what, key) = if forward { (Icon::Next, "→") } else { (Icon::Previous, "←") };
         html! {
-            <button type="button" class={classes!("boxed", forward.then_some("tour-next"))} aria-label={label} title={format!("{label} ({key})")}
-                aria-disabled={is_disabled.then_some("true")} onclick={(!is_disabled).then(|| ui.on(Ask::Next { forward }))}>
-                if forward { <span>{ label }</span> }{ icon(what) }
+            <button type="button" class={classes!("boxed", forward.then_some("tour-next"))} aria-label={label.clone()} title={format!("{label} ({key})")}
+                aria-disabled={press.is_none().then_some("true")} onclick={pressed(ui, *press)}>
+                if forward { <span>{ label.clone() }</span> }{ icon(what) }
             </button>
         }
     };
-    // That button disappears, and the keyboard's focus would go with it. A key makes a click of 0 presses.
-    let back_to_tour = ui.on(Ask::BackToTour).reform(|event: MouseEvent| {
-        if let Some(next) = dom::find(".tour-next").filter(|_| event.detail() == 0) {
-            dom::focus(&next);
-        }
-        event
-    });
+    let class = classes!(
+        "tour-bar",
+        shown.map(|_| "has-strip"),
+        shown.filter(|it| it.is_introduced).map(|_| "is-asking"),
+        tour.is_own_run.then_some("is-own-run"),
+    );
     html! {
-        <section class={classes!("tour-bar", shown.map(|_| "has-strip"), shown.filter(|it| it.is_introduced).map(|_| "is-asking"))} aria-label={word!(lang, "Tour controls", "导览控制")}>
+        <section {class} aria-label={word!(lang, "Tour controls", "导览控制")}>
             <div class="tour-buttons" onclick={Callback::from(|event: MouseEvent| dom::let_go(&event))}>
-                { step(false, is_at_start) }
+                { step(&tour.back, false) }
                 <button type="button" class="play" aria-label={play_label} title={play_label} onclick={ui.on_play(Command::PlayPause)}>{ icon(play) }</button>
-                { step(true, tour.is_at_end()) }
+                { step(&tour.next, true) }
             </div>
             <Track ui={ui.clone()} tour={tour.clone()} />
+            { speed.clone() }
             <div class="tour-place">
-                if tour.fork.is_some() {
-                    <button type="button" class="strong" onclick={back_to_tour}>{ word!(lang, "Back to the tour", "回到导览") }</button>
-                } else if let Some(onward) = onward.clone().filter(|_| tour.is_at_end()) {
+                if let Some(Button { label, press }) = &tour.swap {
+                    <button type="button" class={if tour.is_on_script() { "boxed" } else { "strong" }} onclick={pressed(ui, *press)}>{ label.clone() }</button>
+                }
+                if let Some(onward) = onward.clone().filter(|_| tour.is_at_end) {
                     { onward }
-                } else {
-                    <span>{ count(tour, ui) }</span>
+                } else if tour.is_on_script() {
+                    <span>{ tour.count.clone() }</span>
                 }
             </div>
             <button type="button" class="boxed fault-menu" aria-haspopup="menu" onclick={ui.on_menu(Subject::Faults)}>
                 { word!(lang, "Fault", "故障") }
             </button>
-            if let Some(strip) = strip { <WhatIf ui={ui.clone()} strip={strip.clone()} /> }
+            if let Some(strip) = strip.filter(|_| !tour.is_own_run) { <WhatIf ui={ui.clone()} strip={strip.clone()} /> }
         </section>
     }
 }
@@ -89,10 +90,6 @@ pub(super) fn still_picture(list: &DisplayList) -> Html {
     let (width, height, content) = (list.width, list.height, elements(list, Theme::Themed));
     let markup = format!(r#"<svg viewBox="0 0 {width} {height}" aria-hidden="true">{content}</svg>"#);
     html! { <div>{ Html::from_html_unchecked(markup.into()) }</div> }
-}
-
-fn count(tour: &TourView, ui: &Ui) -> String {
-    say!(ui.lang, "{} of {}", "{} / {}", tour.stop + 1, tour.stops)
 }
 
 #[derive(Properties, PartialEq)]
@@ -111,7 +108,7 @@ fn Track(TrackProps { ui, tour }: &TrackProps) -> Html {
         let ui = ui.clone();
         Callback::from(move |event: InputEvent| {
             let position = event.target_dyn_into::<HtmlInputElement>().and_then(|it| it.value().parse().ok());
-            position.into_iter().for_each(|position| ui.play(Command::SeekThousandth(position)));
+            position.into_iter().for_each(|position| ui.ask(Ask::Press(Press::Seek(position))));
         })
     };
     // A thousandth of the track would lead back to the same stop.
@@ -128,12 +125,11 @@ fn Track(TrackProps { ui, tour }: &TrackProps) -> Html {
             ui.ask(ask);
         })
     };
-    let chapter = tour.chapters.get(tour.chapter()).map_or("", |(title, _)| title);
     html! {
         <div class="tour-track" ref={frame}>
             { still_picture(&list) }
             <input type="range" min="0" max={TRACK_END.to_string()} value={tour.position.to_string()} {oninput} {onkeydown}
-                aria-label={word!(ui.lang, "Position in the tour", "导览进度")} aria-valuetext={format!("{chapter} {}", count(tour, ui))} />
+                aria-label={word!(ui.lang, "Position in the tour", "导览进度")} aria-valuetext={tour.spoken()} />
         </div>
     }
 }

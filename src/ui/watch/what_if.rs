@@ -5,8 +5,8 @@ use yew::prelude::*;
 
 use super::tour_bar::still_picture;
 use crate::scene::Command;
+use crate::scene::commentary::Press;
 use crate::scene::draw::strip::Strip;
-use crate::scene::draw::track::MARGIN;
 use crate::scene::tour::{StripView, TRACK_END};
 use crate::ui::ask::{Ask, Ui};
 use crate::ui::dom;
@@ -26,23 +26,20 @@ pub(super) fn WhatIf(Props { ui, strip: view }: &Props) -> Html {
     let (frame, lang) = (use_node_ref(), ui.lang);
     let room = dom::use_room(frame.clone());
     let width = (room.width / room.scale).max(80.0);
-    let (strip, length) = (Strip::new(view, width), width - 2.0 * MARGIN);
+    let strip = Strip::new(view, width);
     let oninput = {
-        let (ui, view) = (ui.clone(), view.clone());
+        let ui = ui.clone();
         Callback::from(move |event: InputEvent| {
             let value = event.target_dyn_into::<HtmlInputElement>().map_or(0.0, |it| it.value_as_number());
-            let cell = Strip::new(&view, width).cell_at(MARGIN + length * value / f64::from(TRACK_END));
-            if Some(cell) != view.marker {
-                ui.ask(Ask::WhatIf(cell));
-            }
+            ui.ask(Ask::Press(Press::DragMarker { position: value as u16, width: width as u16 }));
         })
     };
     let onkeydown = {
-        let (ui, marker, last) = (ui.clone(), view.marker, view.cells.len().saturating_sub(1));
+        let ui = ui.clone();
         Callback::from(move |event: KeyboardEvent| {
             let ask = match event.key().as_str() {
-                "ArrowRight" | "ArrowUp" => Ask::WhatIf(marker.map_or(0, |cell| last.min(cell + 1))),
-                "ArrowLeft" | "ArrowDown" => Ask::WhatIf(marker.unwrap_or(0).saturating_sub(1)),
+                "ArrowRight" | "ArrowUp" => Ask::Press(Press::MoveMarker { forward: true }),
+                "ArrowLeft" | "ArrowDown" => Ask::Press(Press::MoveMarker { forward: false }),
                 " " => Ask::Player(Command::PlayPause),
                 _ => return,
             };
@@ -50,13 +47,12 @@ pub(super) fn WhatIf(Props { ui, strip: view }: &Props) -> Html {
             ui.ask(ask);
         })
     };
-    let value = ((strip.marker_x() - MARGIN) / length * f64::from(TRACK_END)).round();
     html! {
         <>
             <p class="what-if-question" aria-hidden="true">{ view.question.clone() }</p>
             <div class="what-if-strip" ref={frame}>
                 { still_picture(&strip.list()) }
-                <input type="range" min="0" max={TRACK_END.to_string()} value={value.to_string()} {oninput} {onkeydown}
+                <input type="range" min="0" max={TRACK_END.to_string()} value={strip.marker_position().to_string()} {oninput} {onkeydown}
                     aria-label={view.question.clone()} aria-valuetext={view.result(lang)} />
             </div>
             <div class="what-if-notes">
