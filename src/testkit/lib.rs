@@ -18,6 +18,7 @@ pub mod generated;
 pub mod headlines;
 pub mod layout;
 pub mod monkey;
+pub mod moves;
 pub mod names;
 pub mod narration;
 pub mod pictures;

@@ -164,7 +164,9 @@ impl Monkey {
         }
         let step = self.player.bench().deeds(Lang::En).pop().unwrap().step;
         assert_eq!(self.player.bench().cursor(), step, "{} playback has passed the intervention", self.log);
-        if let Some(shot) = shot(&self.player) {
+        // On the way to a verdict, the commentary tells the move in place of the beat's caption.
+        let has_commentary = self.player.commentary(Lang::En).is_some_and(|it| !it.caption.is_empty());
+        if let Some(shot) = shot(&self.player).filter(|_| !has_commentary) {
             let is_told = shot.bookmark.window + 1 == step && shot.bookmark.start < shot.bookmark.done;
             assert!(is_told, "{} the intervention is not told: {:?}", self.log, shot.caption);
         }

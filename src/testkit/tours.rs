@@ -1,13 +1,15 @@
 //! Checks that every tour must pass, and what tests need to follow one.
 
+use lamplight_scene::commentary::{Commentary, Press, Span};
 use lamplight_scene::draw::{StageLayout, View};
-use lamplight_scene::playback::Tour;
-use lamplight_scene::registry::{self, Protocol};
+use lamplight_scene::player::{ScriptSource, TourPlace};
+use lamplight_scene::registry::Protocol;
+use lamplight_scene::script::Guide;
 use lamplight_scene::tour::TourView;
 use lamplight_scene::workbench::Layouts;
-use lamplight_scene::{Command, Lang, Player};
+use lamplight_scene::{Action, Command, Lang, Player};
 
-const FRAME_US: u64 = 20_000;
+pub(crate) const FRAME_US: u64 = 20_000;
 /// The stage in a window of 1366 × 650, and in one of 375 × 667.
 const STAGES: [(f64, f64); 2] = [(1_352.0, 395.0), (371.0, 378.0)];
 
@@ -21,28 +23,23 @@ pub struct Script {
 }
 
 impl Script {
-    fn open(self) -> (Player, Tour) {
-        let report = registry::run_script(self.protocols, self.text, None, Lang::En);
+    /// A player at a stop, counted from 0.
+    pub fn player_at(self, stop: usize) -> Player {
+        let source = ScriptSource::new(self.protocols, self.text, None);
+        let report = source.run(Lang::En);
         assert_eq!(report.error, None);
         let failed = Vec::from_iter(report.expectations.iter().filter(|it| !it.holds).map(|it| &it.message));
         assert!(failed.is_empty(), "{failed:#?}");
-        let mut player = Player::new(report.run.unwrap());
-        player.set_later_runs(report.later_runs);
+        let mut player = Player::of_script(source, report).unwrap();
         player.set_beats(Some(Lang::En));
-        (player, report.tour.unwrap())
-    }
-
-    /// A player at a stop, counted from 0.
-    pub fn player_at(self, stop: usize) -> Player {
-        let (mut player, tour) = self.open();
-        player.begin_tour(tour, stop, None);
+        player.enter_tour(TourPlace { stop, ..TourPlace::default() }).unwrap();
         player
     }
 
     /// A player that has just begun to play the fork of a cell of the strip.
     pub fn player_in_cell(self, cell: usize) -> Player {
-        let (mut player, tour) = self.open();
-        player.try_what_if(tour, cell, true).unwrap();
+        let mut player = self.player_at(0);
+        player.press(Press::WhatIf(cell), Lang::En).unwrap();
         player
     }
 
@@ -64,15 +61,108 @@ impl Script {
             let view = place(&player);
             assert_eq!((view.stop, view.is_ahead), (stop, false));
             let chinese = player.frame(Layouts::Picture, Lang::Zh).annotations.tour.unwrap();
-            assert_ne!(view.text(), chinese.text());
+            assert_ne!(said(&player).text(), player.commentary(Lang::Zh).unwrap().text());
             assert!(view.chapters.iter().zip(&chinese.chapters).all(|(one, other)| one != other));
             assert_fits(&player, stop);
             player.step_beat(true);
         }
-        assert!(place(&player).is_at_end());
+        assert!(place(&player).is_at_end);
         player.apply(Command::Play, Lang::En).ok().unwrap();
         assert!((90_000_000..330_000_000).contains(&play_out(&mut player)));
-        assert!(place(&player).is_at_end());
+        assert!(place(&player).is_at_end);
+    }
+
+    /// Obeys each invitation to send a command or an operation: as the script does and with each of the `others` that
+    /// a command has, on time and while the picture still moves. The tour must go on to its next stop, either at once or
+    /// after the reader's verdict and one press of Next. Returns how many there are.
+    pub fn check_invitations(self, others: &dyn Fn(&str) -> Vec<String>) -> usize {
+        let first = self.player_at(0);
+        let stops = &first.script_tour().unwrap().guide().stops;
+        let invited = (0..stops.len()).filter(|stop| stops[*stop].invitation.is_some());
+        let invited = Vec::from_iter(invited.filter_map(|stop| Some((stop, self.next_request(stop)?))));
+        for (stop, scripted) in &invited {
+            let mut actions = vec![scripted.clone()];
+            if let Action::Command { client, command } = scripted {
+                actions.extend(
+                    others(command).into_iter().map(|command| Action::Command { client: *client, command }),
+                );
+            }
+            for (action, is_early) in actions.iter().flat_map(|action| [(action, false), (action, true)]) {
+                let trail = format!("{action:?} at stop {stop}, early: {is_early}");
+                let mut player = self.player_at(stop.saturating_sub(usize::from(is_early)));
+                if player.tour_place().unwrap().stop < *stop {
+                    player.step_beat(true);
+                    let invitation = Guide::plain(stops[*stop].invitation.as_ref().unwrap().get(Lang::En));
+                    assert_eq!(
+                        said(&player).text().contains(&invitation),
+                        !place(&player).is_ahead,
+                        "{trail}"
+                    );
+                }
+                player.apply(Command::Act(action.clone()), Lang::En).expect(&trail);
+                play_out(&mut player);
+                if place(&player).is_own_run {
+                    assert!(action != scripted && said(&player).verdict.is_some(), "{trail}");
+                    player.step_beat(true);
+                    play_out(&mut player);
+                }
+                assert!(place(&player).is_on_script() && place(&player).stop > *stop, "{trail}");
+            }
+        }
+        invited.len()
+    }
+
+    /// The first command or operation on the way from a stop to the next.
+    fn next_request(self, stop: usize) -> Option<Action> {
+        let (player, next) = (self.player_at(stop), self.player_at(stop + 1));
+        let stops = &player.script_tour()?.guide().stops;
+        let steps = player.bench().cursor()..next.bench().cursor();
+        let requests = player.bench().referee()?.requests(steps);
+        requests
+            .into_iter()
+            .next()
+            .filter(|_| stops.get(stop + 1).is_some_and(|next| next.run == stops[stop].run))
+    }
+
+    /// Compares each stop's answer to *Why?* with a transcript in the family's folder. Each answer is translated.
+    pub fn check_explanations(self, transcript: &str) {
+        let (mut player, mut text) = (self.player_at(0), String::new());
+        player.press(Press::Why(true), Lang::En).unwrap();
+        for stop in 0..place(&player).stops {
+            player.set_beats(Some(Lang::Zh));
+            player.press(Press::Stop(stop), Lang::Zh).unwrap();
+            let chinese = player.commentary(Lang::Zh).unwrap().why.unwrap();
+            player.set_beats(Some(Lang::En));
+            let (caption, why) = (said(&player).text(), said(&player).why.unwrap());
+            assert_ne!(why.paragraphs, chinese.paragraphs, "stop {stop}");
+            let paragraphs = Vec::from_iter(why.paragraphs.iter().map(|it| Span::joined(it))).join(" ");
+            text += &format!("{} {caption}\n  {} {paragraphs}\n", stop + 1, why.title);
+            let step = why.step.and_then(|step| player.bench_mut().caption(step, Lang::En));
+            text.extend(step.map(|step| format!("  step: {}\n", step.text)));
+            text.extend(why.without_rule.map(|(_, harm)| format!("  without the rule: {harm}\n")));
+        }
+        if std::env::var_os("LAMPLIGHT_WRITE").is_some() {
+            std::fs::write(transcript, &text).unwrap();
+        }
+        assert_eq!(
+            std::fs::read_to_string(transcript).unwrap(),
+            text,
+            "LAMPLIGHT_WRITE=1 rewrites {transcript}"
+        );
+    }
+
+    /// Each list of moves, made at the last stop, reaches its goal with its last move.
+    pub fn check_goals(self, solutions: [Vec<Action>; 3]) {
+        for (goal, moves) in solutions.into_iter().enumerate() {
+            let mut player = self.player_at(usize::MAX);
+            let chinese = player.commentary(Lang::Zh).unwrap().goals;
+            assert_ne!(said(&player).goals[goal].title, chinese[goal].title);
+            for action in moves {
+                assert!(!said(&player).goals[goal].is_reached, "goal {goal} is reached before {action:?}");
+                crate::moves::make(&mut player, action);
+            }
+            assert!(said(&player).goals[goal].is_reached, "goal {goal}: {}", said(&player).text());
+        }
     }
 
     /// The strip has these results, and the fork of each plays to an explanation of every band.
@@ -86,7 +176,7 @@ impl Script {
                 player.apply(Command::Play, Lang::En).ok().unwrap();
                 let elapsed_us = play_out(&mut player);
                 assert!(elapsed_us <= 15_000_000, "“{label}” takes {elapsed_us} µs");
-                let text = place(&player).text();
+                let text = said(&player).text();
                 assert!(!text.is_empty() && !explanations.contains(&text), "“{label}”: {text}");
                 explanations.push(text);
             }
@@ -111,6 +201,11 @@ fn assert_fits(player: &Player, stop: usize) {
 /// The reader's place.
 pub fn place(player: &Player) -> TourView {
     player.frame(Layouts::Picture, Lang::En).annotations.tour.unwrap()
+}
+
+/// What is said below the picture.
+pub fn said(player: &Player) -> Commentary {
+    player.commentary(Lang::En).unwrap_or_default()
 }
 
 /// Returns the screen time until the player stands still.

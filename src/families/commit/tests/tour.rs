@@ -44,7 +44,7 @@ fn the_readers_amount_forks_the_tour_unless_it_is_the_scripts() {
         let mut player = TOUR.player_at(FIRST_TURN);
         send(&mut player, 0, &format!("transfer {amount} from alice to bob"));
         play_out(&mut player);
-        assert_eq!(place(&player).fork.is_some(), forks);
+        assert_eq!(place(&player).is_own_run, forks);
         assert_eq!(picture(&player).contains("✓ committed"), forks);
     }
 }
@@ -55,7 +55,7 @@ fn an_intervention_turns_the_markers_fork_into_the_readers_own() {
     assert_eq!(place(&player).strip.unwrap().marker, Some(0));
     player.apply(Command::Act(Action::Pause { node: NodeId(1) }), Lang::En).ok().unwrap();
     assert_eq!(place(&player).strip.unwrap().marker, None);
-    assert!(place(&player).fork.is_some());
+    assert!(place(&player).is_own_run);
 }
 
 #[test]

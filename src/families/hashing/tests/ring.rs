@@ -256,12 +256,12 @@ fn the_tours_own_join_follows_it_and_the_slider_leaves_it() {
     let mut player = TOUR.player_at(1);
     let join = Action::Operation { node: NodeId(4), operation: "join".to_owned() };
     player.apply(Command::Act(join), Lang::En).ok().unwrap();
-    assert_eq!((place(&player).stop, place(&player).fork), (2, None));
+    assert_eq!((place(&player).stop, place(&player).is_own_run), (2, false));
     let mut player = TOUR.player_at(3);
     adjust(&mut player, "virtual-nodes", Value::Number(8), false).unwrap();
-    assert_eq!(place(&player).fork, None);
+    assert!(!place(&player).is_own_run);
     adjust(&mut player, "virtual-nodes", Value::Number(8), true).unwrap();
-    assert!(place(&player).fork.is_some());
+    assert!(place(&player).is_own_run);
 }
 
 #[test]

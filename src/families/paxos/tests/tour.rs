@@ -45,7 +45,7 @@ fn the_second_proposer_continues_the_tour_or_forks_it_with_another_value() {
         let mut player = TOUR.player_at(RIVAL);
         send(&mut player, 1, &format!("propose {value}"));
         play_out(&mut player);
-        assert_eq!((place(&player).fork.is_some(), headline(&player).as_str()), (forks, "“tea” is chosen."));
+        assert_eq!((place(&player).is_own_run, headline(&player).as_str()), (forks, "“tea” is chosen."));
     }
 }
 

@@ -3,6 +3,7 @@
 mod beats;
 mod because;
 mod broken_reasons;
+mod conclusion;
 mod facts;
 mod followers;
 mod group_reasons;
@@ -25,6 +26,7 @@ use lamplight_check::replay::{RunChecker, findings};
 use lamplight_protocol::key_value::Store;
 use lamplight_protocol::{NodeId, RuleSet};
 use lamplight_scene::circle::Circle;
+use lamplight_scene::conclusion::{Conclusion, Move};
 use lamplight_scene::detail::Detail;
 use lamplight_scene::facts::{FactInCluster, FactOf, Verb};
 use lamplight_scene::lang::time;
@@ -243,6 +245,10 @@ impl Portray for Server {
 
     fn headline_text(headline: &ServerHeadline, lang: Lang) -> String {
         headline::text(headline, lang)
+    }
+
+    fn conclusion(made: &Move<'_, Self>, now: &Moment<'_, Self>) -> Option<Conclusion> {
+        Some(conclusion::of(made, now))
     }
 
     fn hazard(cluster: &Cluster<Self>, lang: Lang) -> Option<String> {

@@ -422,6 +422,11 @@ pub(super) fn text(why: &BaseReason, node: NodeId, lang: Lang) -> String {
             "{node} advances commitIndex to {commit}, based on leaderCommit from {leader}.",
             "{node} 根据 {leader} 的 leaderCommit，将 commitIndex 推进到 {commit}。"
         ),
+        R::Durable { last_index: 0 } => say!(
+            lang,
+            "{node}'s fsync completes: its term and vote are durable.",
+            "{node} 的 fsync 完成：任期和投票已持久化。"
+        ),
         R::Durable { last_index } => say!(
             lang,
             "{node}'s fsync completes: its log is durable up to index {last_index}.",

@@ -17,6 +17,7 @@ mod group;
 mod guarantees;
 mod headlines;
 mod membership;
+mod moves;
 mod operations;
 mod picture;
 mod raft_oracle;

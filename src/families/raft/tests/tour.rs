@@ -1,13 +1,15 @@
 //! The tour, and the player that follows it.
 
-use lamplight_protocol::NodeId;
+use lamplight_protocol::{ClientId, NodeId};
 use lamplight_raft::PROTOCOLS;
+use lamplight_scene::commentary::{Commentary, Press};
 use lamplight_scene::draw::{StageLayout, View};
 use lamplight_scene::tour::TRACK_END;
 use lamplight_scene::workbench::Layouts;
 use lamplight_scene::{Command, Lang, Player, registry};
 use lamplight_sim::Intervention;
-use lamplight_testkit::tours::{Script, place, play_out, send};
+use lamplight_testkit::moves::{make, play_to_verdict};
+use lamplight_testkit::tours::{Script, place, play_out, said, send};
 
 static TOUR: Script = Script { protocols: PROTOCOLS, text: include_str!("../tours/raft.lamp") };
 const FRAME_US: u64 = 20_000;
@@ -59,11 +61,11 @@ fn dragging_the_track_moves_forward_only_and_never_rescales_it() {
     for position in (0..=TRACK_END).step_by(5) {
         player.apply(Command::SeekThousandth(position.into()), Lang::En).ok().unwrap();
         let (view, cursor) = (place(&player), player.bench().cursor());
-        assert!(view.stop >= last.0 && cursor >= last.1 && view.fork.is_none(), "at {position}");
+        assert!(view.stop >= last.0 && cursor >= last.1 && view.is_on_script(), "at {position}");
         assert_eq!(view.chapters, chapters);
         last = (view.stop, cursor);
     }
-    assert!(place(&player).is_at_end());
+    assert!(place(&player).is_at_end);
 }
 
 #[test]
@@ -76,53 +78,183 @@ fn the_offered_command_stays_on_the_tour() {
     }
 }
 
-#[test]
-fn the_readers_value_survives_their_crash_of_the_leader() {
-    let mut player = player_at(FIRST_TURN);
-    let position = place(&player).position;
-    send(&mut player, 0, "put drink tea");
-    play_out(&mut player);
-    let crash = Intervention::Crash { node: NodeId(2), unsynced: Default::default(), unsent: 0 };
-    player.apply(Command::Act(crash), Lang::En).ok().unwrap();
-    send(&mut player, 0, "get drink");
-    play_out(&mut player);
-    let view = place(&player);
-    let marks: Vec<String> = view.fork.unwrap().marks.into_iter().map(|mark| mark.text).collect();
-    assert_eq!(marks, ["put drink tea", "n3 crashes.", "get drink"]);
-    assert_eq!((view.stop, view.position), (FIRST_TURN, position));
-    let caption = player.frame(Layouts::Picture, Lang::En).annotations.traffic.shot.clone().unwrap().caption;
-    assert!(caption.action.contains("returns “tea” to c1"), "{caption:?}");
-    let picture = format!("{:?}", player.frame(Layouts::Picture, Lang::En).annotations.picture);
-    assert!(picture.contains(r#"command: "get drink", response: "✓ tea""#), "{picture}");
+fn crash(player: &mut Player, node: u16) -> Commentary {
+    make(player, Intervention::Crash { node: NodeId(node), unsynced: Default::default(), unsent: 0 })
+}
+
+fn ask(player: &mut Player, command: &str) -> Commentary {
+    make(player, Intervention::Command { client: ClientId(0), command: command.to_owned() })
+}
+
+fn press(player: &mut Player, press: Press) {
+    player.press(press, Lang::En).unwrap();
+}
+
+fn picture(player: &Player) -> String {
+    format!("{:?}", player.frame(Layouts::Picture, Lang::En).annotations.picture)
+}
+
+/// Each move with its result, as the track has them.
+fn moves(player: &Player) -> Vec<String> {
+    let view = place(player);
+    view.chapters
+        .iter()
+        .zip(view.results)
+        .skip(1)
+        .map(|((title, _), result)| format!("{title}: {}", result.label))
+        .collect()
 }
 
 #[test]
-fn the_fork_names_a_message_that_the_reader_drops() {
+fn every_invitation_can_be_obeyed_with_any_value() {
+    let other = |command: &str| match command.split(' ').collect::<Vec<_>>()[..] {
+        ["put", "x", "hello"] => vec!["put pet otter", "put x 你好", "put x x"],
+        ["put", "x", _] => vec!["put x again", "put y 1"],
+        _ => vec!["get y", "delete x"],
+    };
+    assert_eq!(TOUR.check_invitations(&|command| other(command).into_iter().map(str::to_owned).collect()), 4);
+}
+
+#[test]
+fn the_readers_key_and_value_go_through_the_rest_of_the_tour() {
+    let mut player = player_at(FIRST_TURN);
+    send(&mut player, 0, "put pet otter");
+    let mut captions = String::new();
+    while !place(&player).is_at_end {
+        play_out(&mut player);
+        assert!(place(&player).is_on_script());
+        captions += &said(&player).text();
+        press(&mut player, Press::Next);
+    }
+    assert!(captions.contains("n3 sets pet to “otter”") && captions.contains("read pet again"), "{captions}");
+    assert!(picture(&player).contains("pet=otter") && !picture(&player).contains("hello"));
+    let mut reloaded = player_at(0);
+    reloaded.enter_tour(player.tour_place().unwrap()).unwrap();
+    assert_eq!(picture(&reloaded), picture(&player));
+}
+
+#[test]
+fn a_stuck_read_says_why_and_offers_each_restart() {
+    let mut player = player_at(FIRST_TURN + 4);
+    assert_eq!(
+        crash(&mut player, 2).text(),
+        "n1 now leads, because a majority elected it in term 2. Nothing is lost."
+    );
+    crash(&mut player, 1);
+    crash(&mut player, 0);
+    let stuck = ask(&mut player, "get x");
+    assert_eq!(
+        stuck.text(),
+        "Your read gets no answer, because only 2 of 5 servers are running, and an election needs 3. Nothing is lost."
+    );
+    let offers = Vec::from_iter(stuck.offers.iter().map(|offer| offer.label.as_str()));
+    assert_eq!(offers, ["Restart n1", "Restart n2", "Restart n3", "Step through the messages"]);
+    assert!(picture(&player).contains("waiting: no leader"));
+    press(&mut player, Press::Repair(0));
+    assert!(
+        play_to_verdict(&mut player, "")
+            .text()
+            .starts_with("Your read returns “hello”, because a majority confirmed")
+    );
+    assert_eq!(moves(&player)[2..], ["crash n1: no leader", "get x: no leader", "restart n1: “hello”"]);
+}
+
+#[test]
+fn the_readers_run_survives_the_tour_a_reload_and_undo() {
+    let mut player = player_at(FIRST_TURN + 4);
+    crash(&mut player, 2);
+    ask(&mut player, "put y 1");
+    let (made, verdict) = (moves(&player), said(&player));
+    press(&mut player, Press::Stop(20));
+    let mut reloaded = player_at(0);
+    reloaded.enter_tour(player.tour_place().unwrap()).unwrap();
+    // A move from the tour begins another run, and Undo brings the first back.
+    crash(&mut player, 0);
+    press(&mut player, Press::Undo);
+    for player in [&mut player, &mut reloaded] {
+        assert_eq!((place(player).stop, place(player).swap.unwrap().label.as_str()), (20, "Your run"));
+        press(player, Press::OwnRun);
+        assert_eq!((moves(player), said(player)), (made.clone(), verdict.clone()));
+        press(player, Press::Undo);
+        assert_eq!(moves(player), made[..1]);
+        press(player, Press::Undo);
+        assert!(place(player).is_on_script() && place(player).stop == FIRST_TURN + 4);
+    }
+}
+
+#[test]
+fn many_moves_after_rewinding_never_run_out_of_branches() {
+    let mut player = player_at(FIRST_TURN + 4);
+    crash(&mut player, 0);
+    for _ in 0..70 {
+        ask(&mut player, "get x");
+        press(&mut player, Press::Back);
+    }
+    assert_eq!(moves(&player).len(), 2);
+}
+
+#[test]
+fn the_messages_of_a_move_can_be_stepped_through_to_its_verdict() {
+    let mut player = player_at(FIRST_TURN + 4);
+    crash(&mut player, 2);
+    let verdict = ask(&mut player, "get x");
+    press(&mut player, Press::StepThrough);
+    let mut told: Vec<String> = Vec::new();
+    while said(&player).verdict.is_none() && told.len() < 20 {
+        press(&mut player, Press::Next);
+        play_out(&mut player);
+        told.extend(player.shot().map(|shot| format!("{} {}", shot.caption.action, shot.caption.outcome)));
+    }
+    assert_eq!(said(&player), verdict);
+    let last_request = told.iter().rposition(|text| text.contains("sends “get x”")).unwrap();
+    assert!(told[last_request..].iter().any(|text| text.contains("heartbeat")), "{told:#?}");
+}
+
+#[test]
+fn a_move_names_the_message_that_it_drops() {
     let mut player = player_at(1);
     let event = player.bench().stage(Lang::En).messages[0].id;
     player.apply(Command::Act(Intervention::Drop { event }), Lang::En).ok().unwrap();
-    let marks = place(&player).fork.unwrap().marks;
-    assert!(marks[0].text.starts_with("The RequestVote from n3 to n"), "{marks:?}");
+    assert!(said(&player).text().starts_with("The RequestVote from n3 to n"), "{}", said(&player).text());
 }
 
 #[test]
-fn the_readers_read_is_told_with_its_retry_and_the_round_that_confirms_it() {
-    let mut player = player_at(FIRST_TURN + 4);
-    let crash = Intervention::Crash { node: NodeId(2), unsynced: Default::default(), unsent: 0 };
-    player.apply(Command::Act(crash), Lang::En).ok().unwrap();
-    send(&mut player, 0, "get x");
-    let mut told: Vec<String> = Vec::new();
-    while player.is_moving() {
-        let shot = player.frame(Layouts::Picture, Lang::En).annotations.traffic.shot.clone();
-        told.extend(
-            shot.map(|shot| format!("{} {}", shot.caption.action, shot.caption.outcome).trim().to_owned()),
-        );
-        player.tick(100_000);
-    }
-    told.dedup();
-    let last_request = told.iter().rposition(|text| text.contains("sends “get x”")).unwrap();
-    assert!(told[last_request..].iter().any(|text| text.contains("heartbeat")), "{told:#?}");
-    assert!(told.iter().any(|text| text.contains("no response")), "{told:#?}");
+fn why_explains_the_refusals_and_shows_the_lost_write_without_them() {
+    let mut player = player_at(13);
+    press(&mut player, Press::Why(true));
+    let (why, before) = (said(&player).why.unwrap(), player.tour_place());
+    assert_eq!(why.title, "Why do n1 and n2 refuse?");
+    assert!(
+        player.bench_mut().caption(why.step.unwrap(), Lang::En).unwrap().text.starts_with("n1 rejects n4")
+    );
+    assert!(picture(&player).contains("missing") && !picture(&player_at(13)).contains("is_evidence: true"));
+    assert_eq!(why.without_rule.unwrap().1, "The committed entry 2 is lost.");
+    press(&mut player, Press::WithoutRule);
+    assert_eq!(
+        play_to_verdict(&mut player, "").text(),
+        "The committed entry 2 is lost, because n4 was elected without it."
+    );
+    assert_eq!(player.tour_place(), before);
+    let back = place(&player).swap.unwrap().press.unwrap();
+    press(&mut player, back);
+    assert_eq!(place(&player), place(&player_at(13)));
+}
+
+#[test]
+fn each_stop_has_its_own_explanation() {
+    TOUR.check_explanations("tests/transcripts/raft-why.txt");
+}
+
+#[test]
+fn each_goal_can_be_reached() {
+    let restart = |node| Intervention::Restart { node: NodeId(node) };
+    let crash = |node| Intervention::Crash { node: NodeId(node), unsynced: Default::default(), unsent: 0 };
+    let readmit = Intervention::Operation { node: NodeId(0), operation: "readmit".to_owned() };
+    TOUR.check_goals([
+        vec![crash(4), crash(3), crash(2), restart(3)],
+        vec![Intervention::Partition { groups: vec![vec![NodeId(4)]] }],
+        vec![Intervention::LoseDisk { node: NodeId(0) }, restart(0), readmit],
+    ]);
 }
 
 #[test]

@@ -227,10 +227,18 @@ fn lane(now: &Situation<'_>, id: NodeId, window: &Window, has_data: bool) -> Lan
     let is_down = now.is_down(id);
     let durable = if is_down { node.log().last_index() } else { durable_index(now, node) };
     Lane {
-        tiles: window.tiles(|index| tile(now, node, index, is_down, has_data)),
+        tiles: window.tiles(|index| marked(now, id, index, tile(now, node, index, is_down, has_data))),
         on_disk: if now.moment.shows("disk") { window.columns_through(durable) } else { 0 },
         ..lane
     }
+}
+
+fn marked(now: &Situation<'_>, id: NodeId, index: Index, tile: Option<Tile>) -> Option<Tile> {
+    let Some(evidence) = now.evidence.filter(|it| it.index == index && !now.is_down(id)) else { return tile };
+    let missing = || Tile::new(Label::or(word!(now.lang, "missing", "缺失"), "–"), Fill::Bare, Tone::Bad);
+    let mut tile = tile.or_else(|| (evidence.candidate == Some(id)).then(missing))?;
+    tile.is_evidence = true;
+    Some(tile)
 }
 
 fn tile(now: &Situation<'_>, node: &Server, index: Index, is_down: bool, has_data: bool) -> Option<Tile> {

@@ -1,13 +1,14 @@
 //! Raft's picture in Watch: each node with its log and its state, below the tally against the majority.
 
 pub(super) mod data;
+mod evidence;
 mod gist;
 mod logs;
 mod peers;
-mod recovery;
-mod situation;
+pub(super) mod recovery;
+pub(super) mod situation;
 mod tally;
-mod verdict;
+pub(super) mod verdict;
 mod window;
 
 use lamplight_scene::model::Tone;

@@ -10,7 +10,7 @@ use crate::Server;
 use crate::group::LogPayload;
 use crate::group::monitor::recovery::Write;
 
-pub(super) fn split_brain(now: &Situation<'_>, leader: &Server) -> Option<Verdict> {
+pub(in crate::scene) fn split_brain(now: &Situation<'_>, leader: &Server) -> Option<Verdict> {
     let other = now.other_leader.filter(|other| reaches_quorum(now, other) && reaches_quorum(now, leader))?;
     let (old, new) = (now.name(other.id()), now.name(leader.id()));
     let text = say!(
@@ -34,7 +34,7 @@ pub(super) fn foreign_learner(now: &Situation<'_>, leader: &Server) -> Option<Ve
     Some((text, Tone::Contender))
 }
 
-pub(super) fn lost_write(now: &Situation<'_>, leader: &Server) -> Option<Verdict> {
+pub(in crate::scene) fn lost_write(now: &Situation<'_>, leader: &Server) -> Option<Verdict> {
     let recovery = now.moment.cluster.monitor().recoveries().find(|it| it.cluster == leader.cluster())?;
     let Write { index, entry, .. } = recovery.lost_write()?;
     let (lang, id) = (now.lang, now.name(leader.id()));

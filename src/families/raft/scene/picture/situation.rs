@@ -13,7 +13,7 @@ use crate::group::{ClusterId, Index, Message, MessageOf, Role, Term};
 /// How many of the latest committed entries a leader's log is checked for.
 const COMMITS_CHECKED: u64 = 32;
 
-pub(super) struct Situation<'a> {
+pub(in crate::scene) struct Situation<'a> {
     pub moment: &'a Moment<'a, Server>,
     pub lang: Lang,
     /// The leader of the latest term that has one, or else the candidate that is furthest ahead. After a forced recovery, it
@@ -23,10 +23,11 @@ pub(super) struct Situation<'a> {
     pub rival: Option<&'a Server>,
     /// The leader of another cluster.
     pub other_leader: Option<&'a Server>,
+    pub evidence: Option<super::evidence::Evidence>,
 }
 
 impl<'a> Situation<'a> {
-    pub(super) fn of(moment: &'a Moment<'a, Server>) -> Situation<'a> {
+    pub(in crate::scene) fn of(moment: &'a Moment<'a, Server>) -> Situation<'a> {
         let active = || moment.cluster.nodes().iter().flatten().filter(|node| node.role() != Role::Follower);
         let rank = |node: &&Server| {
             (node.cluster(), node.is_leader(), node.term(), node.role(), std::cmp::Reverse(node.id()))
@@ -36,17 +37,24 @@ impl<'a> Situation<'a> {
         let is_peer = |node: &Server| Some(node.cluster()) == subject.map(Server::cluster);
         let rival = others().filter(|node| is_peer(node)).max_by_key(rank);
         let other_leader = others().filter(|node| !is_peer(node) && node.is_leader()).max_by_key(rank);
-        Situation { moment, lang: moment.lang, subject, rival, other_leader }
+        Situation {
+            moment,
+            lang: moment.lang,
+            subject,
+            rival,
+            other_leader,
+            evidence: super::evidence::of(moment),
+        }
     }
 
     /// The running nodes of this one's cluster.
-    pub(super) fn peers(&self, of: &Server) -> impl Iterator<Item = &'a Server> + use<'a> {
+    pub(in crate::scene) fn peers(&self, of: &Server) -> impl Iterator<Item = &'a Server> + use<'a> {
         let cluster = of.cluster();
         self.moment.cluster.nodes().iter().flatten().filter(move |node| node.cluster() == cluster)
     }
 
     /// The newest cluster, if a forced recovery has left the nodes in several.
-    pub(super) fn newest_of_several_clusters(&self) -> Option<ClusterId> {
+    pub(in crate::scene) fn newest_of_several_clusters(&self) -> Option<ClusterId> {
         self.moment.cluster.monitor().has_forks().then_some(())?;
         let states = self.moment.node_ids().filter_map(|id| self.moment.state(id));
         let clusters: Vec<_> = states.filter(|node| !node.is_blank()).map(Server::cluster).collect();
@@ -54,31 +62,31 @@ impl<'a> Situation<'a> {
     }
 
     /// The term of the entry that this node's cluster committed at an index, and the term in which it did.
-    pub(super) fn commitment(&self, node: &Server, index: Index) -> Option<(Term, Term)> {
+    pub(in crate::scene) fn commitment(&self, node: &Server, index: Index) -> Option<(Term, Term)> {
         self.moment.cluster.monitor().of_cluster(node.cluster())?.commitment(index)
     }
 
-    pub(super) fn leader(&self) -> Option<&'a Server> {
+    pub(in crate::scene) fn leader(&self) -> Option<&'a Server> {
         self.subject.filter(|node| node.is_leader())
     }
 
     /// A node's whole name, for the headline or a tooltip.
-    pub(super) fn name(&self, node: NodeId) -> String {
+    pub(in crate::scene) fn name(&self, node: NodeId) -> String {
         self.moment.names().of(node)
     }
 
     /// Whether an optional part is shown, now or later in the lesson.
-    pub(super) fn has_room_for(&self, part: &str) -> bool {
+    pub(in crate::scene) fn has_room_for(&self, part: &str) -> bool {
         self.moment.shows(part) || self.moment.is_chosen(part)
     }
 
-    pub(super) fn is_down(&self, node: NodeId) -> bool {
+    pub(in crate::scene) fn is_down(&self, node: NodeId) -> bool {
         let cluster = self.moment.cluster;
         cluster.node(node).is_none() && cluster.host(node).is_some_and(|host| host.life > 0)
     }
 
     /// Whether this node acts as leader although a later term has one.
-    pub(super) fn is_deposed(&self, node: &Server) -> bool {
+    pub(in crate::scene) fn is_deposed(&self, node: &Server) -> bool {
         node.is_leader()
             && self
                 .leader()
@@ -86,19 +94,19 @@ impl<'a> Situation<'a> {
     }
 
     /// The color of a replaced leader and its leftover entries. Raft repairs them, so they are red only if a rule is broken.
-    pub(super) fn outdated_tone(&self) -> Tone {
+    pub(in crate::scene) fn outdated_tone(&self) -> Tone {
         if self.moment.options().breaks_any() { Tone::Bad } else { Tone::Contender }
     }
 
     /// Whether messages between the two are lost in either direction.
-    pub(super) fn is_cut(&self, one: NodeId, other: NodeId) -> bool {
+    pub(in crate::scene) fn is_cut(&self, one: NodeId, other: NodeId) -> bool {
         let (network, here, there) =
             (self.moment.cluster.network(), Address::Node(one), Address::Node(other));
         !(network.is_open(here, there) && network.is_open(there, here))
     }
 
     /// What keeps `node` from responding to `asker`.
-    pub(super) fn obstacle(&self, asker: NodeId, node: NodeId) -> Option<&'static str> {
+    pub(in crate::scene) fn obstacle(&self, asker: NodeId, node: NodeId) -> Option<&'static str> {
         let (cluster, lang) = (self.moment.cluster, self.lang);
         if self.is_down(node) {
             Some(word!(lang, "crashed", "已崩溃"))
@@ -120,7 +128,11 @@ impl<'a> Situation<'a> {
     }
 
     /// The senders of the matching messages in flight to this node.
-    pub(super) fn senders(&self, receiver: NodeId, matches: impl Fn(&Message<Store>) -> bool) -> NodeSet {
+    pub(in crate::scene) fn senders(
+        &self,
+        receiver: NodeId,
+        matches: impl Fn(&Message<Store>) -> bool,
+    ) -> NodeSet {
         let cluster = self.moment.state(receiver).map(Server::cluster).unwrap_or_default();
         let in_flight = self.moment.in_flight();
         let messages = in_flight
@@ -129,7 +141,7 @@ impl<'a> Situation<'a> {
     }
 
     /// The nodes whose refusal is in flight to a candidate.
-    pub(super) fn refusing(&self, candidate: &Server) -> NodeSet {
+    pub(in crate::scene) fn refusing(&self, candidate: &Server) -> NodeSet {
         self.senders(candidate.id(), |message| match message {
             MessageOf::RequestVoteResponse { term, vote_granted: false } => {
                 candidate.role() == Role::Candidate && *term >= candidate.term()
@@ -139,7 +151,7 @@ impl<'a> Situation<'a> {
     }
 
     /// An entry that was committed in an earlier term and is not in the leader's log, against Leader Completeness.
-    pub(super) fn lost_entry(&self) -> Option<(Index, Term)> {
+    pub(in crate::scene) fn lost_entry(&self) -> Option<(Index, Term)> {
         let leader = self.leader()?;
         let monitor = self.moment.cluster.monitor().of_cluster(leader.cluster())?;
         let last = monitor.committed_index();
@@ -152,12 +164,12 @@ impl<'a> Situation<'a> {
 }
 
 /// Whether `node` ignores `asker`, because it has the state of another cluster.
-pub(super) fn is_foreign(asker: &Server, node: &Server) -> bool {
+pub(in crate::scene) fn is_foreign(asker: &Server, node: &Server) -> bool {
     node.cluster() != asker.cluster() && !node.is_blank()
 }
 
 /// The members that a leader knows to have its log on disk up to this index.
-pub(super) fn holders(leader: &Server, index: Index) -> NodeSet {
+pub(in crate::scene) fn holders(leader: &Server, index: Index) -> NodeSet {
     let holds = |node: &NodeId| match leader.progress(*node) {
         _ if *node == leader.id() => leader.durable_index() >= index,
         Some(progress) => progress.counts && progress.match_index >= index,
@@ -167,7 +179,7 @@ pub(super) fn holders(leader: &Server, index: Index) -> NodeSet {
 }
 
 /// Whether the follower's next entry is no longer in the leader's log.
-pub(super) fn needs_snapshot(leader: &Server, follower: &Server) -> bool {
+pub(in crate::scene) fn needs_snapshot(leader: &Server, follower: &Server) -> bool {
     follower.log().last_index() < leader.log().base_index()
         && leader.configuration().members().contains(follower.id())
 }

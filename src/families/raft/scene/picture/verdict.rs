@@ -16,7 +16,7 @@ use crate::group::server::Answer;
 use crate::group::{AddedRule, Index, LogPayload, PayloadRef, Role, Tally};
 use crate::scene::membership::listed;
 
-pub(super) type Verdict = (String, Tone);
+pub(in crate::scene) type Verdict = (String, Tone);
 
 /// How many of the latest entries are searched for a command.
 const ENTRIES_SEARCHED: u64 = 12;
@@ -106,7 +106,7 @@ fn held_change(now: &Situation<'_>, leader: &Server) -> Option<Verdict> {
 }
 
 /// A change of voters begins only once every newcomer and a majority of the new voters respond (thesis §4.2.1).
-fn stalled_change(now: &Situation<'_>, leader: &Server) -> Option<Verdict> {
+pub(in crate::scene) fn stalled_change(now: &Situation<'_>, leader: &Server) -> Option<Verdict> {
     let voters = leader.configuration().voters;
     let target = leader.requested_configuration().filter(|target| target.voters != voters)?;
     let reached = reachable(now, leader);
@@ -180,7 +180,7 @@ fn election(now: &Situation<'_>) -> Verdict {
 }
 
 /// Whether the latest committed configuration is not in the node's log, and does not have it as a voter.
-fn was_removed(now: &Situation<'_>, node: &Server) -> bool {
+pub(in crate::scene) fn was_removed(now: &Situation<'_>, node: &Server) -> bool {
     let committed = now.peers(node).map(Server::committed_configuration);
     committed.max_by_key(|(index, _)| *index).is_some_and(|(index, configuration)| {
         index > node.configuration_index() && !configuration.is_voter(node.id())
@@ -265,11 +265,11 @@ fn last_write(node: &Server, key: &str) -> Option<Index> {
     })
 }
 
-fn reachable(now: &Situation<'_>, node: &Server) -> NodeSet {
+pub(in crate::scene) fn reachable(now: &Situation<'_>, node: &Server) -> NodeSet {
     now.moment.node_ids().filter(|id| *id == node.id() || now.obstacle(node.id(), *id).is_none()).collect()
 }
 
-pub(super) fn reaches_quorum(now: &Situation<'_>, node: &Server) -> bool {
+pub(in crate::scene) fn reaches_quorum(now: &Situation<'_>, node: &Server) -> bool {
     node.configuration().is_quorum(reachable(now, node))
 }
 
