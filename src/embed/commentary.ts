@@ -5,26 +5,32 @@ import { BAD, GOOD } from "./palette.ts";
 import type { Button, Commentary, Press, Span } from "./tour-place.ts";
 import { say } from "./words.js";
 
+// The offers and the answer lie over the figure. A row of their own would shrink the stage, or move the page around it.
 export const COMMENTARY_STYLE = `
-.offers { display: flex; flex: none; gap: 0.4rem; align-items: center; min-block-size: 2.5rem; padding: 0 0.9rem 0.3rem; overflow-x: auto; scrollbar-width: thin; white-space: nowrap; }
-.offers > * { flex: none; }
+.anchor { position: relative; z-index: 1; }
+.offers { position: absolute; inset: auto 0 0; display: flex; gap: 0.4rem; align-items: end; padding: 0.15rem 0.7rem 0.25rem; overflow-x: auto; scrollbar-width: none; white-space: nowrap; pointer-events: none; }
+.offers:has(.repair) { align-items: center; background: var(--lamplight-paper); pointer-events: auto; }
+.offers > * { flex: none; pointer-events: auto; }
 .offers > span, .lead { color: var(--lamplight-muted); font-size: 0.875em; font-style: normal; }
-.offers .repair, .answer button { border-color: var(--lamplight-accent); font-weight: 600; }
-.offers .aside { border-color: transparent; background: none; color: var(--lamplight-muted); font-size: 0.875em; text-decoration: underline; }
-.offers .why { margin-inline-start: auto; }
-.why[aria-expanded="true"] { border-color: var(--lamplight-accent); box-shadow: inset 0 0 0 1px var(--lamplight-accent); }
-.answer, .goals { flex: none; margin: 0; padding: 0.5rem 0.9rem; border-block-start: 1px solid var(--lamplight-edge); }
-.answer p { margin: 0.3rem 0; }
+.offers > span { padding-inline: 0.2rem; background: var(--lamplight-paper); }
+.offers > span:has(~ button ~ button ~ button ~ button) { display: none; }
+.repair { min-block-size: 1.9rem; border-color: var(--lamplight-accent); font-weight: 600; }
+.offers .aside, .offers .why { min-block-size: 1.5rem; margin-inline-start: auto; font-size: 0.875em; }
+.offers .aside { padding-inline: 0.2rem; border-color: transparent; background: var(--lamplight-paper); color: var(--lamplight-muted); text-decoration: underline; }
+.answer { position: absolute; inset: auto 0 0; box-sizing: border-box; min-block-size: 7.2rem; max-block-size: 20rem; padding: 0.5rem 0.9rem; overflow: auto; border-block-start: 2px solid var(--lamplight-accent); background: var(--lamplight-raised); }
+.answer p { margin: 0.2rem 0 0; }
+.answer .close { float: inline-end; margin: -0.4rem -0.7rem 0 0.3rem; border: 0; color: var(--lamplight-muted); font-size: 1.2em; }
+.answer .source { margin-inline-start: 0.6rem; font-size: 0.875em; font-weight: 400; }
 .answer .harm { color: ${BAD}; }
-.goals { display: flex; flex-wrap: wrap; gap: 0.1rem 1.2rem; font-size: 0.875em; list-style: none; }
+.goals { display: flex; flex-wrap: wrap; gap: 0.1rem 1.2rem; margin: 0; padding: 0.5rem 0.9rem; border-block-start: 1px solid var(--lamplight-edge); font-size: 0.875em; list-style: none; }
 .goals li::before { content: "○ " / ""; }
 .goals .is-reached { color: ${GOOD}; }
 .goals .is-reached::before { content: "✓ "; }
 @container (inline-size < calc(-2px + 30rem)) {
-  .offers button { min-block-size: 44px; }
-  .offers > span:has(+ .repair) { display: none; }
+  .repair, .answer .close { min-inline-size: 44px; min-block-size: 44px; }
+  .offers > span:has(~ button) { display: none; }
 }
-@media print { .offers, .why, .answer button { display: none; } }
+@media print { .offers, .why, .answer { display: none; } }
 `;
 
 export const spansOf = (spans: Span[]): (Node | string)[] =>
@@ -44,6 +50,9 @@ export class CommentaryView {
   readonly #offers = html("div", { className: "offers", role: "group" });
   readonly #goals = html("ul", { className: "goals", ariaLive: "polite" });
   readonly #answer = html("section", { className: "answer", ariaLive: "polite" });
+  readonly #offersAnchor = html("div", { className: "anchor" }, this.#offers);
+  readonly #answerAnchor = html("div", { className: "anchor" }, this.#answer);
+  readonly #closeButton = html("button", { type: "button", className: "close", onclick: () => this.#press({ why: false }) }, "×");
   readonly #sentence: HTMLElement;
   readonly #bar: HTMLElement;
   readonly #press: (press: Press) => void;
@@ -54,43 +63,58 @@ export class CommentaryView {
     this.#press = press;
     this.whyButton.setAttribute("part", "button why");
     for (const element of [this.#offers, this.#goals, this.#answer]) element.setAttribute("part", element.className);
+    this.#answer.onkeydown = (event) => {
+      if (event.key !== "Escape") return;
+      event.stopPropagation();
+      press({ why: false });
+    };
   }
 
-  /** The row of offers appears with the first verdict, and stays while the run is the reader's, so that nothing jumps. */
   show(commentary: Commentary | null | undefined, isGuided: boolean, lang: string): void {
-    const { verdict, lead = "", offers = [], undo, goals = [], why } = commentary ?? {};
+    const { verdict, lead = "", offers = [], goals = [], why } = commentary ?? {};
     const isShown = !this.#sentence.hidden && !this.#bar.hidden;
     Object.assign(this.whyButton, { textContent: say(lang, "why"), ariaExpanded: String(Boolean(why)) });
     const hasWhy = !isGuided && Boolean(verdict ?? why);
-    this.#place(this.#offers, this.#sentence, isShown && Boolean(verdict ?? (undo && (isGuided || this.#offers.parentNode))), lang);
+    this.#place(this.#offersAnchor, "beforebegin", this.#sentence, isShown && (Boolean(verdict) || hasWhy), lang);
     this.#offers.ariaLabel = say(lang, "offers");
     rewrite(this.#offers, [lead, offers, hasWhy], () => [
       ...(lead ? [html("span", {}, lead)] : []),
       ...offers.map((offer) => this.#button(offer, typeof offer.press === "object" ? "repair" : "aside")),
       ...(hasWhy ? [this.whyButton] : []),
     ]);
-    this.#place(this.#goals, this.#bar, isShown && goals.length > 0, lang);
+    this.#place(this.#goals, "afterend", this.#bar, isShown && goals.length > 0, lang);
     this.#goals.ariaLabel = say(lang, "goals");
     rewrite(this.#goals, goals, () => goals.map(({ title, is_reached: isReached }) => html("li", { className: isReached ? "is-reached" : "" }, title)));
-    this.#place(this.#answer, this.#bar, isShown && Boolean(why), lang);
-    if (!why) return;
+    this.#showAnswer(isShown ? why : undefined, lang);
+  }
+
+  /** The answer covers its own button, so the keyboard's focus moves between the two. */
+  #showAnswer(why: Commentary["why"] | undefined, lang: string): void {
+    const [wasOpen, hadFocus] = [this.#answerAnchor.isConnected, this.#answer.matches(":focus-within")];
+    this.#place(this.#answerAnchor, "afterend", this.#bar, Boolean(why), lang);
+    if (!why) {
+      if (hadFocus) this.whyButton.focus({ preventScroll: true });
+      return;
+    }
     const { title, paragraphs, citation, without_rule: withoutRule } = why;
+    this.#closeButton.ariaLabel = say(lang, "close");
     rewrite(this.#answer, why, () => [
-      html("h3", {}, title),
+      this.#closeButton,
+      html("h3", {}, title, ...(citation ? [html("span", { className: "source" }, citation)] : [])),
       ...paragraphs.map((spans) => html("p", {}, ...spansOf(spans))),
-      ...(withoutRule ? [html("p", {}, this.#button(withoutRule[0], ""), " ", html("span", { className: "harm" }, withoutRule[1]))] : []),
-      ...(citation ? [html("p", { className: "source" }, citation)] : []),
+      ...(withoutRule ? [html("p", {}, this.#button(withoutRule[0], "repair"), " ", html("span", { className: "harm" }, withoutRule[1]))] : []),
     ]);
+    if (!wasOpen || hadFocus) this.#closeButton.focus({ preventScroll: true });
   }
 
   close(): void {
-    for (const element of [this.#offers, this.#goals, this.#answer]) element.remove();
+    for (const element of [this.#offersAnchor, this.#goals, this.#answerAnchor]) element.remove();
   }
 
-  #place(element: HTMLElement, after: HTMLElement, isShown: boolean, lang: string): void {
+  #place(element: HTMLElement, where: InsertPosition, beside: HTMLElement, isShown: boolean, lang: string): void {
     element.lang = lang;
     if (!isShown) element.remove();
-    else if (!element.parentNode) after.after(element);
+    else if (!element.parentNode) beside.insertAdjacentElement(where, element);
   }
 
   #button({ label, press }: Button, className: string): HTMLButtonElement {
@@ -100,7 +124,7 @@ export class CommentaryView {
       if (press) this.#press(press);
     };
     const button = html("button", { type: "button", className, onclick }, label);
-    button.setAttribute("part", "button");
+    button.setAttribute("part", className === "aside" ? "button step-through" : "button");
     return button;
   }
 }

@@ -2,15 +2,24 @@
 
 import { type Action, inFlight, nameOf, nodeOf, nodesOf } from "./actions.js";
 import { html } from "./dom.ts";
-import type { Address, Stage } from "./lamplight.d.ts";
+import type { Address, Intervention, Stage } from "./lamplight.d.ts";
 import { say } from "./words.js";
 
 /** A party, a message, or the nodes on one side of a partition that is being put together. */
 export type Selection = { party: Address } | { message: number } | { group: number[] };
 
+/** `Entry` in src/scene/menu.rs. */
+export interface MenuEntry {
+  key: string;
+  full_label: string;
+  actions: Intervention[];
+  is_basic: boolean;
+}
+
 export interface FaultHandlers {
   select(selection: Selection | undefined): void;
   act(action: Action): void;
+  choose(entry: MenuEntry): void;
   pause(): void;
   /** Undefined while there is nothing to undo. */
   undo?: () => void;
@@ -35,12 +44,8 @@ export function toggled(selection: Selection | undefined, party: Address): Selec
   return selection && "party" in selection && nameOf(selection.party) === nameOf(party) ? undefined : { party };
 }
 
-/** Whether a party's links to all nodes are cut already. */
-function isIsolated(stage: Stage, party: Address): boolean {
-  const cuts = stage.cuts.filter((cut) => cut.both_ways).map(({ from, to }) => [nameOf(from), nameOf(to)]);
-  const others = nodesOf(stage).map((node) => nameOf({ node })).filter((name) => name !== nameOf(party));
-  return others.every((other) => cuts.some((ends) => ends.includes(other) && ends.includes(nameOf(party))));
-}
+/** Whether a challenge offers the control of this name. Without a list, all are allowed. */
+export const isAllowed = (name: string, allowed?: string[]): boolean => !allowed || (NEEDS[name] ?? [name]).some((intervention) => allowed.includes(intervention));
 
 /** A list of all parties, because a picture leaves out unused machines and draws some together. */
 function partyList({ parties }: Stage, selected: Address | undefined, named: Namer, lang: string, select: FaultHandlers["select"]): HTMLElement {
@@ -70,15 +75,15 @@ function replaceControls(bar: HTMLElement, controls: HTMLElement[]): void {
   (bar.querySelector<HTMLElement>(`[name="${focused.name}"]:enabled`) ?? bar.querySelector<HTMLElement>("button") ?? bar.querySelector("select"))?.focus();
 }
 
-/** Fills `bar` with the controls for this moment. */
-export function writeFaultBar(bar: HTMLElement, stage: Stage, names: Map<string, string>, selection: Selection | undefined, lang: string, { select, act, pause, undo }: FaultHandlers, allowed?: string[]): void {
+/** Fills `bar` with the controls for this moment. `entries` are those of the selection. */
+export function writeFaultBar(bar: HTMLElement, stage: Stage, names: Map<string, string>, selection: Selection | undefined, entries: MenuEntry[], lang: string, { select, act, choose, pause, undo }: FaultHandlers, allowed?: string[]): void {
   const named: Namer = (address) => names.get(nameOf(address)) ?? nameOf(address);
   const button = (id: string, text: string, onclick: () => void) => {
     const element = html("button", { type: "button", name: id, onclick }, text);
     element.setAttribute("part", "button");
     return element;
   };
-  const action = (action: Action, subject?: string) => button(action.verb, say(lang, action.verb, subject), () => act(action));
+  const action = (action: Action) => button(action.verb, say(lang, action.verb), () => act(action));
   let controls: HTMLElement[] = [];
 
   if (selection && "group" in selection) {
@@ -96,14 +101,7 @@ export function writeFaultBar(bar: HTMLElement, stage: Stage, names: Map<string,
     const message = messages.find(({ id }) => selection && "message" in selection && id === selection.message);
     const node = party && nodeOf(party.address);
     controls.push(partyList(stage, party?.address, named, lang, select));
-    if (party && node !== undefined) {
-      const verbs = party.up ? (["crash", party.paused ? "resume" : "pause"] as const) : (["restart", "wipe"] as const);
-      controls.push(...verbs.map((verb) => button(verb, say(lang, verb === "pause" ? "suspend" : verb, named(party.address)), () => act({ verb, node }))));
-    }
-    if (party && !isIsolated(stage, party.address)) controls.push(action({ verb: "isolate", party: party.address }, named(party.address)));
-    if (message) {
-      controls.push(action({ verb: "drop", message: message.id }), action({ verb: message.fate === "held" ? "release" : "hold", message: message.id }));
-    }
+    controls.push(...entries.filter((entry) => entry.is_basic).map((entry) => button(entry.key, entry.full_label, () => choose(entry))));
 
     const options = messages.slice(0, LISTED_MESSAGES_MAX).map(({ id, kind, from, to, fate }) => {
       const text = `${kind} ${named(from)} → ${named(to)}${fate === "held" ? say(lang, "held") : ""}`;
@@ -118,8 +116,7 @@ export function writeFaultBar(bar: HTMLElement, stage: Stage, names: Map<string,
     if (stage.cuts.length) controls.push(action({ verb: "heal" }));
   }
 
-  const isAllowed = (name: string) => (NEEDS[name] ?? [name]).some((intervention) => allowed?.includes(intervention));
-  if (allowed) controls = controls.filter((control) => control.ariaPressed || isAllowed(control.getAttribute("name") ?? ""));
+  controls = controls.filter((control) => control.ariaPressed || isAllowed(control.getAttribute("name") ?? "", allowed));
   if (undo) controls.push(Object.assign(button("undo", say(lang, "undo"), undo), { part: "button undo" }));
   replaceControls(bar, controls);
 }

@@ -8,7 +8,7 @@ import { DiagramFilters } from "./diagram-filters.ts";
 import { html } from "./dom.ts";
 import { Drawing } from "./drawing.ts";
 import { SITE } from "./engines.js";
-import { toggled, writeFaultBar } from "./fault-bar.ts";
+import { isAllowed, toggled, writeFaultBar } from "./fault-bar.ts";
 import { Guide } from "./guide.ts";
 import { iconButton, writeIcon } from "./icon-button.ts";
 import { conditionFinder, toNextMilestone } from "./milestone.ts";
@@ -99,6 +99,8 @@ export class Figure {
   #names = new Map();
   /** A `Selection` of fault-bar.ts. */
   #chosen;
+  /** Its `MenuEntry` list. */
+  #entries = [];
   /** The event that the reader has picked in a space-time picture. It lasts while the figure stays at that `step`. */
   #picked;
   /** Counts what has asked the figure to stop, so that a replay notices. */
@@ -708,6 +710,7 @@ export class Figure {
     await this.#draw();
     await this.#writeCaption();
     this.#parts.sentence.lang = this.#lang;
+    await this.#readEntries();
     this.#writeControls();
     const { sentence: line } = this.#parts;
     this.#scroller.follow(line.hidden ? "" : line.textContent);
@@ -992,20 +995,18 @@ export class Figure {
     if (!selection || selection.group || isFolded || this.#asked.controls !== "faults") return;
     this.pause();
     await this.#wishes;
-    const operations = await this.#operationsOn(selection.party?.node);
     if (this.#chosen !== selection) return;
-    const { stage, faults } = this.#parts;
-    const buttons = [...faults.querySelectorAll("button:not([name=group], [name=undo])")];
-    openStageMenu(stage, place, [
-      ...buttons.map((button) => ({ label: button.textContent, choose: () => button.click() })),
-      ...operations.map(({ label, ...operation }) => ({ label, choose: () => void this.move(() => [{ operation }]) })),
-    ]);
+    // A lesson may not have introduced operations yet, and they could give a challenge away.
+    const hasOperations = !this.#isInLesson && !this.#asked.challenge;
+    const entries = this.#entries.filter(({ key }) => isAllowed(key, this.#allowed?.interventions) && (hasOperations || key !== "operation"));
+    openStageMenu(this.#parts.stage, place, entries.map(({ full_label: label, actions }) => ({ label, choose: () => void this.move(() => actions) })));
   }
 
-  /** What an operator can do with a node. A lesson may not have introduced that yet, and it could give a challenge away. */
-  async #operationsOn(node) {
-    if (node === undefined || this.#isInLesson || this.#asked.challenge || this.#allowed) return [];
-    return JSON.parse(await this.cluster.draw({ picture: "operations", selected: node }));
+  /** Asks the engine what the reader can do to the selection. */
+  async #readEntries() {
+    const { party, message } = this.#chosen ?? {};
+    const isWanted = this.#asked.controls === "faults" && (party ?? message) !== undefined;
+    this.#entries = isWanted ? JSON.parse(await this.cluster.draw({ picture: "menu", party, message })) : [];
   }
 
   /** Makes what the author allows. */
@@ -1014,9 +1015,9 @@ export class Figure {
     this.#buildStory();
     const { stage, bar, faults } = this.#parts;
     const hasFaults = this.#asked.controls === "faults";
-    const isAllowed = () => this.#allowed?.interventions.includes("partition") ?? true;
+    const mayCut = () => isAllowed("partition", this.#allowed?.interventions);
     this.#unwatchLine?.();
-    this.#unwatchLine = hasFaults ? watchPartitionLine(stage, isAllowed, (nodes) => this.#act({ verb: "partition", nodes })) : undefined;
+    this.#unwatchLine = hasFaults ? watchPartitionLine(stage, mayCut, (nodes) => this.#act({ verb: "partition", nodes })) : undefined;
     stage.classList.toggle("cuttable", hasFaults);
     bar.setAttribute("role", "group");
     bar.setAttribute("aria-label", say(this.#lang, "controls"));
@@ -1108,7 +1109,7 @@ export class Figure {
     // A message would be gone before the reader could act on it.
     if (selection?.message !== undefined) this.pause();
     this.#redraw();
-    this.#wishes = this.#wishes.then(() => this.#writeControls()).catch(() => {});
+    this.#wishes = this.#wishes.then(() => this.#readEntries()).then(() => this.#writeControls()).catch(() => {});
   }
 
   #writeControls() {
@@ -1131,8 +1132,8 @@ export class Figure {
     scrubber.setAttribute("aria-valuetext", where.textContent);
     if (this.#asked.controls !== "faults") return;
     const undo = this.isChanged ? () => void this.#guide.press("undo") : undefined;
-    const handlers = { select: (selection) => this.#choose(selection), act: (action) => this.#act(action), pause: () => this.pause(), undo };
-    writeFaultBar(this.#parts.faults, stage, new Map([...this.#names, ...this.#guide.names]), this.#chosen, this.#lang, handlers, this.#allowed?.interventions);
+    const handlers = { select: (selection) => this.#choose(selection), act: (action) => this.#act(action), choose: ({ actions }) => void this.move(() => actions), pause: () => this.pause(), undo };
+    writeFaultBar(this.#parts.faults, stage, new Map([...this.#names, ...this.#guide.names]), this.#chosen, this.#entries, this.#lang, handlers, this.#allowed?.interventions);
   }
 
   /** Frees what it uses. */

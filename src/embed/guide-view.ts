@@ -34,6 +34,11 @@ figure .sentence.guided.on-slide { min-block-size: 2.9em; }
 .bar > .return { border-color: var(--lamplight-accent); }
 .detour { display: flex; gap: 0.6rem; align-items: center; justify-content: space-between; }
 .detour button { flex: none; border-color: var(--lamplight-accent); }
+@container (inline-size >= calc(-2px + 30rem)) {
+  .bar > .track.replaces-dots { order: 0; flex: 1 1 4rem; margin-block: -0.9rem -0.6rem; }
+  .replaces-dots ~ .open { padding: 0; font-size: 0; text-decoration: none; }
+  .replaces-dots ~ .open::after { content: "↗" / ""; font-size: 1.1rem; }
+}
 @container (inline-size < calc(-2px + 30rem)) {
   figure .sentence.guided { min-block-size: 4.65em; }
   .previous, .previous ~ button { min-inline-size: 44px; min-block-size: 44px; }
@@ -115,6 +120,7 @@ export class GuideView {
     this.#track = new Track(handlers, lang);
     this.#dots = new Dots(view.stops, handlers, lang);
     this.#position = view.has_track ? this.#track : this.#dots;
+    this.#track.element.classList.toggle("replaces-dots", !view.script_has_track);
     this.#strip = view.strip ? new Strip(handlers, view.strip, lang) : undefined;
   }
 

@@ -1,4 +1,4 @@
-// The menu of a node or message on the stage. It repeats the fault bar's buttons, and adds a node's operations.
+// The menu of a node or message on the stage. The engine describes its entries.
 
 import { html } from "./dom.ts";
 

@@ -110,7 +110,7 @@ export function styleSheet(text) {
   if (!sheets.has(text)) {
     const sheet = new CSSStyleSheet();
     // A rem here is the size of the surrounding prose, which the shell measures. Some tools for docs make the page's rem 10 or 20 pixels.
-    sheet.replaceSync(withSupportedColours(text).replace(/([\d.]*\d)rem(?!\))/g, "calc($1 * var(--_prose, max(1rem, 15px)))"));
+    sheet.replaceSync(withSupportedColours(text).replace(/(-?[\d.]*\d)rem(?!\))/g, "calc($1 * var(--_prose, max(1rem, 15px)))"));
     sheets.set(text, sheet);
   }
   return sheets.get(text);

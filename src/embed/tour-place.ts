@@ -65,6 +65,7 @@ export interface TourView {
   is_ahead: boolean;
   is_own_run: boolean;
   has_track: boolean;
+  script_has_track: boolean;
   position: number;
   strip: StripView | null;
   count: string;

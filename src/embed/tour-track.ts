@@ -11,7 +11,7 @@ const THUMB = "appearance: none; inline-size: 24px; block-size: 44px; border: 0;
 // The strip keeps its room until the tour reaches it, so that the figure's height never changes.
 export const TRACK_STYLE = `
 .track, .strip { position: relative; contain: size; direction: ltr; }
-.track { order: -2; flex-basis: 100%; block-size: 3.75rem; margin-block: -1.4rem 0; }
+.track { order: -2; flex-basis: 100%; block-size: 3.75rem; }
 .strip { block-size: 2.75rem; }
 :is(.track, .strip) input { appearance: none; position: absolute; inset: 0; inline-size: 100%; block-size: 100%; margin: 0; background: none; cursor: pointer; touch-action: pan-y; }
 .track input { inset-block-start: auto; block-size: 2.75rem; }
@@ -20,7 +20,6 @@ export const TRACK_STYLE = `
 .track svg { pointer-events: none; }
 .what-if { order: -1; flex-basis: 100%; display: grid; grid-template-columns: minmax(0, 1fr) auto; align-items: center; }
 .what-if:not(.is-relevant) { visibility: hidden; }
-.track.has-moves { margin-block-start: -0.4rem; }
 .track.has-moves ~ .what-if { display: none; }
 .what-if > p { margin: 0; font-size: 0.93em; font-weight: 600; }
 .what-if > .strip { grid-column: 1 / -1; }

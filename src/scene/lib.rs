@@ -43,6 +43,9 @@ pub mod inspect;
 pub mod key_value;
 mod listing;
 pub mod load;
+#[doc(hidden)]
+#[allow(missing_docs, reason = "only for Lamplight's other crates")]
+pub mod menu;
 pub mod metrics;
 #[doc(hidden)]
 pub mod moment;

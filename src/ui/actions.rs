@@ -1,19 +1,20 @@
-//! What can be done with what: the lines of the menus, and nothing else.
+//! What can be done with what: the lines of the menus, and nothing else. The engine describes those that a figure has too.
 
 use super::ask::{Ask, Dialog, Subject};
 use super::menu::Item;
 use super::snapshot::Known;
 use crate::lang::time;
 use crate::protocol::NodeId;
-use crate::scene::model::{Cut, Fate, Party, Stage};
-use crate::scene::names::{around, around_both};
+use crate::scene::menu::{self, Entry};
+use crate::scene::model::{Cut, Party, Stage};
+use crate::scene::names::around_both;
 use crate::scene::story::StoryRequest;
 use crate::scene::{Action, Command, Lang};
 use crate::sim::{Address, DiskOptions, EventId, Intervention, LinkOptions, Unsynced};
 use crate::{say, word};
 
-/// How much later a message comes, in µs.
-const DELAYS_US: [u64; 3] = [5_000, 50_000, 500_000];
+/// How much later a message comes, in µs, besides the engine's own entry.
+const DELAYS_US: [u64; 2] = [5_000, 500_000];
 
 /// The latency of a connection or a disk that was made slow, in µs.
 const SLOW_US: u64 = 50_000;
@@ -22,25 +23,39 @@ fn act(action: Action) -> Ask {
     Ask::Player(Command::Act(action))
 }
 
+fn item(Entry { label, actions, is_harsh, begins_group, .. }: Entry) -> Item {
+    Item { label, ask: Ask::Move(actions), begins_group, is_harsh }
+}
+
 /// The name of a subject, and what can be done with it. Nothing where it is gone.
+///
+/// Watch has the short menu of a party or message. The panel that its *Details* opens has the whole one.
 pub(crate) fn menu(
     subject: Subject,
     stage: &Stage,
     known: &Known,
+    is_short: bool,
     lang: Lang,
 ) -> Option<(String, Vec<Item>)> {
+    let details = || Item::new(word!(lang, "Details", "详情"), Ask::Details).apart();
     match subject {
         Subject::Party(address) => {
             let party = stage.parties.iter().find(|party| party.address == address)?;
-            let items = match address {
-                Address::Node(node) => node_items(node, party, stage, known, lang),
-                Address::Client(client) => {
-                    vec![Item::new(
-                        word!(lang, "Send a command …", "发送命令……"),
-                        Ask::Dialog(Dialog::Command(client.0)),
-                    )]
+            let entries = menu::of_party(stage, address, &known.operations, lang);
+            let mut items = Vec::from_iter(entries.into_iter().map(item));
+            match address {
+                Address::Node(node) => {
+                    let label = word!(lang, "Operator command …", "运维命令……");
+                    let typed = Item::new(label, Ask::Dialog(Dialog::Operation(node.0))).apart();
+                    items.extend((party.up && !known.prompts.is_empty()).then_some(typed));
+                    items.extend(node_items(node, party, lang).into_iter().filter(|_| !is_short));
                 }
-            };
+                Address::Client(client) => {
+                    let label = word!(lang, "Send a command …", "发送命令……");
+                    items.insert(0, Item::new(label, Ask::Dialog(Dialog::Command(client.0))));
+                }
+            }
+            items.extend(is_short.then(details));
             let title = if party.role == party.name {
                 party.name.clone()
             } else {
@@ -50,7 +65,9 @@ pub(crate) fn menu(
         }
         Subject::Message(id) => {
             let message = stage.messages.iter().find(|message| message.id == id)?;
-            Some((message.kind.clone().into_owned(), message_items(id, message.fate, lang)))
+            let mut items = Vec::from_iter(menu::of_message(stage, id, lang).into_iter().map(item));
+            items.extend(if is_short { vec![details()] } else { message_items(id, lang) });
+            Some((message.kind.clone().into_owned(), items))
         }
         Subject::Link(link) => Some(link_items(link, stage, known, lang)),
         Subject::Nodes => Some((
@@ -62,52 +79,13 @@ pub(crate) fn menu(
     }
 }
 
-/// Shortens the menu of a party or message for Watch. The panel that *Details* opens has the whole one.
-pub(crate) fn shorten(subject: Subject, items: &mut Vec<Item>, lang: Lang) {
-    use Intervention as I;
-    if !matches!(subject, Subject::Party(_) | Subject::Message(_)) {
-        return;
-    }
-    items.retain(|item| match &item.ask {
-        Ask::Player(Command::Act(I::Delay { by_us, .. })) => *by_us == SLOW_US,
-        Ask::Player(Command::Act(I::Crash { unsynced, .. })) => *unsynced == Unsynced::Torn,
-        Ask::Player(Command::Act(action)) => matches!(
-            action,
-            I::Restart { .. }
-                | I::Resume { .. }
-                | I::LoseDisk { .. }
-                | I::Partition { .. }
-                | I::Heal
-                | I::Drop { .. }
-                | I::Duplicate { .. }
-                | I::Release { .. }
-                | I::Operation { .. }
-        ),
-        ask => matches!(ask, Ask::Dialog(Dialog::Command(_) | Dialog::Operation(_))),
-    });
-    items.push(Item::new(word!(lang, "Details", "详情"), Ask::Details).apart());
-}
-
 fn crash_items(stage: &Stage, lang: Lang) -> Vec<Item> {
     let item = |party: &Party| {
-        let (node, name) = (party.address.node()?, &party.name);
-        Some(if party.up {
-            let crash = Intervention::Crash { node, unsynced: Unsynced::Torn, unsent: 0 };
-            let role = if party.role.is_empty() || party.role == *name {
-                String::new()
-            } else {
-                format!(" · {}", party.role)
-            };
-            Item::new(
-                around(name, lang, &|name| say!(lang, "Crash {name}{role}", "让 {name} 崩溃{role}")),
-                act(crash),
-            )
-        } else {
-            Item::new(
-                around(name, lang, &|name| say!(lang, "Restart {name}", "重启 {name}")),
-                act(Intervention::Restart { node }),
-            )
-        })
+        let Entry { full_label, actions, .. } =
+            menu::power(party, party.address.node()?, lang).into_iter().next()?;
+        let has_role = party.up && !party.role.is_empty() && party.role != party.name;
+        let label = if has_role { format!("{full_label} · {}", party.role) } else { full_label };
+        Some(Item::new(label, Ask::Move(actions)))
     };
     stage.parties.iter().filter_map(item).collect()
 }
@@ -147,53 +125,11 @@ fn more_items(lang: Lang) -> Vec<Item> {
     ]
 }
 
-fn node_items(node: NodeId, party: &Party, stage: &Stage, known: &Known, lang: Lang) -> Vec<Item> {
-    let mut items = Vec::new();
-    if party.up {
-        let crash = |unsynced| act(Intervention::Crash { node, unsynced, unsent: 0 });
-        items.push(Item::new(word!(lang, "Crash", "崩溃"), crash(Unsynced::Torn)).harsh());
-        if party.unsynced {
-            items.push(
-                Item::new(
-                    word!(lang, "Crash and lose unsynced writes", "崩溃并丢失未持久化的写入"),
-                    crash(Unsynced::Lost),
-                )
-                .harsh(),
-            );
-        }
-        items.push(if party.paused {
-            Item::new(word!(lang, "Resume", "恢复运行"), act(Intervention::Resume { node }))
-        } else {
-            Item::new(word!(lang, "Pause", "暂停进程"), act(Intervention::Pause { node }))
-        });
-    } else {
-        items.push(Item::new(word!(lang, "Restart", "重启"), act(Intervention::Restart { node })));
-    }
-    items.push(
-        Item::new(
-            word!(lang, "Isolate from other nodes", "与其他节点隔离"),
-            act(Intervention::Partition { groups: vec![vec![node]] }),
-        )
-        .apart(),
-    );
-    items.push(Item::new(word!(lang, "Links …", "链路……"), Ask::Dialog(Dialog::Links(node.0))));
-    if !stage.cuts.is_empty() {
-        items.push(Item::new(word!(lang, "Heal the network", "恢复网络"), act(Intervention::Heal)));
-    }
-    let ready = known.operations.iter().map(|(receiver, prompt)| {
-        Item::new(
-            &prompt.label,
-            act(Intervention::Operation { node: *receiver, operation: prompt.example.clone() }),
-        )
-    });
-    let typed = (party.up && !known.prompts.is_empty()).then(|| {
-        Item::new(word!(lang, "Operator command …", "运维命令……"), Ask::Dialog(Dialog::Operation(node.0)))
-    });
-    items.extend(ready.chain(typed).enumerate().map(|(at, item)| if at == 0 { item.apart() } else { item }));
-    items.push(
-        Item::new(word!(lang, "Adjust its clock …", "调整时钟……"), Ask::Dialog(Dialog::Clock(node.0)))
-            .apart(),
-    );
+fn node_items(node: NodeId, party: &Party, lang: Lang) -> Vec<Item> {
+    let mut items = vec![
+        Item::new(word!(lang, "Links …", "链路……"), Ask::Dialog(Dialog::Links(node.0))).apart(),
+        Item::new(word!(lang, "Adjust its clock …", "调整时钟……"), Ask::Dialog(Dialog::Clock(node.0))),
+    ];
     let slow = DiskOptions { sync_us_min: SLOW_US, sync_us_max: 2 * SLOW_US };
     items.push(Item::new(
         word!(lang, "Slow down its disk", "让磁盘变慢"),
@@ -206,30 +142,19 @@ fn node_items(node: NodeId, party: &Party, stage: &Stage, known: &Known, lang: L
         )
         .harsh(),
     );
-    items.push(
-        Item::new(word!(lang, "Wipe its disk", "清空磁盘"), act(Intervention::LoseDisk { node })).harsh(),
-    );
+    let label = word!(lang, "Crash and lose unsynced writes", "崩溃并丢失未持久化的写入");
+    let crash = act(Intervention::Crash { node, unsynced: Unsynced::Lost, unsent: 0 });
+    items.extend((party.up && party.unsynced).then(|| Item::new(label, crash).harsh()));
     items
 }
 
-fn message_items(event: EventId, fate: Fate, lang: Lang) -> Vec<Item> {
-    let mut items =
-        vec![Item::new(word!(lang, "Deliver now", "立即送达"), act(Intervention::DeliverNow { event }))];
-    items.push(if fate == Fate::Held {
-        Item::new(word!(lang, "Release", "放行"), act(Intervention::Release { event }))
-    } else {
-        Item::new(word!(lang, "Hold", "扣留"), act(Intervention::Hold { event }))
-    });
-    items.push(Item::new(
-        word!(lang, "Duplicate", "复制一份"),
-        act(Intervention::Duplicate { event, after_us: DELAYS_US.first().copied().unwrap_or(5_000) }),
-    ));
-    for by_us in DELAYS_US {
+fn message_items(event: EventId, lang: Lang) -> Vec<Item> {
+    let delay = |by_us| {
         let label = say!(lang, "Delay by {}", "延迟 {}", time(by_us, lang));
-        items.push(Item::new(label, act(Intervention::Delay { event, by_us })));
-    }
-    items.push(Item::new(word!(lang, "Drop", "丢弃"), act(Intervention::Drop { event })).apart().harsh());
-    items
+        Item::new(label, act(Intervention::Delay { event, by_us }))
+    };
+    let now = Item::new(word!(lang, "Deliver now", "立即送达"), act(Intervention::DeliverNow { event }));
+    DELAYS_US.map(delay).into_iter().chain([now]).collect()
 }
 
 fn link_items(link: Cut, stage: &Stage, known: &Known, lang: Lang) -> (String, Vec<Item>) {

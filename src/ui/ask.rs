@@ -26,6 +26,9 @@ pub enum Ask {
     /// Opens the tour of this protocol or scenario.
     #[doc(hidden)]
     Tour(String),
+    /// Applies these interventions as one move.
+    #[doc(hidden)]
+    Move(Vec<crate::scene::Action>),
     /// Presses one of the controls that the engine describes.
     Press(crate::scene::commentary::Press),
     /// Changes a setting of the picture.

@@ -24,6 +24,8 @@ pub(crate) struct HandsProps {
     pub is_up: bool,
     /// Whether no connection is cut.
     pub is_whole: bool,
+    /// What cuts the chosen node off.
+    pub isolation: Option<crate::scene::Action>,
     /// The first client, if there is one.
     pub client: Option<u16>,
     /// Whether the person schedules.
@@ -68,7 +70,7 @@ pub(crate) fn Hands(props: &HandsProps) -> Html {
             about_node(&|node| say!(lang, "Restart {node} from its disk", "重启 {node}，从磁盘恢复状态")),
         )
     };
-    let cut_off = on_node(chosen.map(|node| Intervention::Partition { groups: vec![vec![node]] }));
+    let cut_off = on_node(props.isolation.clone());
     let heal = (!is_whole).then_some(Ask::Player(Command::Act(Intervention::Heal)));
     let hint = |text: String| if chosen.is_none() { choose.to_owned() } else { text };
     let cut_hint =

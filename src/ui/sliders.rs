@@ -7,10 +7,9 @@ use gloo::timers::callback::Timeout;
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
-use super::ask::Ui;
-use crate::scene::Command;
+use super::ask::{Ask, Ui};
 use crate::scene::slider::Slider;
-use crate::sim::Intervention;
+use crate::scene::{Command, menu};
 use crate::word;
 
 /// A change by keyboard is sent once no other has followed for this long, in ms.
@@ -83,10 +82,7 @@ impl Component for SliderInput {
             (Msg::Move(Some(value)), _) => (self.edit, self.timer) = (Edit::Moving(value), None),
             (Msg::CommitSoon, Edit::Moving(_)) => self.schedule(ctx, SETTLE_MS, Msg::Commit),
             (Msg::Commit, Edit::Moving(value)) if value != slider.value => {
-                for node in &slider.nodes {
-                    let operation = format!("{} {value}", slider.verb);
-                    ui.play(Command::Act(Intervention::Operation { node: *node, operation }));
-                }
+                ui.ask(Ask::Move(menu::setting(slider, value)));
                 self.edit = Edit::Sent(value);
                 self.schedule(ctx, ADOPTION_MS, Msg::Revert);
             }

@@ -79,6 +79,12 @@ pub(crate) enum Call {
         glides: bool,
         lang: Lang,
     },
+    /// See [`Remote::act`](super::Remote::act).
+    Act {
+        actions: Vec<crate::scene::Action>,
+        glides: bool,
+        lang: Lang,
+    },
     /// See [`Remote::enter_tour`](super::Remote::enter_tour).
     EnterTour(Option<crate::scene::player::TourPlace>),
     /// See [`Remote::tour_place`](super::Remote::tour_place).

@@ -123,6 +123,12 @@ impl Host {
                 let done = player.press(press, lang).map_err(|refusal| refusal_text(player, refusal, lang));
                 Ok(self.reply(&done))
             }
+            Call::Act { actions, glides, lang } => {
+                let player = self.player()?;
+                player.set_glides(glides);
+                let done = player.act(actions, lang).map_err(|refusal| refusal_text(player, refusal, lang));
+                Ok(self.reply(&done))
+            }
             Call::EnterTour(place) => {
                 let change = match place {
                     Some(place) => self.player()?.enter_tour(place),

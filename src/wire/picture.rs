@@ -12,13 +12,13 @@ use crate::scene::draw::svg::{Theme, document};
 use crate::scene::draw::track::track;
 use crate::scene::draw::{DisplayList, Item, Layer, Paint, Scale, StageLayout, View};
 use crate::scene::ink::escape;
-use crate::scene::names::{name_lanes, named_tables};
+use crate::scene::names::{name_lanes, named_stage, named_tables};
 use crate::scene::parts::Parts;
 use crate::scene::playback::Tour;
 use crate::scene::script::{Guide, Stop};
 use crate::scene::story::StoryRequest;
 use crate::scene::workbench::Layouts;
-use crate::scene::{Lang, Player, Selection, Workbench, animation};
+use crate::scene::{Lang, Player, Selection, Workbench, animation, menu};
 use crate::sim::{Address, EventId};
 
 /// A poster omits the keys of a layer with more path segments than this, so that it loads before the engine does.
@@ -36,7 +36,7 @@ enum Picture {
     Key,
     Node,
     Sliders,
-    Operations,
+    Menu,
     Parts,
     Filters,
     Story,
@@ -69,6 +69,8 @@ struct Request {
     /// The optional parts that a stage shows. By default, all of them.
     parts: Option<Parts>,
     selected: Option<NodeId>,
+    /// The machine whose menu is wanted.
+    party: Option<Address>,
     /// The selected message, if no node is selected.
     message: Option<EventId>,
     /// The step of the selected event, if nothing else is selected.
@@ -102,14 +104,6 @@ struct Request {
     shows_all: bool,
 }
 
-/// An operation in a node's menu. Another node may receive it, such as the leader.
-#[derive(Serialize)]
-struct Offer {
-    label: String,
-    node: NodeId,
-    operation: String,
-}
-
 /// Which of the diagram's filters apply to a run.
 #[derive(Serialize)]
 struct Filters {
@@ -138,7 +132,7 @@ impl Host {
     /// A `stage` or `diagram` is returned as a display list in JSON, and a `poster` as SVG. A `table`, or the inspector
     /// of a `key` or `node`, is returned as JSON, and is `null` if there is none. `sliders` and `parts` are JSON lists, and `filters` a JSON object.
     /// A `story` is returned with its display lists as JSON. A `history` is a lab's reads and writes, or `null`.
-    /// A `track` and a `strip` show the reader's place in a tour.
+    /// A `menu` lists what the reader can do to a party or a message. A `track` and a `strip` show the reader's place in a tour.
     /// A `caption` is the step's sentence in the picture's words. A `guide` has the script's stops and names, and an `animation` an SVG with its size and timing.
     /// `stills` has the picture of every stop. A `link` opens the run with its script's names and stops.
     ///
@@ -215,14 +209,7 @@ impl Host {
             Picture::Link => self.shared_link().ok_or_else(|| Wrong::NoRun.to_string()),
             Picture::History => json(&bench.accesses()),
             Picture::Sliders => json(&bench.frame(lang).annotations.sliders()),
-            Picture::Operations => {
-                let offers = request.selected.into_iter().flat_map(|node| bench.operations_on(node, lang));
-                json(&Vec::from_iter(offers.map(|(node, prompt)| Offer {
-                    label: prompt.label,
-                    node,
-                    operation: prompt.example,
-                })))
-            }
+            Picture::Menu => json(&entries(bench, &request, lang)),
             Picture::Parts => {
                 let parts = request.parts.unwrap_or_default();
                 bench.frame_with(&parts, lang);
@@ -233,6 +220,18 @@ impl Host {
                 Ok(poster(stage(player, &mut self.layout, &self.guide, request, acting, lang), &description))
             }
         }
+    }
+}
+
+fn entries(bench: &dyn Workbench, request: &Request, lang: Lang) -> Vec<menu::Entry> {
+    let stage = named_stage(bench.stage(lang), &bench.naming(), lang);
+    match (request.party, request.message) {
+        (Some(party), _) => {
+            let operations = party.node().map(|node| bench.operations_on(node, lang));
+            menu::of_party(&stage, party, &operations.unwrap_or_default(), lang)
+        }
+        (None, Some(message)) => menu::of_message(&stage, message, lang),
+        (None, None) => Vec::new(),
     }
 }
 

@@ -323,6 +323,20 @@ impl Remote {
         self.call(Call::Press { press, glides, lang }).await.unwrap_or(Ok(Change::default()))
     }
 
+    /// Makes one move of several interventions.
+    ///
+    /// # Errors
+    /// A sentence, if one is refused.
+    #[doc(hidden)]
+    pub async fn act(
+        &self,
+        actions: Vec<crate::scene::Action>,
+        glides: bool,
+        lang: Lang,
+    ) -> Result<Change, String> {
+        self.call(Call::Act { actions, glides, lang }).await.unwrap_or(Ok(Change::default()))
+    }
+
     /// Goes to a place in the open script's tour, or else to the stop that the open link names, or to the first.
     #[doc(hidden)]
     pub async fn enter_tour(&self, place: Option<TourPlace>) -> Change {

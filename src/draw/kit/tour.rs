@@ -24,6 +24,8 @@ pub struct TourView {
     pub is_own_run: bool,
     /// A figure without chapters has a row of dots instead.
     pub has_track: bool,
+    /// Whether it has one while the script is shown too. Otherwise the reader's track takes the place of the dots.
+    pub script_has_track: bool,
     /// Each chapter's title, and where it starts. Without chapters, each stop has an untitled mark.
     pub chapters: Vec<(String, TrackPosition)>,
     /// On the reader's run, the result of each of those.

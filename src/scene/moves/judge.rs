@@ -9,7 +9,7 @@ use crate::conclusion::{Conclusion, Move};
 use crate::detail::Detail;
 use crate::lang::time;
 use crate::moment::Moment;
-use crate::names::{Names, RunNames, WithArticles, phrase, sentence};
+use crate::names::{Names, RunNames, WithArticles, as_name, phrase, sentence};
 use crate::recovered::RecoveryCache;
 use crate::refusal::named_refusal;
 use crate::sim::{Cluster, InterventionOf, Recording};
@@ -217,7 +217,7 @@ impl<P: Portray> Judge<'_, P> {
             label: phrase(names, &|_| label.clone()),
             caption: caption(
                 whole(&outcome),
-                &|words| phrase(names, &|_| [words, &cause].concat()),
+                &|words| phrase(names, &|_| as_name(words) + &cause),
                 whole(&note),
                 lang,
             ),

@@ -316,13 +316,15 @@ impl Tour {
             |at: usize| self.guide.chapters.get(at).map_or("", |chapter| chapter.title_in(lang)).to_owned();
         let (strip, stops) = (self.strip(&positions, lang), self.guide.stops.len());
         let is_at_end = self.marker.is_none() && self.is_at_end();
+        let has_track = strip.is_some() || !self.guide.chapters.is_empty();
         TourView {
             stop: self.index,
             stops,
             is_ahead: self.is_ahead,
             is_at_end,
             is_own_run: false,
-            has_track: strip.is_some() || !self.guide.chapters.is_empty(),
+            has_track,
+            script_has_track: has_track,
             chapters: self
                 .chapter_starts()
                 .into_iter()

@@ -81,7 +81,12 @@ impl Player {
                 say!(lang, "Your request waits until this step is over.", "你的请求将在这一步结束后发出。")
             }
             (None, Some(command)) => {
-                say!(lang, "The tour continues with “{command}”.", "导览改用“{command}”继续。")
+                say!(
+                    lang,
+                    "The {0} continues with “{command}”.",
+                    "{0}改用“{command}”继续。",
+                    self.script_noun(lang)
+                )
             }
             (None, None) => String::new(),
         };
@@ -133,8 +138,9 @@ impl Player {
             0 if is_first && origin.is_some_and(|stop| stop.has_standing_rules) => {
                 say!(
                     lang,
-                    "In your run, the tour no longer blocks messages.",
-                    "在你的运行中，导览不再拦截消息。"
+                    "In your run, the {} no longer blocks messages.",
+                    "在你的运行中，{}不再拦截消息。",
+                    self.script_noun(lang)
                 )
             }
             0 => String::new(),
@@ -178,7 +184,7 @@ impl Player {
     }
 }
 
-fn capitalized(text: &str) -> String {
+pub(super) fn capitalized(text: &str) -> String {
     let mut letters = text.chars();
     letters.next().into_iter().flat_map(char::to_uppercase).chain(letters).collect()
 }

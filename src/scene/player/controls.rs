@@ -3,6 +3,7 @@
 use lamplight_draw::kit::tour::{Band, StripView, TourView};
 use lamplight_draw::strip::Strip;
 
+use super::commentary::capitalized;
 use super::own_run::{MoveStop, OwnRun};
 use super::{Action, Change, Command, Motion, Player, Shown};
 use crate::commentary::{Button, Press, State};
@@ -138,12 +139,21 @@ impl Player {
         Some(change)
     }
 
+    /// What the reader calls the script. A figure on an author's page is no tour, unless it has chapters.
+    pub(super) fn script_noun(&self, lang: Lang) -> &'static str {
+        match self.figure.is_some() && self.tour.as_ref().is_some_and(|it| it.guide().chapters.is_empty()) {
+            true => word!(lang, "story", "讲解"),
+            false => word!(lang, "tour", "导览"),
+        }
+    }
+
     /// The bar of a tour. `None` if the run has no script with stops.
     #[doc(hidden)]
     pub fn tour_view(&self, lang: Lang) -> Option<TourView> {
         let (tour, cursor) = (self.tour.as_ref()?, self.bench.cursor());
         let mut view = tour.view(cursor, lang);
-        let to_tour = Button::new(word!(lang, "Back to the tour", "回到导览"), Press::Stop(tour.index()));
+        let noun = self.script_noun(lang);
+        let to_tour = Button::new(say!(lang, "Back to the {noun}", "回到{noun}"), Press::Stop(tour.index()));
         let Some(own) = self.own_run() else {
             let to_own =
                 self.parked.as_ref().map(|_| Button::new(word!(lang, "Your run", "你的运行"), Press::OwnRun));
@@ -151,12 +161,9 @@ impl Player {
             return Some(view);
         };
         let moves = own.tour.view(cursor, lang);
-        let start = if own.is_demonstration() {
-            word!(lang, "Before", "此前")
-        } else {
-            word!(lang, "Tour", "导览")
-        };
-        let titles = [start].into_iter().chain(own.stops().iter().map(|stop| stop.judged.label.as_str()));
+        let start = if own.is_demonstration() { say!(lang, "Before", "此前") } else { capitalized(noun) };
+        let titles =
+            [start.as_str()].into_iter().chain(own.stops().iter().map(|stop| stop.judged.label.as_str()));
         let chapters = titles.zip(moves.chapters).map(|(title, (_, position))| (title.to_owned(), position));
         let unknown = moves.stop.checked_sub(1).filter(|_| moves.is_ahead && moves.stop == own.stops().len());
         let result = |(at, stop)| if Some(at) == unknown { Band::default() } else { result(stop) };
@@ -169,7 +176,7 @@ impl Player {
         view.back.press = (cursor > own.tour.first_step() || moves.stop > 0).then_some(Press::Back);
         view.next.press = (self.onward() != Some(Onward::Nowhere)).then_some(Press::Next);
         if self.onward() == Some(Onward::Tour) {
-            view.next.label = say!(lang, "Continue the tour", "继续导览");
+            view.next.label = say!(lang, "Continue the {noun}", "继续{noun}");
         }
         view.strip.iter_mut().for_each(|strip| (strip.is_relevant, strip.is_introduced) = (false, false));
         view.swap = Some(match self.is_demonstrating() {

@@ -125,7 +125,7 @@ impl Player {
             self.own.iter_mut().for_each(|own| own.is_silent = self.tour.is_none());
             change.merge(self.play_without_verdict());
         } else {
-            change.merge(self.play_to_verdict());
+            change.merge(Change { selection: true, ..self.play_to_verdict() });
         }
         Ok(change)
     }
@@ -155,6 +155,8 @@ impl Player {
         let Some(own) = &mut self.own else { return Change::default() };
         own.refresh(self.bench.as_ref(), lang);
         own.by_beats = false;
+        // The ring of the chosen node would look like the verdict's highlight.
+        self.selection = None;
         own.tour.select(own.tour.last(), true);
         let is_there = own.tour.leg().end <= cursor;
         if !is_there && self.figure.is_some_and(|figure| figure.holds_moves) {

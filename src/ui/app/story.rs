@@ -34,7 +34,13 @@ pub(super) fn leaves_story(ask: &Ask) -> bool {
     needs_inspect(ask)
         || matches!(
             ask,
-            Ask::Player(_) | Ask::Next { .. } | Ask::Again | Ask::Mode(_) | Ask::Present | Ask::WatchRun(..)
+            Ask::Player(_)
+                | Ask::Move(_)
+                | Ask::Next { .. }
+                | Ask::Again
+                | Ask::Mode(_)
+                | Ask::Present
+                | Ask::WatchRun(..)
         )
 }
 

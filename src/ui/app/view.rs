@@ -208,6 +208,7 @@ impl Page {
         let client = (self.facts().clients > 0).then_some(0);
         html! {
             <Hands ui={self.ui.clone()} {chosen} {name} is_up={party.is_none_or(|party| party.up)}
+                isolation={chosen.map(|node| crate::scene::menu::split(stage, &[node]))}
                 is_whole={stage.cuts.is_empty()} {client} manual={self.shot.figures.manual} />
         }
     }
@@ -348,12 +349,11 @@ impl Page {
         let Some(run) = &self.run else { return Html::default() };
         let (ui, lang) = (self.ui.clone(), self.ui.lang);
         if let Some((subject, x, y)) = self.menu
-            && let Some((title, mut items)) =
-                actions::menu(subject, &self.shot.named_stage(lang), &self.shot.known, lang)
+            && let is_short = self.mode == Mode::Watch
+            && !self.shows_details
+            && let Some((title, items)) =
+                actions::menu(subject, &self.shot.named_stage(lang), &self.shot.known, is_short, lang)
         {
-            if self.mode == Mode::Watch && !self.shows_details {
-                actions::shorten(subject, &mut items, lang);
-            }
             return html! { <Menu {ui} {title} {items} {x} {y} /> };
         }
         let (refusal, known) = (self.refusal.clone(), &self.shot.known);

@@ -8,6 +8,7 @@ use super::page::{Layout, Page, STORY_STEPS};
 use super::story::leaves_story;
 use super::watch::{Aside, needs_inspect};
 use super::{Entry, Sequel};
+use crate::scene::Action;
 use crate::scene::commentary::Press;
 use crate::scene::player::Notice;
 use crate::scene::story::StoryRequest;
@@ -64,6 +65,10 @@ impl Page {
                 true
             }
             Ask::Player(command) => self.command(command).await,
+            Ask::Move(mut actions) => match actions.pop() {
+                Some(last) => self.command_after(actions, Command::Act(last)).await,
+                None => false,
+            },
             Ask::Open(source) => self.open(Wanted::text(source), Entry::New).await,
             Ask::Tour(name) => self.start_tour(name).await,
             Ask::Press(press) => self.press(press).await,
@@ -307,6 +312,11 @@ impl Page {
     }
 
     pub(super) async fn command(&mut self, command: Command) -> bool {
+        self.command_after(Vec::new(), command).await
+    }
+
+    /// `earlier` are the other interventions of a move that the command ends.
+    async fn command_after(&mut self, mut earlier: Vec<Action>, command: Command) -> bool {
         let lang = self.ui.lang;
         let Some(run) = self.run.clone() else { return false };
         let is_act = matches!(command, Command::Act(_) | Command::Undo(_));
@@ -326,7 +336,14 @@ impl Page {
         let before = run.state().cursor;
         let changes_branch = matches!(command, Command::Undo(_) | Command::Switch(_) | Command::Delete(_));
         let intervenes = matches!(command, Command::Act(_));
-        match run.apply(command, !self.reduced_motion, self.prefs.hurries, lang).await {
+        let done = match command {
+            Command::Act(last) if !earlier.is_empty() => {
+                earlier.push(last);
+                run.act(earlier, !self.reduced_motion, lang).await
+            }
+            command => run.apply(command, !self.reduced_motion, self.prefs.hurries, lang).await,
+        };
+        match done {
             Ok(change) => {
                 if is_act && !matches!(self.dialog, Some(Dialog::Links(_))) {
                     self.dialog = None;

@@ -10,6 +10,7 @@ use yew::prelude::*;
 use super::motion::Motion;
 use super::picture::Picture;
 use crate::scene::draw::Point;
+use crate::scene::menu;
 use crate::scene::model::Cut;
 use crate::scene::{Command, Selection};
 use crate::sim::Intervention;
@@ -183,11 +184,11 @@ impl Input {
             key.and(self.slider.cast::<Element>()).iter().for_each(dom::focus);
             return self.ui.play(Command::Select(key.map(Selection::Key)));
         }
-        let minority = self.with(|picture, _| Some(picture.layout.minority((from, to)))).unwrap_or_default();
-        if !minority.is_empty() {
-            let groups = vec![minority.iter().filter_map(|address| address.node()).collect()];
-            self.ui.play(Command::Act(Intervention::Partition { groups }));
-        }
+        let split = self.with(|picture, _| {
+            let side = Vec::from_iter(picture.layout.minority((from, to)).iter().filter_map(|it| it.node()));
+            (!side.is_empty()).then(|| menu::split(&picture.inputs.frame.stage, &side))
+        });
+        split.into_iter().for_each(|split| self.ui.play(Command::Act(split)));
     }
 
     fn remove_wall(&self, point: Point) {

@@ -59,8 +59,7 @@ pub(super) fn PictureInput(Props { ui, placed, scale }: &Props) -> Html {
                 true => Intervention::Restart { node },
                 false => Intervention::Crash { node, unsynced: Default::default(), unsent: 0 },
             };
-            let (ui, acts) = (ui.clone(), Vec::from_iter(nodes.iter().map(act)));
-            let onclick = move |_| acts.iter().for_each(|act| ui.play(Command::Act(act.clone())));
+            let onclick = ui.on(Ask::Move(nodes.iter().map(act).collect()));
             html! { <button type="button" class="picture-input" ref={element} aria-label={label.clone()} title={label} {onclick} /> }
         }
         InputKind::Choice { setting, value, is_chosen } => html! {

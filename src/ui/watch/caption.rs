@@ -57,7 +57,7 @@ pub(crate) fn Caption(props: &CaptionProps) -> Html {
     let text = match caption.is_empty() && lead.is_empty() {
         true => text,
         false => html! {
-            <p class={classes!("stop", is_ahead.then_some("is-ahead"), verdict.map(|_| "verdict"))}>
+            <p class={classes!("stop", is_ahead.then_some("is-ahead"), verdict.map(|_| "is-verdict"))}>
                 if !props.has_offers && !lead.is_empty() { <em class="lead">{ lead.clone() }</em>{ " " } }
                 { spans(caption) }
             </p>
