@@ -25,6 +25,7 @@ pub mod pictures;
 pub mod playback;
 pub mod points;
 pub mod properties;
+pub mod questions;
 pub mod rules;
 pub mod schema;
 pub mod sharing;

@@ -8,8 +8,8 @@ use crate::sim::cluster::kind_code;
 use crate::sim::{Address, Cluster, Intervention, InterventionOf, Recording};
 use crate::sorted::SortedSet;
 
-/// The most steps after a move. Playback plans this many at a time.
-const STEPS_MAX: u32 = 6_000;
+/// The most steps after a move. One plan of playback must cover them, or the leg would take twice its time.
+const STEPS_MAX: u32 = 5_000;
 /// A run is quiet after this much virtual time without news. That is several timeouts of every protocol here.
 pub(super) const QUIET_US: u64 = 3_000_000;
 /// Under a workload, this many steps without news count as quiet too.

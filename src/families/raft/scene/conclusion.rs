@@ -12,10 +12,12 @@ use super::picture::{recovery, verdict};
 use crate::Server;
 use crate::group::quorum::majority;
 use crate::group::server::Answer;
-use crate::group::{Index, LogPayload, Operation, PayloadRef, ReadPolicy, Term};
+use crate::group::{Index, LogPayload, Operation, PayloadRef, ReadPolicy, Role, Term};
 
 /// How many of the latest entries are searched for the reader's write.
 const ENTRIES_SEARCHED: u64 = 256;
+/// After this many election timeouts without a leader, the elections are failing.
+const TIMEOUTS_WAITED: u64 = 5;
 
 struct Case<'a> {
     made: &'a Move<'a, Server>,
@@ -254,7 +256,7 @@ impl<'a> Case<'a> {
             node.configuration().is_quorum(reach(node)) && !verdict::was_removed(&self.now, node)
         };
         if self.running().filter(is_voter).any(can_win) {
-            return Conclusion::undecided();
+            return self.failed_elections();
         }
         let stale =
             self.running().filter(|node| node.is_leader()).max_by_key(|node| (node.cluster(), node.term()));
@@ -311,6 +313,42 @@ impl<'a> Case<'a> {
                 lang,
                 "Electing a leader and committing a write both take a majority. If a minority were enough, two sides of a partition could accept different writes. So Raft waits.",
                 "选出领导者和提交写入都需要多数派。如果少数派就够，分区的两侧就可能各自接受不同的写入。所以 Raft 宁可等待。"
+            ))
+    }
+
+    /// A majority can communicate, so this is only a verdict once several timeouts have passed without any leader.
+    fn failed_elections(&self) -> Conclusion {
+        let (lang, before, cluster) = (self.lang, self.made.before, self.now.moment.cluster);
+        // A new leader begins with an entry of its term.
+        let last_term = cluster.nodes().iter().flatten().map(|node| node.log().last_term()).max();
+        let newest_before = self.now.moment.node_ids().filter_map(|id| before.node(id)).map(Server::term).max();
+        let patience_us = TIMEOUTS_WAITED * self.now.moment.options().election_timeout_us_max;
+        let has_led = last_term > newest_before || self.running().any(Server::is_leader);
+        if has_led || cluster.now_us() < before.now_us() + patience_us {
+            return Conclusion::undecided();
+        }
+        let mut campaigning = self.running().filter(|node| node.role() != Role::Follower);
+        let loser = campaigning.next().filter(|it| campaigning.next().is_none() && !verdict::can_win(&self.now, it));
+        let cause = match loser.map(|node| self.name(node.id())) {
+            Some(id) => say!(
+                lang,
+                "only {id} ever campaigns, and its log is too old to win",
+                "始终只有 {id} 在竞选，而它的日志太旧，无法当选"
+            ),
+            None => say!(lang, "every election ends without a majority", "每次选举都没有人得到多数票"),
+        };
+        let outcome = match self.made.request.as_ref().filter(|request| request.is_waiting) {
+            Some(request) => key_value::unanswered(request.command, lang),
+            None => say!(lang, "The cluster has no leader", "集群没有领导者"),
+        };
+        Conclusion::new(State::Stuck, word!(lang, "no leader", "没有领导者"), outcome)
+            .because(cause)
+            .note(self.reassurance())
+            .about(loser.map(Server::id))
+            .explained(say!(
+                lang,
+                "Raft never elects two leaders in a term, but it cannot promise to elect one. A server with an up-to-date log must time out, and collect its votes before another timer runs out.",
+                "Raft 不会在一个任期内选出两个领导者，但也无法保证一定选得出。必须有一台日志足够新的服务器超时，并赶在别的定时器到期之前收齐选票。"
             ))
     }
 

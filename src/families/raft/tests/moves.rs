@@ -130,6 +130,10 @@ const CLAIMS: &[Claim] = &[
             && never_commits(seen, &[])
     }),
     ("Nothing can commit", never_commits),
+    ("only {} ever campaigns, and its log is too old to win", |seen, texts| {
+        seen.count("{} is a candidate or {} is a pre-candidate") == 1 && !seen.comes_true(&format!("{} leads", texts[0]))
+    }),
+    ("every election ends without a majority", |seen, _| seen.count("{} leads") == 0),
     ("{} reaches only {} of {} servers, and needs {}", |seen, texts| {
         let is_joint = seen.holds(&format!("{}.joint", texts[0]));
         (is_joint || is(running_voters(seen, texts[0], true), texts[1]))

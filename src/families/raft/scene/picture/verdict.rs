@@ -188,7 +188,7 @@ pub(in crate::scene) fn was_removed(now: &Situation<'_>, node: &Server) -> bool 
 }
 
 /// Whether a quorum of the running voters has logs that allow them to vote for this candidate.
-fn can_win(now: &Situation<'_>, candidate: &Server) -> bool {
+pub(in crate::scene) fn can_win(now: &Situation<'_>, candidate: &Server) -> bool {
     let log = candidate.log();
     let could_grant =
         now.peers(candidate).filter(|node| node.log().is_not_ahead_of(log.last_index(), log.last_term()));
