@@ -1,36 +1,13 @@
 // @ts-check
 // Measures each tour of a built site in headless Chromium: how soon its strip is complete, the frame rate of a drag, and the ring's controls.
 //   node benches/web/bench-tour.mjs [FOLDER]
-/* global document, MutationObserver, requestAnimationFrame -- `drag`, `open` and `type` run in the page. */
+/* global document, MutationObserver, requestAnimationFrame -- `open` and `type` run in the page. */
 
 import { readdirSync } from "node:fs";
-import { createRequire } from "node:module";
 import { basename, join } from "node:path";
-import { serve } from "../../src/site/serve.mjs";
+import { DRAG_MS, FOLDER, drag, withBrowser } from "./browser.mjs";
 
-/** @type {typeof import("../../tests/e2e/node_modules/@playwright/test")} */
-const { chromium } = createRequire(new URL("../../tests/e2e/package.json", import.meta.url))("@playwright/test");
-
-const DRAG_MS = 4_000;
 const RING = "consistent-hashing";
-const folder = process.argv[2] ?? "dist";
-
-/**
- * Moves a slider from end to end, one position per frame, and returns the frames per second.
- * @param {Element} slider
- * @param {number} durationMs
- */
-async function drag(slider, durationMs) {
-  const input = /** @type {HTMLInputElement} */ (slider);
-  const start = performance.now();
-  let frames = 0;
-  for (; performance.now() - start < durationMs; frames += 1) {
-    input.valueAsNumber = (Number(input.max) * (performance.now() - start)) / durationMs;
-    input.dispatchEvent(new Event("input", { bubbles: true }));
-    await new Promise(requestAnimationFrame);
-  }
-  return (1_000 * frames) / durationMs;
-}
 
 /**
  * Chooses a tour, and returns the time until its strip is drawn. That includes fetching and running the script.
@@ -68,33 +45,31 @@ async function type(box) {
   return times.sort((a, b) => a - b)[times.length / 2];
 }
 
-/** @param {import("../../tests/e2e/node_modules/@playwright/test").Page} page */
-async function measureRing(page) {
+/**
+ * @param {import("../../tests/e2e/node_modules/@playwright/test").Page} page
+ * @param {string} url
+ */
+async function measureRing(page, url) {
   // At this stop, the ring has 1,000 keys.
-  await page.goto(`${site.url}?tour=${RING}&stop=14`);
+  await page.goto(`${url}?tour=${RING}&stop=14`);
   const typedMs = await page.locator(".command-box input").evaluate(type);
   const slider = await page.locator("input.picture-input").evaluate(drag, DRAG_MS);
   const track = await page.locator(".tour-track input").evaluate(drag, DRAG_MS);
   console.log(`  ${RING} typed key ${typedMs.toFixed(0)} ms, slider ${slider.toFixed(0)} fps, track ${track.toFixed(0)} fps`);
 }
 
-const site = await serve({ folder, base: "/" });
-const browser = await chromium.launch({
-  executablePath: process.env.CHROMIUM ?? "/usr/bin/chromium",
-  args: ["--no-sandbox", "--disable-background-networking", "--disable-component-update"],
-});
-try {
+await withBrowser(async (browser, url) => {
   console.log("\nTours in Chromium, without a GPU (targets: 500 ms, 60 frames per second)");
   // The subfolders hold the scripts of guided scenarios.
-  const scripts = readdirSync(join(folder, "tours")).filter((name) => name.endsWith(".lamp"));
+  const scripts = readdirSync(join(FOLDER, "tours")).filter((name) => name.endsWith(".lamp"));
   for (const protocol of scripts.map((name) => basename(name, ".lamp"))) {
     const page = await browser.newPage({ viewport: { width: 1366, height: 650 } });
     if (protocol === RING) {
-      await measureRing(page);
+      await measureRing(page, url);
       await page.close();
       continue;
     }
-    await page.goto(`${site.url}?view=watch#${protocol}/${protocol.endsWith("commit") ? "commit" : "calm"}`);
+    await page.goto(`${url}?view=watch#${protocol}/${protocol.endsWith("commit") ? "commit" : "calm"}`);
     await page.locator(".stage .party").first().waitFor();
     const openMs = await page.locator(".scenario select").evaluate(open, protocol);
     const track = await page.locator(".tour-track input").evaluate(drag, DRAG_MS);
@@ -105,7 +80,4 @@ try {
     console.log(`  ${protocol.padEnd(18)} strip ${openMs.toFixed(0)} ms, track ${track.toFixed(0)} fps, marker ${marker.toFixed(0)} fps`);
     await page.close();
   }
-} finally {
-  await browser.close();
-  await site.close();
-}
+});

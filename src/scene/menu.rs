@@ -149,7 +149,11 @@ fn is_isolated(stage: &Stage, party: Address) -> bool {
 /// Cuts a machine off from all nodes.
 pub fn isolation(stage: &Stage, party: Address) -> Vec<Action> {
     let cut = |node| Action::Cut { from: party, to: Address::Node(node), both_ways: true };
-    party.node().map_or_else(|| nodes(stage).map(cut).collect(), |node| vec![split(stage, &[node])])
+    match party.node() {
+        None => nodes(stage).map(cut).collect(),
+        Some(node) if stage.cuts.is_empty() => vec![Action::Partition { groups: vec![vec![node]] }],
+        Some(node) => vec![split(stage, &[node])],
+    }
 }
 
 /// Cuts some nodes off from the rest. A partition replaces the previous one, so this one repeats the existing groups.

@@ -13,6 +13,8 @@ use reading::Reading;
 
 pub use command::{Change, Command, Notice};
 #[doc(hidden)]
+pub use own_run::MovesPlace;
+#[doc(hidden)]
 pub use script::{SavedRun, ScriptSource, TourPlace};
 
 mod beats;

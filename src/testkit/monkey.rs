@@ -6,6 +6,7 @@ use lamplight_scene::workbench::Layouts;
 use lamplight_scene::{Lang, Player, Portray, Workbench};
 use lamplight_sim::random::Stream;
 
+use crate::moves::play_to_verdict;
 use crate::pictures::random_action;
 use crate::{open, scenarios, soak};
 
@@ -62,9 +63,13 @@ fn shot(player: &Player) -> Option<Shot> {
 /// The step and the sentence that a reader sees.
 fn seen(player: &mut Player) -> (u32, String) {
     let cursor = player.bench().cursor();
-    let sentence = match shot(player) {
-        Some(shot) => format!("{} {}", shot.caption.action, shot.caption.outcome),
-        None => player.bench_mut().caption(cursor, Lang::En).map_or("The start.".to_owned(), |it| it.text),
+    let commentary = player.commentary(Lang::En).filter(|it| !it.caption.is_empty());
+    let sentence = match (commentary, shot(player)) {
+        (Some(commentary), _) => commentary.text(),
+        (None, Some(shot)) => format!("{} {}", shot.caption.action, shot.caption.outcome),
+        (None, None) => {
+            player.bench_mut().caption(cursor, Lang::En).map_or("The start.".to_owned(), |it| it.text)
+        }
     };
     (cursor, sentence.trim().to_owned())
 }
@@ -150,6 +155,9 @@ impl Monkey {
     fn share(&mut self, open: &dyn Fn(&str) -> Box<dyn Workbench>) {
         self.note("share");
         let mut receiver = watch(open(&self.player.bench().link()), self.glides);
+        if let Some(place) = self.player.moves_place() {
+            receiver.resume_moves(place);
+        }
         if let Some(shot) = shot(&self.player) {
             receiver.show_beat(shot.bookmark);
         }
@@ -163,7 +171,16 @@ impl Monkey {
             return;
         }
         let step = self.player.bench().deeds(Lang::En).pop().unwrap().step;
-        assert_eq!(self.player.bench().cursor(), step, "{} playback has passed the intervention", self.log);
+        // With reduced motion, the picture goes straight to the verdict.
+        let has_verdict = self.player.commentary(Lang::En).is_some_and(|it| it.verdict.is_some());
+        if self.glides || !has_verdict {
+            assert_eq!(
+                self.player.bench().cursor(),
+                step,
+                "{} playback has passed the intervention",
+                self.log
+            );
+        }
         // On the way to a verdict, the commentary tells the move in place of the beat's caption.
         let has_commentary = self.player.commentary(Lang::En).is_some_and(|it| !it.caption.is_empty());
         if let Some(shot) = shot(&self.player).filter(|_| !has_commentary) {
@@ -171,7 +188,11 @@ impl Monkey {
             assert!(is_told, "{} the intervention is not told: {:?}", self.log, shot.caption);
         }
         let frames = self.stream.between(0, 40) as u32;
-        self.wait(frames);
+        if has_commentary && frames > 20 {
+            play_to_verdict(&mut self.player, &self.log);
+        } else {
+            self.wait(frames);
+        }
         self.apply(Command::Pause);
         if self.stream.between(0, 2) == 0 {
             self.note("Undo");

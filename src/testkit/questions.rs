@@ -80,7 +80,8 @@ fn script_of(page: &str, protocols: &[Protocol], tours: &str) -> Option<String> 
         return fs::read_to_string(Path::new(tours).join(format!("{story}.lamp"))).ok();
     }
     let (script, _) = page.split_once("```lamplight\n")?.1.split_once("```")?;
-    let header = script.lines().find(|line| line.starts_with("protocol ") || line.starts_with("scenario "))?;
+    let header =
+        script.lines().find(|line| line.starts_with("protocol ") || line.starts_with("scenario "))?;
     let protocol = header.split([' ', '/']).nth(1)?;
     protocols.iter().any(|it| it.name == protocol).then(|| script.to_owned())
 }

@@ -89,6 +89,10 @@ pub(crate) enum Call {
     EnterTour(Option<crate::scene::player::TourPlace>),
     /// See [`Remote::tour_place`](super::Remote::tour_place).
     TourPlace,
+    /// See [`Remote::moves_place`](super::Remote::moves_place).
+    MovesPlace,
+    /// See [`Remote::resume_moves`](super::Remote::resume_moves).
+    ResumeMoves(crate::scene::player::MovesPlace),
     /// See [`Remote::shared_link`](super::Remote::shared_link).
     SharedLink,
     /// See [`Remote::adjust`](super::Remote::adjust).

@@ -137,6 +137,11 @@ impl Host {
                 Ok(self.reply(&change.unwrap_or_default()))
             }
             Call::TourPlace => Ok(self.reply(&self.player.as_ref().and_then(Player::tour_place))),
+            Call::MovesPlace => Ok(self.reply(&self.player.as_ref().and_then(Player::moves_place))),
+            Call::ResumeMoves(place) => {
+                let change = self.player()?.resume_moves(place);
+                Ok(self.reply(&change))
+            }
             Call::SharedLink => Ok(self.reply(&self.shared_link().ok_or(Wrong::NoRun)?)),
             Call::Adjust(adjustment, lang) => {
                 let done = self.player()?.adjust(adjustment, lang);

@@ -22,7 +22,7 @@ use crate::scene::draw::diagram::{Filter, Flow, FlowQuery};
 use crate::scene::draw::{Annotations, Frame};
 use crate::scene::metrics::Metrics;
 use crate::scene::model::{BranchView, Conditions, Message, SpaceTime, Stage, Table};
-use crate::scene::player::{Change, TourPlace};
+use crate::scene::player::{Change, MovesPlace, TourPlace};
 use crate::scene::settings::Setting;
 use crate::scene::story::{Story, StoryRequest};
 use crate::scene::workbench::Layouts;
@@ -347,6 +347,18 @@ impl Remote {
     #[doc(hidden)]
     pub async fn tour_place(&self) -> Option<TourPlace> {
         self.call(Call::TourPlace).await.flatten()
+    }
+
+    /// Where the reader's moves begin, in a run that has no tour.
+    #[doc(hidden)]
+    pub async fn moves_place(&self) -> Option<MovesPlace> {
+        self.call(Call::MovesPlace).await.flatten()
+    }
+
+    /// Gives those moves their verdicts again.
+    #[doc(hidden)]
+    pub async fn resume_moves(&self, place: MovesPlace) -> Change {
+        self.call(Call::ResumeMoves(place)).await.unwrap_or_default()
     }
 
     /// [`Remote::link`] with the run's script, if that has names, groups or stops.

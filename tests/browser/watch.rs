@@ -126,7 +126,8 @@ async fn a_crash_is_told_and_can_be_undone_while_a_response_is_in_flight() {
 #[wasm_bindgen_test]
 async fn a_crashed_node_is_not_said_to_respond() {
     let page = watch("raft/calm?step=70", Playback::Still).await;
-    page.block(&["n1", "n2"]).await;
+    page.block(&["n1"]).await;
+    page.click("Step through the messages").await;
     page.next().await;
     page.until_caption_has("Earlier, n1 sent").await;
 }

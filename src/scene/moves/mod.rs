@@ -56,6 +56,8 @@ pub struct Subject {
     /// The cursor position after it.
     pub step: u32,
     pub narration: String,
+    /// The narration of the step that led to it.
+    pub cause: Option<String>,
     pub citation: Option<String>,
     pub party: Option<Address>,
 }

@@ -18,6 +18,8 @@ use crate::{Lang, Portray, say, telling};
 
 /// How many of a leg's last steps are searched for its subject.
 const SEARCHED_MAX: u32 = 400;
+/// How far a chain of causes is followed.
+const CAUSES_MAX: usize = 4;
 /// The default of [`Portray::reason_weight`]. Lighter reasons are bookkeeping.
 const WEIGHT_USUAL: u8 = 5;
 /// How many steps a run with a broken rule gets beyond the original's end.
@@ -53,6 +55,7 @@ pub(super) fn subject<P: Portray>(
     Some(Subject {
         step: detail.index + 1,
         narration: sentence.text,
+        cause: cause(recording, detail.index).map(|cause| words::caption(recording, &cause, names).text),
         citation: sentence.source.map(|source| source.to_string()),
         party: detail.party,
     })
@@ -63,6 +66,13 @@ fn origin<P: Portray>(recording: &Recording<P>, index: u32) -> u32 {
     let info =
         recording.info(index).filter(|info| matches!(info.kind, kind_code::ANSWER | kind_code::SYNCED));
     info.and_then(|info| info.cause).unwrap_or(index)
+}
+
+/// The nearest cause of a step at which a node decided something.
+fn cause<P: Portray>(recording: &Recording<P>, index: u32) -> Option<Detail<P>> {
+    let causes = std::iter::successors(Some(index), |index| recording.info(*index)?.cause);
+    let mut details = causes.skip(1).take(CAUSES_MAX).filter_map(|index| Detail::of(recording, index));
+    details.find(|detail| telling::leading_effect(&detail.effects).is_some())
 }
 
 /// The rules that have decided something in the steps so far.

@@ -2,7 +2,10 @@
 
 use std::rc::Rc;
 
+use serde::{Deserialize, Serialize};
+
 use super::repairs::RepairSearch;
+use super::{Change, Player};
 use crate::commentary::{Span, State};
 use crate::moves::{JudgedMove, Repair};
 use crate::playback::Tour;
@@ -10,6 +13,34 @@ use crate::{Lang, Workbench};
 
 /// Earlier moves stay in the run, but have no stop.
 const MOVES_MAX: usize = 40;
+
+/// What a URL says about the reader's moves in a run that has no tour.
+#[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize, Deserialize)]
+pub struct MovesPlace {
+    /// The cursor position of the first move.
+    pub from: u32,
+    /// Whether Next goes by beats, and not to the next verdict.
+    pub by_beats: bool,
+}
+
+#[doc(hidden)]
+impl Player {
+    /// `None` in a tour, whose place has the reader's run.
+    pub fn moves_place(&self) -> Option<MovesPlace> {
+        let own = self.own_run().filter(|own| self.tour.is_none() && !own.is_silent)?;
+        Some(MovesPlace { from: own.from, by_beats: own.by_beats })
+    }
+
+    /// The inverse of [`Player::moves_place`]: the run's interventions become the reader's moves again.
+    pub fn resume_moves(&mut self, MovesPlace { from, by_beats }: MovesPlace) -> Change {
+        if self.tour.is_some() || self.bench.intervention_before(u32::MAX).is_none_or(|step| step < from) {
+            return Change::default();
+        }
+        self.leave_script(from).by_beats = by_beats;
+        self.update();
+        Change::everything()
+    }
+}
 
 #[derive(Clone)]
 pub(super) struct OwnRun {

@@ -4,10 +4,10 @@ use std::ops::Range;
 
 use super::{Change, Motion, Player, Shown};
 use crate::commentary::{Button, Press, Span, WhyView};
-use crate::moves::Demonstration;
+use crate::moves::{Demonstration, Subject};
 use crate::playback::tour::spans;
 use crate::sim::Address;
-use crate::{Lang, word};
+use crate::{Lang, say, word};
 
 pub(super) struct Why {
     pub view: WhyView,
@@ -81,12 +81,11 @@ impl Player {
         {
             (why.view.title, first.text) = (question.to_owned(), rest.trim_start().to_owned());
         }
-        let narration = subject.as_ref().map(|subject| subject.narration.clone());
-        let paragraph = match narration.or_else(|| self.headline_detail(lang)) {
-            Some(text) if given.is_empty() => vec![Span::plain(text)],
-            _ => given,
+        why.view.paragraphs = match &subject {
+            _ if !given.is_empty() => vec![given],
+            Some(subject) => self.narrated(subject, lang).map(|text| vec![Span::plain(text)]).collect(),
+            None => Vec::from_iter(self.headline_detail(lang).map(|text| vec![Span::plain(text)])),
         };
-        why.view.paragraphs = vec![paragraph];
         let Some(subject) = subject else { return };
         (why.view.step, why.view.citation, why.party) = (Some(subject.step), subject.citation, subject.party);
         let referee = referee.filter(|_| !self.figure.is_some_and(|figure| figure.holds_moves));
@@ -104,6 +103,16 @@ impl Player {
                 .map_or("", |span| span.text.trim_end_matches([',', '，', ' ', '.', '。']));
             (button, outcome.to_owned() + word!(lang, ".", "。"))
         });
+    }
+
+    /// A step and its cause. The step is left out if its narration is the sentence that the reader asks about.
+    fn narrated(&self, subject: &Subject, lang: Lang) -> impl Iterator<Item = String> {
+        let is_visible = subject.step == self.bench.cursor()
+            && self.playback.shot().is_none()
+            && self.commentary(lang).is_none_or(|commentary| commentary.caption.is_empty());
+        let cause = subject.cause.as_ref().map(|cause| say!(lang, "The cause: {cause}", "起因：{cause}"));
+        let narration = (!is_visible || cause.is_none()).then(|| subject.narration.clone());
+        narration.into_iter().chain(cause)
     }
 
     fn headline_detail(&self, lang: Lang) -> Option<String> {

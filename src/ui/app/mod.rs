@@ -18,7 +18,6 @@ use super::ask::Ask;
 use super::session::{Failure, First, Wanted};
 use super::shared::Shared;
 use super::words;
-use crate::scene::playback::traffic::Bookmark;
 use crate::scene::story::StoryRequest;
 use crate::scene::{Command, Lang};
 use crate::wire::{Remote, at_once};
@@ -102,8 +101,7 @@ enum Sequel {
     Nothing,
     Story(StoryRequest),
     Tour(tour::TourRequest),
-    /// Watch shows this moment of a beat.
-    Beat(Bookmark),
+    Place(bookmark::WatchPlace),
     /// It plays in Watch, with this remark.
     Play(String),
 }

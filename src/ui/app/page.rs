@@ -10,7 +10,7 @@ use yew::html::Scope;
 use yew::prelude::*;
 
 use super::activity::Activity;
-use super::bookmark::requested_bookmark;
+use super::bookmark::requested_place;
 use super::story::requested_story;
 use super::tour::requested_tour;
 use super::{App, Entry, Msg, Opening, Post, Sequel};
@@ -101,6 +101,7 @@ pub struct Page {
     pub(super) tour: Option<String>,
     /// The reader's place in it when the run was saved last.
     pub(super) tour_place: Option<crate::scene::player::TourPlace>,
+    pub(super) moves_place: Option<crate::scene::player::MovesPlace>,
     /// The story that covers Watch or Inspect.
     pub(super) telling: Option<Telling>,
     /// Whether the run was opened at a failure that only a checker finds.
@@ -179,6 +180,7 @@ impl Page {
             mode: Mode::load(),
             tour: None,
             tour_place: None,
+            moves_place: None,
             telling: None,
             opened_at_failure: false,
             shows_details: false,
@@ -222,8 +224,8 @@ impl Page {
                 page.enter_tour(&request).await;
             } else if let Some(request) = requested_story().filter(|_| page.failure.is_none()) {
                 page.open_story(request).await;
-            } else if let Some(bookmark) = requested_bookmark() {
-                page.show_beat(bookmark).await;
+            } else if let Some(place) = requested_place() {
+                page.show_place(place).await;
             }
         }
         page
@@ -280,7 +282,7 @@ impl Page {
             Msg::AddressChanged => {
                 let fragment = dom::fragment();
                 self.address.clone_from(&fragment);
-                let sequel = requested_story().map(Sequel::Story).or(requested_bookmark().map(Sequel::Beat));
+                let sequel = requested_story().map(Sequel::Story).or(requested_place().map(Sequel::Place));
                 let sequel = sequel.unwrap_or(Sequel::Nothing);
                 !fragment.is_empty() && self.open_with(Wanted::text(fragment), Entry::Same, sequel).await
             }
@@ -550,7 +552,7 @@ impl Page {
                     Sequel::Nothing => {}
                     Sequel::Story(request) => self.open_story(*request).await,
                     Sequel::Tour(request) => self.enter_tour(request).await,
-                    Sequel::Beat(bookmark) => self.show_beat(*bookmark).await,
+                    Sequel::Place(place) => self.show_place(*place).await,
                     Sequel::Play(remark) => {
                         self.watch_run(0, None).await;
                         self.toast(remark.clone());
@@ -671,6 +673,7 @@ impl Page {
     pub(super) async fn keep_link(&mut self, run: &Remote) -> bool {
         // The URL's query names a tour of the site. Its fragment has the reader's own run, even while the tour is shown.
         self.tour_place = if self.tour.is_some() { run.tour_place().await } else { None };
+        self.moves_place = run.moves_place().await;
         let mut link = match self.tour_place.as_mut().and_then(|place| place.own_run.as_mut()?.link.take()) {
             Some(link) => link,
             None if self.tour.is_some() => run.link().await,

@@ -337,11 +337,13 @@ test("Watch's buttons, menus and panels respond to the mouse", async ({ page }) 
   const [faults, dialog] = [page.locator(".fault-buttons"), page.getByRole("dialog")];
 
   await button(page, "Why?").click();
-  const why = page.getByRole("region", { name: "Causes and source" });
+  const why = page.getByRole("region", { name: "Why?" });
+  await why.getByText("The causes and the code").click();
   expect(await stepAfter(why.locator(".why li button").nth(1))).toBeLessThan(60);
   await button(why, "Close").click();
   await expect(why).toHaveCount(0);
   await button(page, "Why?").click();
+  await why.getByText("The causes and the code").click();
   await button(page, "How did we get here?").click();
   await expect(page.getByRole("region", { name: "Story" })).toBeVisible();
   await click(button(page, "Watch"));

@@ -80,14 +80,14 @@ test.describe("for the first time", () => {
     const box = figure(page).getByRole("textbox");
     await box.fill("put cat tom");
     await box.press("Enter");
-    await expect(figure(page).getByRole("alert")).toBeVisible();
-    await figure(page).evaluate((one) => one.seek("c1 was answered"));
     await expect(figure(page).locator("[part=stage]")).toContainText("cat=tom");
+    await figure(page).evaluate((one) => one.pause());
     const crash = page.getByRole("button", { name: "Crash the leader" });
     await crash.click();
     await expect(figure(page).locator("[data-key=n1]")).toHaveClass(/is-down/);
-    await expect(crash).toBeDisabled();
+    await expect(figure(page).locator("[part=sentence]")).toContainText("now leads, because a majority elected it");
     await figure(page).getByRole("button", { name: "Back to the story" }).click();
+    await expect(figure(page).locator("[data-key=n1]")).not.toHaveClass(/is-down/);
     await expect(crash).toBeEnabled();
   });
 

@@ -97,14 +97,14 @@ test("a reader's fault leaves the story, and the way back leads to the same stop
   const before = await link();
   await figure.getByRole("button", { name: /^east\b/ }).click();
   await figure.getByRole("menuitem", { name: "Crash east" }).click();
-  await expect(figure.getByRole("alert")).toContainText("You have left the story");
-  await expect(figure.locator(".captions, .is-pointed")).toHaveCount(0);
-  await button(page, "Step").click();
-  await button(page, "Restart east").click();
+  await expect(figure.locator(".captions > :last-child")).toContainText("because");
+  await expect(figure.getByRole("slider", { name: "Position in the run" })).toHaveAttribute("aria-valuetext", /crash east/);
+  await figure.getByRole("button", { name: /^east\b/ }).click();
+  await figure.getByRole("menuitem", { name: "Restart east" }).click();
   await button(page, "Back to the story").press("Enter");
   await expectAt(page, 2);
   await expect(button(page, "Next")).toBeFocused();
-  await expect(figure.getByRole("alert")).toHaveCount(0);
+  await expect(button(page, "Your run")).toBeVisible();
   expect(await link()).toBe(before);
   // So do Undo, after a single fault, and a click.
   await figure.evaluate((it) => it.intervene({ crash: { node: 1 } }));
@@ -162,7 +162,7 @@ test("a figure plays a whole tour: its chapters, its later runs and its strip", 
   const caption = page.locator(".captions > :last-child");
   await expect(caption.locator("strong")).toContainText("without two-phase commit");
   const track = figure.getByRole("slider", { name: "Position in the run" });
-  await expect(track).toHaveAttribute("aria-valuetext", /^The problem Stop 1 of/);
+  await expect(track).toHaveAttribute("aria-valuetext", /^The problem 1 of/);
   await dragSlider(track, 0.6, "mouse");
   await expect(figure.locator("[part=stage]")).toContainText("Phase 2");
 

@@ -31,12 +31,14 @@ test("a fault in a lesson is told and undone, Explore has a scrubber, and Replay
   await still(page);
   const figure = page.locator(".main");
   const step = await stepOf(figure);
-  for (const [name, told] of [["Crash n2", "n2 crashes"], ["Restart n2", "n2 restarts"]]) {
+  const before = [];
+  for (const [name, told] of [["Crash n2", "n1 still leads, because it reaches 2 of 3"], ["Restart n2", "n2 has caught up"]]) {
+    before.unshift(await stepOf(figure));
     await nodeOn(figure, "n2").click();
     await figure.getByRole("menuitem", { name }).click();
     await expect(figure.getByText(told)).toBeVisible();
   }
-  for (const expected of [step + 1, step]) {
+  for (const expected of before) {
     await expect(page.getByText("You have changed the run.")).toBeVisible();
     await button(figure, "Undo").click();
     expect(await stepOf(figure)).toBe(expected);

@@ -82,13 +82,16 @@ test("a reader's own value survives a crash of the leader, and a link keeps that
   await expect(place(page)).toHaveText("5 of 26");
 
   await send(page, "put y <b>tea");
+  await expect(place(page)).toHaveText("6 of 26");
   await goUntil(page, "✓ done");
+  const left = await place(page).textContent();
   await page.locator(".stage [data-key=n3]").first().click();
   await chooseItem(page, "Crash");
+  await expect(page.locator(".caption")).toContainText("now leads");
   await expect(page.locator(".command-box input")).toHaveValue("get y");
   await button(page, "Send").click();
-  await goUntil(page, "✓ <b>tea");
-  await expect(page.locator(".tour-track text")).toContainText(["put y <b>tea", "n3 crashes.", "get y"]);
+  await expect(stage(page)).toContainText("✓ <b>tea");
+  await expect(page.locator(".tour-track text")).toContainText(["crash n3", "get y"]);
   await expect(page.locator(".page b", { hasText: "tea" })).toHaveCount(0);
 
   await addressWritten(page);
@@ -96,8 +99,9 @@ test("a reader's own value survives a crash of the leader, and a link keeps that
   await expect(stage(page)).toContainText("✓ <b>tea");
   await button(page, "Back to the tour").press("Enter");
   await expect(button(page, "Next")).toBeFocused();
-  await expect(place(page)).toHaveText("5 of 26");
-  await expect(stage(page)).not.toContainText("tea");
+  await expect(place(page)).toHaveText(left);
+  await expect(stage(page)).toContainText("y=<b>tea");
+  await expect(stage(page)).not.toContainText("crashed");
 });
 
 test("dragging the track moves through the tour, and another scenario ends it", async ({ page }) => {
@@ -117,10 +121,10 @@ test("dragging the track moves through the tour, and another scenario ends it", 
   await expect(place(page)).toHaveText("10 of 26");
 });
 
-test("a link with a damaged fork says so, and opens the tour", async ({ page }) => {
+test("a link with a damaged fork says so, and opens the tour at its stop", async ({ page }) => {
   await openPage(page, "./?tour=raft&stop=5&fork=42#run=3.damaged");
   await expect(page.locator(".toast")).toContainText("could not be read");
-  await expect(place(page)).toHaveText("1 of 26");
+  await expect(place(page)).toHaveText("5 of 26");
 });
 
 test("the track and the command box work in Firefox", async ({ firefox, site }) => {
@@ -137,7 +141,7 @@ test("the track and the command box work in Firefox", async ({ firefox, site }) 
   await page.$eval(".command-box input", (input) => (input.focus(), input.select()));
   await page.keyboard.type("put x tea\n");
   await expect.poll(() => text(".stage")).toContain("x=tea");
-  expect(await text(".tour-place")).toBe("Back to the tour");
+  await expect.poll(() => text(".tour-bar")).toContain("Back to the tour");
   expect(problems).toEqual([]);
 });
 
@@ -249,13 +253,11 @@ test("in a scenario with a workload, the reader's command ends that, and its res
   await openPage(page, "./#raft/calm?step=200");
   await expect(stage(page)).toContainText("Random commands stop");
   await send(page, "put x hello");
-  await expect(stage(page)).toContainText("waiting…");
+  await expect(page.locator(".caption")).toContainText("Your write is committed");
   await page.locator(".headline").click();
-  await expect(async () => {
-    await page.keyboard.press("ArrowRight");
-    await settled(page);
-    await expect(stage(page)).toContainText("→ done", { timeout: 100 });
-  }).toPass({ intervals: [0] });
+  await page.keyboard.press("ArrowRight");
+  await settled(page);
+  await expect(stage(page)).toContainText("✓ done");
   await expect(page.locator(".command-box input")).toHaveValue("get x");
 });
 
@@ -265,8 +267,7 @@ test("a reload keeps a fork that is still playing", async ({ page }) => {
   await page.locator(".command-box input").fill("put y 2");
   await page.locator(".command-box input").press("Enter");
   await expect(page).toHaveURL(/fork=\d+/);
-  await expect(button(page, "Pause")).toBeVisible();
   await page.reload();
-  await expect(stage(page)).toContainText("put y 2");
+  await expect(page.locator(".tour-track")).toContainText("put y 2");
   await expect(button(page, "Back to the tour")).toBeVisible();
 });

@@ -38,8 +38,10 @@ test("Watch is the default, shares cursor and selection with Inspect, and the ch
 test("Why? shows causes and source, and stepping skips routine unless told not to", { tag: "@journey" }, async ({ page }) => {
   await openPage(page, "./#raft/leader-crash?step=60");
   await press(button(page, "Why?"), "key");
-  const why = page.getByRole("region", { name: "Causes and source" });
-  await expect(why.getByRole("heading").first()).toHaveText("Why did step 60 happen?");
+  const why = page.getByRole("region", { name: "Why?" });
+  await expect(why).toContainText("The cause: ");
+  await why.getByText("The causes and the code").press("Enter");
+  await expect(why.getByRole("heading", { name: "Why did step 60 happen?" })).toBeVisible();
   await expect(why.locator(".line.is-marked").first()).toBeVisible();
   await expectNoAxeViolations(page);
   await press(why.getByRole("button", { name: "Close" }), "key");

@@ -5,7 +5,7 @@ use lamplight_protocol::{NodeId, NodeSet};
 use lamplight_scene::conclusion::{Conclusion, Move, Request, State};
 use lamplight_scene::moment::Moment;
 use lamplight_scene::{Lang, Portray, key_value, say, word};
-use lamplight_sim::{Address, Cluster};
+use lamplight_sim::{Address, Cluster, Intervention};
 
 use super::picture::situation::Situation;
 use super::picture::{recovery, verdict};
@@ -54,6 +54,12 @@ fn holds(node: &Server, index: Index, term: Term) -> bool {
     node.log().base_index() >= index || node.log().term(index) == Some(term)
 }
 
+/// Whether a node's configuration is joint, and the set has no majority of its old voters.
+fn lacks_old_voters(node: &Server, set: NodeSet) -> bool {
+    let old = node.configuration().old_voters;
+    node.configuration().is_joint() && usize::from(old.len() - old.without(set).len()) < majority(old.len())
+}
+
 /// The leader with the latest term, whether it can commit or not.
 fn latest_leader(cluster: &Cluster<Server>) -> Option<&Server> {
     let leaders = cluster.nodes().iter().flatten().filter(|node| node.is_leader());
@@ -73,11 +79,10 @@ impl<'a> Case<'a> {
     /// How many of a node's voters are in a set, how many it has, and how many make a majority. In a joint configuration, it
     /// counts the old voters if those fall short.
     fn count(&self, node: &Server, set: NodeSet) -> (u16, u16, usize) {
-        let of = |voters: NodeSet| {
-            (voters.len() - voters.without(set).len(), voters.len(), majority(voters.len()))
-        };
-        let (old, new) = (of(node.configuration().old_voters), of(node.configuration().voters));
-        if node.configuration().is_joint() && usize::from(old.0) < old.2 { old } else { new }
+        let configuration = node.configuration();
+        let voters =
+            if lacks_old_voters(node, set) { configuration.old_voters } else { configuration.voters };
+        (voters.len() - voters.without(set).len(), voters.len(), majority(voters.len()))
     }
 
     fn harm(&self) -> Option<Conclusion> {
@@ -273,10 +278,18 @@ impl<'a> Case<'a> {
             Some(leader) => {
                 let (id, (count, voters, needed)) =
                     (self.name(leader.id()), self.count(leader, reach(leader)));
+                let configuration = leader.configuration();
+                let servers = match configuration.is_joint() {
+                    false => word!(lang, "servers", "服务器"),
+                    true if lacks_old_voters(leader, reach(leader)) => {
+                        word!(lang, "old voters", "旧投票成员")
+                    }
+                    true => word!(lang, "new voters", "新投票成员"),
+                };
                 say!(
                     lang,
-                    "{id} reaches only {count} of {voters} servers, and needs {needed}",
-                    "{id} 只能联系到 {voters} 台服务器中的 {count} 台，而它需要 {needed} 台"
+                    "{id} reaches only {count} of {voters} {servers}, and needs {needed}",
+                    "{id} 只能联系到 {voters} 台{servers}中的 {count} 台，而它需要 {needed} 台"
                 )
             }
             None if usize::from(up) >= needed => say!(
@@ -321,14 +334,16 @@ impl<'a> Case<'a> {
         let (lang, before, cluster) = (self.lang, self.made.before, self.now.moment.cluster);
         // A new leader begins with an entry of its term.
         let last_term = cluster.nodes().iter().flatten().map(|node| node.log().last_term()).max();
-        let newest_before = self.now.moment.node_ids().filter_map(|id| before.node(id)).map(Server::term).max();
+        let newest_before =
+            self.now.moment.node_ids().filter_map(|id| before.node(id)).map(Server::term).max();
         let patience_us = TIMEOUTS_WAITED * self.now.moment.options().election_timeout_us_max;
         let has_led = last_term > newest_before || self.running().any(Server::is_leader);
         if has_led || cluster.now_us() < before.now_us() + patience_us {
             return Conclusion::undecided();
         }
         let mut campaigning = self.running().filter(|node| node.role() != Role::Follower);
-        let loser = campaigning.next().filter(|it| campaigning.next().is_none() && !verdict::can_win(&self.now, it));
+        let loser =
+            campaigning.next().filter(|it| campaigning.next().is_none() && !verdict::can_win(&self.now, it));
         let cause = match loser.map(|node| self.name(node.id())) {
             Some(id) => say!(
                 lang,
@@ -390,8 +405,10 @@ impl<'a> Case<'a> {
         let before = |node: NodeId| self.made.before.node(node);
         let is_out = |node: &&Server| node.is_out() && !before(node.id()).is_some_and(Server::is_out);
         let has_returned = |node: &&Server| {
-            let was_behind =
-                before(node.id()).is_none_or(|it| it.is_out() || it.commit_index() < leader.commit_index());
+            // A restart forgets the commit index, even if the same move has crashed the node.
+            let was_behind = self.made.actions.contains(&Intervention::Restart { node: node.id() })
+                || before(node.id())
+                    .is_none_or(|it| it.is_out() || it.commit_index() < leader.commit_index());
             let is_back = self.made.revived().any(|it| it == node.id())
                 || before(node.id()).is_some_and(Server::is_out);
             is_back

@@ -51,6 +51,10 @@ fn running_voters(seen: &mut Seen, of: &str, are_reached: bool) -> usize {
     parties.filter(counts).count()
 }
 
+fn lacks_joint_majority(seen: &mut Seen, texts: &[&str]) -> bool {
+    seen.holds(&format!("{}.joint", texts[0])) && is_majority(texts[2], texts[3]) && texts[1] < texts[3]
+}
+
 fn never_commits(seen: &mut Seen, _: &[&str]) -> bool {
     let committed = (1..=seen.now.nodes())
         .filter_map(|node| seen.fact(&format!("n{node}"), "last_log_index").parse::<u64>().ok())
@@ -131,15 +135,17 @@ const CLAIMS: &[Claim] = &[
     }),
     ("Nothing can commit", never_commits),
     ("only {} ever campaigns, and its log is too old to win", |seen, texts| {
-        seen.count("{} is a candidate or {} is a pre-candidate") == 1 && !seen.comes_true(&format!("{} leads", texts[0]))
+        seen.count("{} is a candidate or {} is a pre-candidate") == 1
+            && !seen.comes_true(&format!("{} leads", texts[0]))
     }),
     ("every election ends without a majority", |seen, _| seen.count("{} leads") == 0),
     ("{} reaches only {} of {} servers, and needs {}", |seen, texts| {
-        let is_joint = seen.holds(&format!("{}.joint", texts[0]));
-        (is_joint || is(running_voters(seen, texts[0], true), texts[1]))
+        is(running_voters(seen, texts[0], true), texts[1])
             && is_majority(texts[2], texts[3])
             && texts[1] < texts[3]
     }),
+    ("{} reaches only {} of {} old voters, and needs {}", lacks_joint_majority),
+    ("{} reaches only {} of {} new voters, and needs {}", lacks_joint_majority),
     ("no server reaches {} of the {}, which an election needs", |seen, texts| {
         let needed: usize = texts[0].parse().unwrap();
         !seen.now.stage(Lang::En).cuts.is_empty() && is_majority(texts[1], texts[0]) && needed > 1
