@@ -20,7 +20,6 @@ export const TRACK_STYLE = `
 .track svg { pointer-events: none; }
 .what-if { order: -1; flex-basis: 100%; display: grid; grid-template-columns: minmax(0, 1fr) auto; align-items: center; }
 .what-if:not(.is-relevant) { visibility: hidden; }
-.track.has-moves ~ .what-if { display: none; }
 .what-if > p { margin: 0; font-size: 0.93em; font-weight: 600; }
 .what-if > .strip { grid-column: 1 / -1; }
 .what-if > button { min-block-size: 1.5rem; border: 0; background: none; color: var(--lamplight-muted); font-size: 0.875em; text-decoration: underline; }
@@ -78,9 +77,8 @@ export class Track {
     return this.#range.element;
   }
 
-  async show({ position, is_own_run: isOwnRun }: TourView, spoken: string): Promise<void> {
+  async show({ position }: TourView, spoken: string): Promise<void> {
     const { input, drawing } = this.#range;
-    this.element.classList.toggle("has-moves", isOwnRun);
     input.valueAsNumber = position;
     input.ariaValueText = spoken;
     await drawing.show(undefined, async ({ width }) => JSON.parse(await this.#handlers.draw({ picture: "track", width })) as DisplayList);

@@ -149,11 +149,7 @@ fn is_isolated(stage: &Stage, party: Address) -> bool {
 /// Cuts a machine off from all nodes.
 pub fn isolation(stage: &Stage, party: Address) -> Vec<Action> {
     let cut = |node| Action::Cut { from: party, to: Address::Node(node), both_ways: true };
-    match party.node() {
-        None => nodes(stage).map(cut).collect(),
-        Some(node) if stage.cuts.is_empty() => vec![Action::Partition { groups: vec![vec![node]] }],
-        Some(node) => vec![split(stage, &[node])],
-    }
+    party.node().map_or_else(|| nodes(stage).map(cut).collect(), |node| vec![split(stage, &[node])])
 }
 
 /// Cuts some nodes off from the rest. A partition replaces the previous one, so this one repeats the existing groups.
@@ -173,7 +169,12 @@ pub fn split(stage: &Stage, side: &[NodeId]) -> Action {
         inside.push(chosen);
         outside.push(others);
     }
-    Action::Partition { groups: inside.into_iter().chain(outside).filter(|it| !it.is_empty()).collect() }
+    let mut groups = Vec::from_iter(inside.into_iter().chain(outside).filter(|it| !it.is_empty()));
+    // The nodes that a partition does not list form one group, and the narration then names only the isolated node.
+    if side.len() == 1 && groups.len() == 2 {
+        groups.pop();
+    }
+    Action::Partition { groups }
 }
 
 /// Moves a slider to a value.

@@ -200,11 +200,13 @@ impl Host {
                 };
                 let Request { width, has_controls, .. } = request;
                 let request = animation::Request { width, height, steps, lang, has_controls };
-                json(&animation::animate(&player.runs(), player.script_tour(), &request, length)?)
+                let (runs, tour) = player.runs();
+                json(&animation::animate(&runs, tour, &request, length)?)
             }
             Picture::Stills => {
-                let guide = player.script_tour().map_or(&self.guide, Tour::guide).in_language(lang);
-                json(&stills(&mut player.runs(), &guide, &view_of(&request, lang)))
+                let (mut runs, tour) = player.runs();
+                let guide = tour.map_or(&self.guide, Tour::guide).in_language(lang);
+                json(&stills(&mut runs, &guide, &view_of(&request, lang)))
             }
             Picture::Link => self.shared_link().ok_or_else(|| Wrong::NoRun.to_string()),
             Picture::History => json(&bench.accesses()),

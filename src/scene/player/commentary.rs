@@ -154,8 +154,11 @@ impl Player {
                 Press::StepThrough,
             ));
         }
+        // Without motion the move was never shown, and only a tour's track has a label for it.
+        let is_unseen = !self.glides && self.tour.is_none() && !stop.judged.is_request;
+        let told = is_unseen.then(|| Span::plain(stop.judged.sentence.clone() + word!(lang, " ", "")));
         Commentary {
-            caption: verdict.caption.clone(),
+            caption: told.into_iter().chain(verdict.caption.iter().cloned()).collect(),
             highlighted: verdict.parties.clone(),
             verdict: Some(verdict.state),
             lead,

@@ -348,9 +348,8 @@ impl Page {
     fn overlay(&self) -> Html {
         let Some(run) = &self.run else { return Html::default() };
         let (ui, lang) = (self.ui.clone(), self.ui.lang);
+        let is_short = self.mode == Mode::Watch && !self.shows_details;
         if let Some((subject, x, y)) = self.menu
-            && let is_short = self.mode == Mode::Watch
-            && !self.shows_details
             && let Some((title, items)) =
                 actions::menu(subject, &self.shot.named_stage(lang), &self.shot.known, is_short, lang)
         {

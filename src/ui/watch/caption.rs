@@ -27,7 +27,7 @@ pub(crate) struct CaptionProps {
     pub shot: Option<Shot>,
     /// Its caption replaces both.
     pub commentary: Commentary,
-    /// An intervention that the run was opened with, which *Undo* removes.
+    /// The run's last intervention, outside a tour. *Undo* removes it even if the run was opened with it.
     pub last_intervention: Option<Deed>,
     /// Whether the row of offers has its room. It keeps that between verdicts, so that the stage does not jump.
     pub has_offers: bool,
@@ -63,11 +63,12 @@ pub(crate) fn Caption(props: &CaptionProps) -> Html {
             </p>
         },
     };
+    let named = |Deed { text, .. }: &Deed| say!(lang, "Undo: {text}", "撤销：{text}");
     let undo = match (undo, &props.last_intervention) {
-        (Some(Button { label, press }), _) => Some((pressed(ui, *press), label.clone())),
-        (None, Some(Deed { step, text, .. })) => {
-            Some((Some(ui.on_play(Command::Undo(*step))), say!(lang, "Undo: {text}", "撤销：{text}")))
+        (Some(Button { label, press }), last) => {
+            Some((pressed(ui, *press), last.as_ref().map_or_else(|| label.clone(), named)))
         }
+        (None, Some(last)) => Some((Some(ui.on_play(Command::Undo(last.step))), named(last))),
         (None, None) => None,
     };
     let offer = |Button { label, press }: &Button| {

@@ -161,16 +161,18 @@ test("another language, a later autoplay or loading is no other run, and a refus
   await figure.evaluate((one) => one.seek(60));
   await figure.getByRole("button", { name: /^n2,/ }).click();
   await figure.getByRole("button", { name: "Crash n2" }).click();
-  await expect.poll(async () => (await place()).step).toBe(61);
+  await expect(figure.locator("[part=sentence]")).toContainText("n1 still leads");
+  await figure.evaluate((one) => one.pause());
+  const { step } = await place();
   await figure.evaluate((one) => one.setAttribute("lang", "zh"));
   await expect(figure.getByRole("button", { name: "播放", exact: true })).toBeVisible();
   await expect(figure.getByRole("button", { name: "重启 n2" })).toBeVisible();
-  expect((await place()).step).toBe(61);
+  expect((await place()).step).toBe(step);
   const axe = await (await axeFor(page)).include("lamplight-cluster").analyze();
   expect(axe.violations.map(({ id, nodes }) => [id, nodes.map(({ html }) => html)])).toEqual([]);
 
   await figure.evaluate((one) => one.toggleAttribute("autoplay", true));
-  await expect.poll(async () => (await place()).step).toBeGreaterThan(61);
+  await expect.poll(async () => (await place()).step).toBeGreaterThan(step);
   const refusal = await figure.evaluate(async (one) => {
     const told = new Promise((resolve) => one.addEventListener("error", ({ detail }) => resolve(detail), { once: true }));
     return [await one.load("raft/nothing").catch(({ message }) => message), await told];

@@ -175,11 +175,11 @@ test("a figure plays a whole tour: its chapters, its later runs and its strip", 
   expect((await figure.boundingBox()).height).toBe(height);
   await expectNoAxeViolations(page, "lamplight-cluster");
 
-  // Undo returns to the strip's fork, and the way back to the story.
+  // Undo returns to the strip's fork, and the way back to the tour.
   await figure.evaluate((it) => it.intervene({ crash: { node: 1 } }));
   await button(page, "Undo").click();
   await expect(strip).toHaveAttribute("aria-valuetext", /blocked until it returns/);
-  await button(page, "Back to the story").press("Enter");
+  await button(page, "Back to the tour").press("Enter");
   await expect(strip).toHaveAttribute("aria-valuetext", "No fault yet");
   await expect(button(page, "Next")).toBeFocused();
   await track.press("Home");

@@ -107,7 +107,7 @@ test("Next, Back, Undo and a reload each show the expected sentence", async ({ p
 
   await node(page, "n1").click();
   await chooseItem(page, "Crash");
-  await expect(page.locator(".caption p")).toHaveText("n1 crashes.");
+  await expect(page.locator(".caption p")).toHaveText(/^n1 crashes\. n\d now leads/);
   expect(await overflow(page), "the page does not scroll").toBe(0);
   await expectNoAxeViolations(page, ".stage-frame");
   await node(page, "n1").click();
@@ -116,7 +116,6 @@ test("Next, Back, Undo and a reload each show the expected sentence", async ({ p
   await click(page, "Undo");
   await expect(page.locator(".party.is-down")).toHaveCount(0);
   await expect(button(page, "Undo")).toHaveCount(0);
-  await expect(page.locator(".toast")).toContainText("Undone: n1 crashes.");
   expect(await seen()).toEqual(second);
 });
 

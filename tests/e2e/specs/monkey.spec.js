@@ -64,7 +64,7 @@ const MOVES = {
     expect(after.sentence).toContain(receiver ?? after.undo.replace("Undo: ", ""));
     if (draw(2) === 0) return;
     await button(page, "Undo").click();
-    expect(await look(page)).toMatchObject({ step: after.step - 1, undo: before.undo });
+    expect(await look(page)).toMatchObject({ step: before.step, undo: before.undo });
   },
 
   async "no enabled control does nothing"(page, draw) {

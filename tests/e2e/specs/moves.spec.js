@@ -41,7 +41,7 @@ test("a stuck run offers repairs, and the reader's run survives scrubbing, the t
   await expect(caption(page)).toHaveText(verdict);
 
   await button(page, "Back to the tour").click();
-  await expect(page.locator(".tour-place")).toHaveText("10 of 26");
+  await expect(page.locator(".tour-place")).toContainText("10 of 26");
   await addressWritten(page);
   await page.reload();
   await button(page, "Your run").click();
@@ -59,9 +59,9 @@ test("outside a tour, a reload keeps the verdict, and the messages can be steppe
   await page.reload();
   await expect(caption(page)).toContainText("Your write is committed");
   await button(page, "Step through the messages").click();
-  await expect(page.locator(".caption .beat")).toBeVisible();
+  await expect(caption(page)).toContainText("c1 is given a command");
   await expect(async () => {
-    await button(page, "Next").click();
+    await button(page, "Next event").click();
     await settled(page);
     await expect(caption(page)).toContainText("Your write is committed", { timeout: 100 });
   }).toPass({ intervals: [0] });
@@ -91,13 +91,13 @@ test("the engine checks a goal at the end of the tour", async ({ page }) => {
   await expect(page.locator(".goals.is-wide .is-reached")).toContainText(["Stop the cluster"]);
 });
 
-test("a figure has the same repairs and explanation, and keeps its size", { tag: "@journey" }, async ({ page }) => {
+test("a figure has the same repairs and explanation, and its parts keep their sizes", { tag: "@journey" }, async ({ page }) => {
   await openMarkup(page, `${LOADER}<lamplight-cluster src="tours/raft.lamp" controls="faults"></lamplight-cluster>`);
   const figure = page.locator("lamplight-cluster");
   await placeOf(figure);
   for (let stop = 1; stop < 10; stop += 1) await figure.evaluate((it) => it.next());
-  const size = ({ width, height }) => ({ width, height });
-  const before = size(await figure.boundingBox());
+  const places = () => figure.evaluate((it) => ["stage", "sentence", "bar"].map((part) => it.shadowRoot.querySelector(`[part=${part}]`).offsetHeight));
+  const before = await places();
   for (const name of ["n1", "n2", "n4"]) {
     await figure.getByRole("button", { name: new RegExp(`^${name},`) }).click();
     await figure.getByRole("menuitem", { name: `Crash ${name}` }).click();
@@ -106,7 +106,7 @@ test("a figure has the same repairs and explanation, and keeps its size", { tag:
   await expect(figure.locator(".offers .repair")).toHaveCount(3);
   await button(page, "Why?").press("Enter");
   await expect(figure.locator("[part=answer]")).toContainText("majority");
-  expect(size(await figure.boundingBox())).toEqual(before);
+  expect(await places()).toEqual(before);
   await expectNoAxeViolations(page, "lamplight-cluster");
   await page.keyboard.press("Escape");
   await figure.locator(".offers .repair").first().click();

@@ -98,6 +98,7 @@ test("How did we get here? explains the current step, survives a reload, and Esc
   await openPage(page, "./#raft/leader-crash?step=60");
   await expect(button(page, "Story")).toHaveCount(0);
   await press(button(page, "Why?"), "key");
+  await page.getByText("The causes and the code").press("Enter");
   await press(button(page, "How did we get here?"), "key");
   const headline = page.getByRole("region", { name: "Story" }).getByRole("heading");
   await expect(headline).toContainText("step 60");

@@ -81,17 +81,16 @@ test("a reader's own value survives a crash of the leader, and a link keeps that
   await expect(page.locator(".command-box input")).toHaveValue("pot y");
   await expect(place(page)).toHaveText("5 of 26");
 
+  // A slot takes no markup, so this command begins the reader's own run.
   await send(page, "put y <b>tea");
-  await expect(place(page)).toHaveText("6 of 26");
-  await goUntil(page, "✓ done");
-  const left = await place(page).textContent();
+  await expect(stage(page)).toContainText("✓ done");
   await page.locator(".stage [data-key=n3]").first().click();
   await chooseItem(page, "Crash");
   await expect(page.locator(".caption")).toContainText("now leads");
   await expect(page.locator(".command-box input")).toHaveValue("get y");
   await button(page, "Send").click();
   await expect(stage(page)).toContainText("✓ <b>tea");
-  await expect(page.locator(".tour-track text")).toContainText(["crash n3", "get y"]);
+  await expect(page.locator(".tour-track text")).toContainText(["put y <b>tea", "crash n3", "get y"]);
   await expect(page.locator(".page b", { hasText: "tea" })).toHaveCount(0);
 
   await addressWritten(page);
@@ -99,9 +98,8 @@ test("a reader's own value survives a crash of the leader, and a link keeps that
   await expect(stage(page)).toContainText("✓ <b>tea");
   await button(page, "Back to the tour").press("Enter");
   await expect(button(page, "Next")).toBeFocused();
-  await expect(place(page)).toHaveText(left);
-  await expect(stage(page)).toContainText("y=<b>tea");
-  await expect(stage(page)).not.toContainText("crashed");
+  await expect(place(page)).toContainText("5 of 26");
+  await expect(stage(page)).not.toContainText("tea");
 });
 
 test("dragging the track moves through the tour, and another scenario ends it", async ({ page }) => {
@@ -257,7 +255,7 @@ test("in a scenario with a workload, the reader's command ends that, and its res
   await page.locator(".headline").click();
   await page.keyboard.press("ArrowRight");
   await settled(page);
-  await expect(stage(page)).toContainText("✓ done");
+  await expect(stage(page)).toContainText("→ done");
   await expect(page.locator(".command-box input")).toHaveValue("get x");
 });
 

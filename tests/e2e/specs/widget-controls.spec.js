@@ -6,7 +6,7 @@ import { LOADER, openMarkup } from "../support/host-pages.js";
 import { expect, test } from "../support/lamplight.js";
 import { touchDrag } from "../support/touch.js";
 
-// With reduced motion, a fault does not start playback.
+// With reduced motion, a fault leads straight to its verdict.
 test.use({ reducedMotion: "reduce" });
 
 async function open(page, attributes) {
@@ -108,8 +108,13 @@ test("every fault is told, and Undo takes them back one by one", async ({ page }
 
   await figure.locator(".stage .message[role=button] .token").first().click();
   await act(item("Hold"), /held|hold/i);
-  await act(button(figure, "Release"), /release/i);
-  await act(button(figure, "Drop"), /RequestVote from n1 to n2 is dropped/);
+  const held = figure.locator(".stage .message.is-held .token");
+  await held.click();
+  await act(item("Release"), /release/i);
+  await button(figure, "Undo").click();
+  expect(await picture()).toBe(pictures.pop());
+  await held.click();
+  await act(item("Drop"), /RequestVote from n1 to n2 is dropped/);
   for (const [name, told] of [["Pause n2", /n2.*pause/], ["Resume n2", /n2.*resume/], ["Crash n2", /n2 crashes/], ["Wipe n2’s disk", /n2.*disk|disk.*n2/], ["Restart n2", /n2 restarts/], ["Isolate n2", /partition|split/i]]) {
     await nodeOn(figure, "n2").click();
     await act(item(name), told);
