@@ -132,7 +132,7 @@ impl Player {
 
     /// What an export shows: copies of the script's runs with its stops, or else of the run that is shown.
     pub fn runs(&self) -> (Vec<Box<dyn Workbench>>, Option<&Tour>) {
-        match self.script.as_ref().filter(|script| script.tour.is_some() && self.own_run().is_none()) {
+        match self.script.as_ref().filter(|script| script.tour.is_some() && self.shown != Shown::Own) {
             Some(script) => (script.runs.iter().filter_map(|run| run.copy()).collect(), script.tour.as_ref()),
             None => (self.bench.copy().into_iter().collect(), None),
         }

@@ -673,7 +673,8 @@ impl Page {
     pub(super) async fn keep_link(&mut self, run: &Remote) -> bool {
         // The URL's query names a tour of the site. Its fragment has the reader's own run, even while the tour is shown.
         self.tour_place = if self.tour.is_some() { run.tour_place().await } else { None };
-        self.moves_place = run.moves_place().await;
+        let has_moves = self.commentary().is_some_and(|it| it.undo.is_some());
+        self.moves_place = if has_moves { run.moves_place().await } else { None };
         let mut link = match self.tour_place.as_mut().and_then(|place| place.own_run.as_mut()?.link.take()) {
             Some(link) => link,
             None if self.tour.is_some() => run.link().await,

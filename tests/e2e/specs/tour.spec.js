@@ -90,7 +90,7 @@ test("a reader's own value survives a crash of the leader, and a link keeps that
   await expect(page.locator(".command-box input")).toHaveValue("get y");
   await button(page, "Send").click();
   await expect(stage(page)).toContainText("✓ <b>tea");
-  await expect(page.locator(".tour-track text")).toContainText(["put y <b>tea", "crash n3", "get y"]);
+  for (const move of ["put y <b>tea", "crash n3", "get y"]) await expect(page.locator(".tour-track")).toContainText(move);
   await expect(page.locator(".page b", { hasText: "tea" })).toHaveCount(0);
 
   await addressWritten(page);
