@@ -96,14 +96,21 @@ impl Seen {
             .unwrap_or_default()
     }
 
-    /// The client of the move's command, or else one that was waiting before it.
+    /// The client of the move's command, or else one that was waiting before it and that only the reader uses.
     pub fn client(&mut self) -> Option<String> {
         let sender = self.actions.iter().find_map(|action| match action {
             Action::Command { client, .. } => Some(client.to_string()),
             _ => None,
         });
         let is_free = self.before.conditions().workload.is_none();
-        let mut clients = (0..self.now.clients()).map(|client| ClientId(client).to_string());
+        let file: serde_json::Value = serde_json::from_str(&self.before.json()).unwrap();
+        let uses = |lines: &serde_json::Value, client: u16| {
+            lines.as_array().into_iter().flatten().any(|line| line["act"]["command"]["client"] == client)
+        };
+        let clients = (0..self.now.clients()).filter(|client| {
+            uses(&file["interventions"], *client) && !uses(&file["setup"]["script"], *client)
+        });
+        let mut clients = clients.map(|client| ClientId(client).to_string());
         sender.or_else(|| clients.find(|client| is_free && self.held(&format!("{client}.waiting"))))
     }
 
