@@ -2,6 +2,7 @@
 
 mod because;
 mod broken_rules;
+mod conclusion;
 pub mod multi;
 mod picture;
 mod properties;
@@ -13,6 +14,7 @@ use lamplight_protocol::{NodeId, NodeSet};
 use lamplight_scene::Lang;
 use lamplight_scene::facts::FactValue;
 use lamplight_scene::model::{Field, Quorum, Tone};
+use lamplight_scene::names::{Names, is_for_picture};
 use lamplight_scene::{say, word};
 use lamplight_sim::Address;
 use serde_json::{Value, json};
@@ -30,7 +32,7 @@ fn tone_of(ballot: Ballot) -> Tone {
 }
 
 /// Names of nodes, or a dash where there are none.
-fn set_text(nodes: NodeSet, names: &dyn lamplight_scene::names::Names) -> String {
+fn set_text(nodes: NodeSet, names: &dyn Names) -> String {
     if nodes.is_empty() {
         return "–".to_owned();
     }
@@ -81,6 +83,16 @@ fn round_text(round: u64, lang: Lang) -> String {
 /// The name of an invariant.
 fn invariant_text(invariant: Invariant, lang: Lang) -> String {
     invariant_name(invariant, lang).to_owned()
+}
+
+/// Beside a picture, the name goes without the paper's label for it.
+fn named_invariant(invariant: Invariant, names: &dyn Names) -> String {
+    match invariant {
+        Invariant::P2c if is_for_picture(names) => {
+            say!(names.lang(), "What is chosen stays chosen", "选定的值不再改变")
+        }
+        _ => invariant_text(invariant, names.lang()),
+    }
 }
 
 fn invariant_name(invariant: Invariant, lang: Lang) -> &'static str {

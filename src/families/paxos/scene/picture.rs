@@ -17,15 +17,18 @@ pub(super) fn ballot_name(ballot: Ballot, names: Option<&RunNames>) -> String {
 
 /// Leaves out the middle of a client's long text, so that a note that cites it still fits.
 pub(super) fn clipped(text: &str) -> String {
-    const WIDTH_MAX: usize = 9;
+    clipped_to(text, 9)
+}
+
+fn clipped_to(text: &str, width_max: usize) -> String {
     let width = |c: char| if c.is_ascii() { 1 } else { 2 };
-    if text.chars().map(width).sum::<usize>() <= WIDTH_MAX {
+    if text.chars().map(width).sum::<usize>() <= width_max {
         return text.to_owned();
     }
     let mut used = 0;
     let fits = |c: &char| {
         used += width(*c);
-        used <= WIDTH_MAX - 3
+        used <= width_max - 3
     };
     text.chars().take_while(fits).chain(['…']).chain(text.chars().next_back()).collect()
 }
@@ -33,6 +36,11 @@ pub(super) fn clipped(text: &str) -> String {
 /// A client's value, which could otherwise read as part of the sentence.
 pub(super) fn quoted(value: &str) -> String {
     format!("“{}”", clipped(value))
+}
+
+/// The same in a headline or a verdict, which has room for a longer word.
+pub(super) fn cited(value: &str) -> String {
+    format!("“{}”", clipped_to(value, 12))
 }
 
 /// Up to two names, or else their number.

@@ -103,8 +103,16 @@ pub(super) fn of_multi_paxos(lang: Lang) -> Vec<Property> {
 pub(super) fn synod_rule_text(name: &str, lang: Lang) -> Option<&'static str> {
     let chinese = |text| (lang.language == Language::Zh).then_some(text);
     match name {
-        "ignore_accepted_value" => chinese("Promise 报告了已接受的值，提议者却仍提议自己的值（违反 P2c）。"),
-        "adopt_lowest_ballot" => chinese("提议者采用所报告的编号最低的值，而不是编号最高的值（违反 P2c）。"),
+        "ignore_accepted_value" => Some(word!(
+            lang,
+            "A proposer ignores a value that is already accepted, and proposes its own.",
+            "提议者不理会已被接受的值，仍然提议自己的值。"
+        )),
+        "adopt_lowest_ballot" => Some(word!(
+            lang,
+            "A proposer adopts the reported value with the lowest ballot instead of the highest.",
+            "提议者采用所报告的编号最低的值，而不是编号最高的值。"
+        )),
         "forget_accepted_at_restart" => {
             chinese("重启的接受者记得自己的承诺，却忘记已接受的提案（违反《Paxos Made Simple》§2.5）。")
         }
@@ -131,7 +139,11 @@ pub(super) fn synod_rule_text(name: &str, lang: Lang) -> Option<&'static str> {
             "A node counts Accepted responses for different ballots toward one quorum.",
             "节点把不同编号的 Accepted 响应计入同一个法定人数。"
         )),
-        "resend_own_value" => chinese("提议者重发 Accept 时改用自己的值，使一个编号对应两个值（违反 P2b）。"),
+        "resend_own_value" => Some(word!(
+            lang,
+            "A proposer resends Accept with its own value instead of the one it first proposed, so one ballot carries two values.",
+            "提议者重发 Accept 时改用自己的值，使一个编号对应两个值。"
+        )),
         "learn_from_one" => {
             chinese("学习者只凭一条 Accepted 消息就学习某个值（违反《Paxos Made Simple》§2.3）。")
         }
@@ -143,12 +155,16 @@ pub(super) fn synod_rule_text(name: &str, lang: Lang) -> Option<&'static str> {
 pub(super) fn multi_paxos_rule_text(name: &str, lang: Lang) -> Option<&'static str> {
     let chinese = |text| (lang.language == Language::Zh).then_some(text);
     match name {
-        "ignore_accepted_value" => {
-            chinese("Promise 报告了已接受的值，新领导者却用空操作填充该槽位（违反 P2c）。")
-        }
-        "adopt_lowest_ballot" => {
-            chinese("新领导者采用所报告的编号最低的值，而不是编号最高的值（违反 P2c）。")
-        }
+        "ignore_accepted_value" => Some(word!(
+            lang,
+            "A new leader fills a slot with a no-op although a Promise reported an accepted value.",
+            "Promise 报告了已接受的值，新领导者却用空操作填充该槽位。"
+        )),
+        "adopt_lowest_ballot" => Some(word!(
+            lang,
+            "A new leader adopts the reported value with the lowest ballot instead of the highest.",
+            "新领导者采用所报告的编号最低的值，而不是编号最高的值。"
+        )),
         "forget_accepted_at_restart" => chinese(
             "重启的接受者记得自己的承诺，却忘记尚不知是否选定的已接受值（违反《Paxos Made Simple》§2.5）。",
         ),

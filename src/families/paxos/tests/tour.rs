@@ -1,14 +1,35 @@
-//! The tour, with its three runs and its strip.
+//! The tour, with its four runs and its strip.
 
 use lamplight_paxos::PROTOCOLS;
+use lamplight_protocol::ClientId;
+use lamplight_scene::commentary::Press;
+use lamplight_scene::draw::{StageLayout, View};
 use lamplight_scene::workbench::Layouts;
-use lamplight_scene::{Command, Lang, Player};
-use lamplight_testkit::tours::{Script, place, play_out, send};
+use lamplight_scene::{Action, Command, Lang, Player};
+use lamplight_testkit::moves::{make, play_to_verdict};
+use lamplight_testkit::questions::{crash, restart};
+use lamplight_testkit::tours::{Script, place, play_out, said, send};
 
 static TOUR: Script = Script { protocols: PROTOCOLS, text: include_str!("../tours/paxos.lamp") };
 /// The stops at which two values are chosen, and at which the reader is asked to try for coffee.
 const TWO_VALUES: usize = 2;
 const RIVAL: usize = 8;
+/// The last stop of the duel with backoff. The goals follow it.
+const DUEL_OVER: usize = 17;
+const PAT: u16 = 0;
+const QUINN: u16 = 1;
+
+fn propose(proposer: u16, value: &str) -> Action {
+    Action::Command { client: ClientId(proposer), command: format!("propose {value}") }
+}
+
+fn press(player: &mut Player, press: Press) {
+    player.press(press, Lang::En).unwrap();
+}
+
+fn picture(player: &Player) -> String {
+    format!("{:?}", player.frame(Layouts::Picture, Lang::En).annotations.picture)
+}
 
 fn headline(player: &Player) -> String {
     let frame = player.frame(Layouts::Picture, Lang::En);
@@ -33,19 +54,179 @@ fn the_track_leads_into_another_run_and_back() {
     let position = place(&player).position;
     player.step_beat(true);
     assert_eq!(headline(&player), "No value is chosen yet.");
-    player.apply(Command::Last, Lang::En).ok().unwrap();
+    press(&mut player, Press::Stop(DUEL_OVER));
     assert_eq!(headline(&player), "“coffee” is chosen.");
     player.apply(Command::SeekThousandth(position.into()), Lang::En).ok().unwrap();
     assert_eq!((place(&player).stop, headline(&player).as_str()), (TWO_VALUES, broken));
 }
 
 #[test]
-fn the_second_proposer_continues_the_tour_or_forks_it_with_another_value() {
-    for (value, forks) in [("coffee", false), ("cocoa", true)] {
-        let mut player = TOUR.player_at(RIVAL);
-        send(&mut player, 1, &format!("propose {value}"));
+fn every_invitation_can_be_obeyed_with_any_value() {
+    let others =
+        ["tea", "coffee", "cocoa", "none", "乌龙茶", "Pat", "a\"b", "extraordinarily-long-name-of-tea"];
+    assert_eq!(TOUR.check_invitations(&|_| others.map(|value| format!("propose {value}")).to_vec()), 4);
+}
+
+#[test]
+fn the_readers_values_go_through_the_rest_of_the_tour() {
+    let mut player = TOUR.player_at(0);
+    send(&mut player, PAT, "propose beer");
+    play_out(&mut player);
+    send(&mut player, QUINN, "propose wine");
+    let mut captions = String::new();
+    while !place(&player).is_at_end {
         play_out(&mut player);
-        assert_eq!((place(&player).is_own_run, headline(&player).as_str()), (forks, "“tea” is chosen."));
+        assert!(place(&player).is_on_script());
+        captions += &(said(&player).text() + &headline(&player));
+        press(&mut player, Press::Next);
+    }
+    assert!(captions.contains("Quinn must give up wine and propose beer"), "{captions}");
+    assert!(!captions.contains("tea") && !captions.contains("coffee"), "{captions}");
+}
+
+#[test]
+fn the_rivals_value_gets_a_verdict_because_the_story_needs_two() {
+    let mut player = TOUR.player_at(RIVAL);
+    assert_eq!(
+        make(&mut player, propose(QUINN, "tea")).text(),
+        "“tea” is chosen, because 5 of 5 acceptors accepted it."
+    );
+    assert!(place(&player).is_own_run);
+}
+
+#[test]
+fn next_continues_the_tour_after_either_button_at_any_stop() {
+    for (stop, proposer) in (0..=DUEL_OVER).flat_map(|stop| [(stop, PAT), (stop, QUINN)]) {
+        let mut player = TOUR.player_at(stop);
+        send(&mut player, proposer, ["propose tea", "propose coffee"][usize::from(proposer)]);
+        play_out(&mut player);
+        if place(&player).is_own_run {
+            assert!(said(&player).verdict.is_some(), "{proposer} at {stop}");
+            press(&mut player, Press::Next);
+            play_out(&mut player);
+        }
+        assert!(place(&player).is_on_script() && place(&player).stop >= stop, "{proposer} at {stop}");
+    }
+}
+
+#[test]
+fn each_stop_has_its_own_explanation() {
+    TOUR.check_explanations("tests/transcripts/paxos-why.txt");
+}
+
+#[test]
+fn why_marks_the_reported_value_and_shows_a_second_value_without_the_rule() {
+    let mut player = TOUR.player_at(RIVAL + 3);
+    let marks = |player: &Player| picture(player).contains("is_evidence: true");
+    assert!(!marks(&player));
+    press(&mut player, Press::Why(true));
+    assert!(marks(&player));
+    press(&mut player, Press::WithoutRule);
+    assert_eq!(
+        play_to_verdict(&mut player, "").text(),
+        "Quinn proposes “coffee” although “tea” is chosen, because Quinn ignored that Cal had accepted “tea”."
+    );
+}
+
+#[test]
+fn each_goal_can_be_reached() {
+    let rival = || propose(QUINN, "coffee");
+    TOUR.check_goals([
+        vec![rival()],
+        vec![rival(), crash(1)],
+        vec![crash(3), crash(4), crash(5), rival(), restart(4)],
+    ]);
+}
+
+#[test]
+fn the_verdict_and_the_card_name_the_livelock() {
+    let mut player = TOUR.player_at(DUEL_OVER + 1);
+    assert_eq!(
+        make(&mut player, propose(QUINN, "cocoa")).text(),
+        "Nothing is chosen, because Pat and Quinn keep preempting each other. This duel is a livelock."
+    );
+    assert!(picture(&player).contains("waiting: livelock"));
+}
+
+#[test]
+fn a_stuck_proposer_says_why_and_offers_each_restart() {
+    let mut player = TOUR.player_at(RIVAL);
+    (3..=5).for_each(|node| drop(make(&mut player, crash(node))));
+    let stuck = make(&mut player, propose(QUINN, "cocoa"));
+    assert!(
+        stuck.text().starts_with("Quinn is stuck, because it reaches 2 of 5 acceptors, but needs 3."),
+        "{}",
+        stuck.text()
+    );
+    let offers = Vec::from_iter(stuck.offers.iter().map(|offer| offer.label.as_str()));
+    assert_eq!(offers[..3], ["Restart Ada", "Restart Ben", "Restart Cal"]);
+    press(&mut player, Press::Repair(0));
+    assert_eq!(
+        play_to_verdict(&mut player, "").text(),
+        "Quinn gave up “cocoa” and proposed “tea”, because Ada had accepted it. “tea” is chosen."
+    );
+}
+
+#[test]
+fn a_value_keeps_its_color_and_equal_quorums_are_one_region() {
+    let tiles = |stop| {
+        let text = picture(&TOUR.player_at(stop));
+        let after = text.split("Tile { text: Label { text: \"coffee\"").skip(1);
+        Vec::from_iter(
+            after.map(|tile| tile.split("tone: ").nth(1).unwrap().split(',').next().unwrap().to_owned()),
+        )
+    };
+    let (before, after) = (tiles(DUEL_OVER - 1), tiles(DUEL_OVER));
+    assert!(!after.is_empty() && after.iter().all(|tone| *tone == before[0]), "{before:?} {after:?}");
+    let frame = TOUR.player_at(DUEL_OVER).frame(Layouts::Picture, Lang::En);
+    assert_eq!(frame.annotations.picture.unwrap().regions.len(), 1);
+}
+
+/// Everything that Watch shows now: the stage as it is drawn, the sentences, and the track.
+fn shown(player: &mut Player) -> String {
+    let mut view = View::new(1_352.0, 395.0, Lang::En);
+    (view.composed, view.has_controls) = (true, true);
+    let frame = player.frame(Layouts::Picture, Lang::En);
+    let drawn = format!("{:?}", StageLayout::default().redraw(&frame, None, &view));
+    let texts = Vec::from_iter(drawn.split("text: \"").skip(1).filter_map(|rest| rest.split('"').next()));
+    let beat = player.shot().map(|shot| [shot.caption.action.clone(), shot.caption.outcome.clone()]);
+    let step = said(player).why.and_then(|why| player.bench_mut().caption(why.step?, Lang::En));
+    assert!(texts.contains(&"Quinn"));
+    format!(
+        "{texts:?} {} {:?} {beat:?} {step:?} {:?}",
+        headline(player),
+        said(player),
+        place(player).chapters
+    )
+}
+
+#[test]
+fn the_reader_meets_no_address_and_no_label_from_the_paper() {
+    let check = |player: &mut Player| {
+        let text = shown(player);
+        let is_address = |word: &&str| ["c1", "c2", "n1", "n2", "n3", "P2c"].contains(word);
+        assert_eq!(text.split(|it: char| !it.is_alphanumeric()).find(is_address), None, "{text}");
+    };
+    for stop in 0..=DUEL_OVER + 1 {
+        let mut player = TOUR.player_at(stop);
+        press(&mut player, Press::Why(true));
+        check(&mut player);
+    }
+    for stop in [1, TWO_VALUES, RIVAL - 2, DUEL_OVER + 1] {
+        let mut player = TOUR.player_at(stop);
+        for action in [crash(1), propose(PAT, "beer"), propose(QUINN, "wine")] {
+            make(&mut player, action);
+            check(&mut player);
+            press(&mut player, Press::StepThrough);
+            for _ in 0..12 {
+                if said(&player).verdict.is_none() {
+                    press(&mut player, Press::Next);
+                    play_out(&mut player);
+                    check(&mut player);
+                }
+            }
+            press(&mut player, Press::Seek(1_000));
+        }
     }
 }
 

@@ -3,6 +3,7 @@
 mod beats;
 mod because;
 mod broken_reasons;
+mod conclusion;
 mod facts;
 pub mod headline;
 mod messages;
@@ -14,6 +15,7 @@ mod story;
 
 use lamplight_check::replay::{RunChecker, findings};
 use lamplight_protocol::{NodeId, NodeSet, Participant, RuleSet};
+use lamplight_scene::conclusion::{Conclusion, Move};
 use lamplight_scene::detail::Detail;
 use lamplight_scene::facts::{FactOf, Verb};
 use lamplight_scene::model::Prompt;
@@ -112,6 +114,10 @@ impl Portray for MultiPaxos {
 
     fn picture(moment: &Moment<'_, Self>) -> Option<Picture> {
         Some(picture::picture(moment))
+    }
+
+    fn conclusion(made: &Move<'_, Self>, now: &Moment<'_, Self>) -> Option<Conclusion> {
+        Some(conclusion::of(made, now))
     }
 
     fn cue(message: &Message, from: &Parties, to: &Parties, lang: Lang) -> Option<Cue> {
@@ -487,6 +493,10 @@ impl Portray for MultiPaxos {
 
     fn violation_text(violation: &ViolationOf<MultiPaxos>, lang: Lang) -> (String, String) {
         reasons::violation(violation, lang)
+    }
+
+    fn named_violation(violation: &ViolationOf<MultiPaxos>, names: &dyn Names) -> (String, String) {
+        (super::named_invariant(violation.invariant(), names), reasons::violation(violation, names.lang()).1)
     }
 
     /// Role, ballot, promise, leader, how far all is applied and trimmed, and each slot that the step changed.

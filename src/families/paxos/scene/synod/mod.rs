@@ -3,6 +3,7 @@
 mod beats;
 mod because;
 mod broken_reasons;
+mod conclusion;
 mod facts;
 pub mod headline;
 mod messages;
@@ -16,6 +17,7 @@ use lamplight_check::replay::{RunChecker, findings};
 use lamplight_protocol::key_value::TEXT_BYTES_MAX;
 use lamplight_protocol::{NodeId, NodeSet, Participant, RuleSet};
 use lamplight_scene::Lang;
+use lamplight_scene::conclusion::{Conclusion, Move};
 use lamplight_scene::detail::Detail;
 use lamplight_scene::facts::{ClusterFactOf, FactOf, Verb};
 use lamplight_scene::model::Prompt;
@@ -151,6 +153,10 @@ impl Portray for Synod {
 
     fn picture(moment: &Moment<'_, Self>) -> Option<Picture> {
         Some(picture::picture(moment))
+    }
+
+    fn conclusion(made: &Move<'_, Self>, now: &Moment<'_, Self>) -> Option<Conclusion> {
+        Some(conclusion::of(made, now))
     }
 
     fn cue(message: &Message, from: &Parties, to: &Parties, lang: Lang) -> Option<Cue> {
@@ -474,6 +480,10 @@ impl Portray for Synod {
 
     fn violation_text(violation: &ViolationOf<Synod>, lang: Lang) -> (String, String) {
         reasons::violation(violation, lang)
+    }
+
+    fn named_violation(violation: &ViolationOf<Synod>, names: &dyn Names) -> (String, String) {
+        (super::named_invariant(violation.invariant(), names), reasons::violation(violation, names.lang()).1)
     }
 
     /// What the proposer does and under which ballot, the promise, and what is accepted and chosen.

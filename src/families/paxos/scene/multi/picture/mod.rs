@@ -12,8 +12,9 @@ use lamplight_scene::model::Tone;
 use lamplight_scene::moment::Moment;
 use lamplight_scene::picture::{Block, Fill, Label, Part, Picture, Symbol, Text};
 use lamplight_scene::{Lang, replicas, say, word};
+use lamplight_sim::Cluster;
 
-use crate::protocol::multi::{Leading, Message, MultiPaxos, Role, Slot, Value};
+use crate::protocol::multi::{Leading, Message, MultiPaxos, Reason, Role, Slot, Value};
 use crate::protocol::{Ballot, Quorums};
 use crate::scene::picture::clipped;
 
@@ -39,6 +40,8 @@ struct Log<'a> {
     leader: Option<&'a Leading>,
     /// The highest slot that any node has heard of.
     last: Slot,
+    /// The slot that *Why?* points to.
+    evidence: Option<Slot>,
 }
 
 impl<'a> Log<'a> {
@@ -50,7 +53,6 @@ impl<'a> Log<'a> {
         let nodes = moment.cluster.setup().nodes;
         let up = || moment.cluster.nodes().iter().flatten();
         let leader = up().filter_map(leading).max_by_key(|leading| leading.ballot);
-        let held = moment.node_ids().filter_map(|id| moment.state(id)).map(|node| node.slots().last());
         Log {
             moment,
             lang: moment.lang,
@@ -58,7 +60,8 @@ impl<'a> Log<'a> {
             quorums: moment.options().quorums(nodes),
             ballot: up().filter_map(|node| node.role().ballot()).max(),
             leader,
-            last: held.chain(leader.map(|leader| leader.next.saturating_sub(1))).max().unwrap_or(0),
+            last: last_slot(moment).max(leader.map_or(0, |leader| leader.next.saturating_sub(1))),
+            evidence: evidence(moment),
         }
     }
 
@@ -95,11 +98,36 @@ impl<'a> Log<'a> {
     }
 }
 
-fn leading(node: &MultiPaxos) -> Option<&Leading> {
+pub(super) fn leading(node: &MultiPaxos) -> Option<&Leading> {
     match node.role() {
         Role::Leading(leading) => Some(leading),
         _ => None,
     }
+}
+
+/// The highest slot that is in any node's memory or on its disk.
+pub(super) fn last_slot(moment: &Moment<'_, MultiPaxos>) -> Slot {
+    moment.node_ids().filter_map(|id| moment.state(id)).map(|node| node.slots().last()).max().unwrap_or(0)
+}
+
+/// A higher ballot that proposes another value for a chosen slot.
+pub(super) fn overwriting(cluster: &Cluster<MultiPaxos>, slot: Slot) -> Option<Ballot> {
+    let chosen = cluster.monitor().chosen(slot)?;
+    let mut proposals = cluster.monitor().votes(slot).map(|(proposal, _)| proposal);
+    Some(proposals.find(|it| it.ballot > chosen.ballot && it.value != chosen.value)?.ballot)
+}
+
+fn evidence(moment: &Moment<'_, MultiPaxos>) -> Option<Slot> {
+    moment.explained()?.effects.iter().find_map(|effect| match effect.why {
+        Reason::Proposed { slot, .. }
+        | Reason::TakenOver { slot, .. }
+        | Reason::GapFilled { slot, .. }
+        | Reason::AcceptedValueIgnored { slot, .. }
+        | Reason::Accepted { slot, .. }
+        | Reason::Chosen { slot, .. }
+        | Reason::ChosenHeard { slot, .. } => Some(slot),
+        _ => None,
+    })
 }
 
 fn command_text(command: &Command) -> String {

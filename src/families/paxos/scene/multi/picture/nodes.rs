@@ -160,7 +160,8 @@ fn tile(log: &Log, id: NodeId, slot: Slot, shown: NodeSet) -> Option<Tile> {
         _ => tile_text(value, log),
     };
     let fill = if is_known { Fill::Filled } else { Fill::Outlined };
-    Some(Tile::new(text, fill, tone).corner(corner).hint(hint))
+    let is_evidence = log.evidence == Some(slot);
+    Some(Tile { is_evidence, ..Tile::new(text, fill, tone).corner(corner).hint(hint) })
 }
 
 /// Whether a slot that is not chosen yet waits for this vote to reach the disk.

@@ -5,8 +5,9 @@ use lamplight_scene::model::Tone;
 use lamplight_scene::{say, word};
 use lamplight_sim::Address;
 
-use super::{Log, leading, short_text};
+use super::{Log, leading, overwriting, short_text};
 use crate::protocol::multi::{Leading, Slot, Value};
+use crate::scene::conclusion::{self, running};
 use crate::scene::picture::{duel_note, few, quorum_note};
 
 pub(super) fn headline(log: &Log) -> (String, Tone) {
@@ -32,15 +33,12 @@ fn conflict(log: &Log, slot: Slot) -> Option<String> {
     if log.also_chosen(slot).is_some() {
         return Some(say!(lang, "Slot {slot} has two chosen values.", "槽位 {slot} 选定了两个值。"));
     }
-    let monitor = log.moment.cluster.monitor();
-    let chosen = monitor.chosen(slot)?;
-    let (other, _) =
-        monitor.votes(slot).find(|(it, _)| it.ballot > chosen.ballot && it.value != chosen.value)?;
+    let ballot = overwriting(log.moment.cluster, slot)?;
     Some(say!(
         lang,
         "{} proposed replacing slot {slot}'s chosen value.",
         "{} 提议覆盖槽位 {slot} 已选定的值。",
-        log.moment.names().of(other.ballot.node)
+        log.moment.names().of(ballot.node)
     ))
 }
 
@@ -84,9 +82,9 @@ fn is_paused(log: &Log, id: NodeId) -> bool {
 
 /// How many acceptors can receive this node's requests and respond.
 fn reached(log: &Log, from: NodeId) -> usize {
-    let able =
-        log.up().filter(|(id, node)| log.acceptors.contains(*id) && !node.is_out() && !is_paused(log, *id));
-    able.filter(|(id, _)| is_open(log, from, *id) && is_open(log, *id, from)).count()
+    let cluster = log.moment.cluster;
+    let able = running(cluster).filter(|(id, node)| log.acceptors.contains(*id) && !node.is_out());
+    conclusion::reached(cluster, from, able.map(|(id, _)| id).collect()).len().into()
 }
 
 fn without_leader(log: &Log) -> (String, Tone) {

@@ -1,5 +1,6 @@
 //! The picture of single-decree Paxos: the proposers with what they have counted, above the acceptors with their quorums.
 
+mod evidence;
 mod nodes;
 mod notes;
 mod proposer;
@@ -11,6 +12,7 @@ use lamplight_scene::moment::Moment;
 use lamplight_scene::picture::{Block, Fill, Picture, Symbol, Text};
 use lamplight_scene::{Lang, say, word};
 
+use self::evidence::Evidence;
 use self::nodes::Form;
 use super::{ballot_tone, held_by_quorum};
 use crate::protocol::synod::{Message, Proposal, Synod};
@@ -39,6 +41,7 @@ struct Decree<'a> {
     chosen: Option<&'a Proposal>,
     /// A second chosen value, which violates agreement.
     also_chosen: Option<&'a Proposal>,
+    evidence: Option<Evidence>,
 }
 
 impl<'a> Decree<'a> {
@@ -61,11 +64,18 @@ impl<'a> Decree<'a> {
             ballots,
             chosen,
             also_chosen: cluster.monitor().accepted_by_quorum().find(differs),
+            evidence: evidence::of(moment),
         }
     }
 
     fn name(&self, ballot: Ballot) -> String {
         ballot_name(ballot, self.moment.names().of_run())
+    }
+
+    /// A value keeps the color of the proposer that brought it, also when another adopts it.
+    fn value_tone(&self, proposal: &Proposal) -> Tone {
+        let first = self.votes().map(|(other, _)| other).find(|other| other.value == proposal.value);
+        ballot_tone(first.unwrap_or(proposal).ballot)
     }
 
     fn highest(&self) -> Option<Ballot> {
@@ -117,7 +127,7 @@ pub(super) fn picture(moment: &Moment<'_, Synod>) -> Picture {
     let mut picture = picture.headline(headline, tone, detail);
     if moment.shows("accepted") {
         let latest = decree.votes().filter(|(_, by)| !by.is_empty()).last();
-        let tone = latest.map_or(Tone::Member, |(proposal, _)| ballot_tone(proposal.ballot));
+        let tone = latest.map_or(Tone::Member, |(proposal, _)| decree.value_tone(proposal));
         picture = picture
             .explain(Symbol::Tile(Fill::Solid, tone), word!(lang, "chosen", "已选定"))
             .explain(Symbol::Tile(Fill::Outlined, tone), word!(lang, "not chosen", "未选定"));

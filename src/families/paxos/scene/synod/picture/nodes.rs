@@ -8,7 +8,7 @@ use lamplight_scene::{say, word};
 use lamplight_sim::client::Client;
 use lamplight_sim::{Address, Intervention, InterventionOf};
 
-use super::{Decree, proposer};
+use super::{Decree, Evidence, proposer};
 use crate::protocol::synod::{Command, Phase, Proposal, Synod};
 use crate::scene::picture::{clipped, others_name, quoted};
 use crate::scene::synod::ballot_tone;
@@ -100,8 +100,12 @@ fn status(decree: &Decree, id: NodeId, node: &Synod) -> (Label, Tone) {
     let with_value = |verb: &str, value: &str| Label::or(format!("{verb} {}", clipped(value)), verb);
     let names_role = decree.moment.is_chosen("roles");
     let wish = node.proposer().wish.as_deref();
+    let wait = proposer::client(decree, id).and_then(|client| decree.moment.wait_of(client));
     match (&node.proposer().phase, node.chosen()) {
         _ if node.is_out() => (word!(lang, "lost data", "数据丢失").into(), Tone::Bad),
+        _ if let Some(why) = wait => {
+            (Label::or(say!(lang, "waiting: {why}", "等待中：{why}"), why), Tone::Bad)
+        }
         (Phase::Proposing { proposal, .. }, _) if wish.is_some_and(|wish| *wish != *proposal.value) => {
             let (wish, value) = (clipped(wish.unwrap_or_default()), clipped(&proposal.value));
             let text = say!(lang, "wanted {wish}, proposes {value}", "本想要 {wish}，改提 {value}");
@@ -152,20 +156,22 @@ fn promised(decree: &Decree, id: NodeId) -> Option<Tile> {
     let ballot = promised?;
     let name = decree.name(ballot);
     let hint = say!(lang, "rejects every ballot below {name}", "拒绝低于 {name} 的一切提案");
-    Some(Tile::new(name, Fill::Filled, ballot_tone(ballot)).hint(hint))
+    let is_evidence = decree.evidence == Some(Evidence::Promises(ballot));
+    Some(Tile { is_evidence, ..Tile::new(name, Fill::Filled, ballot_tone(ballot)).hint(hint) })
 }
 
 fn accepted(decree: &Decree, id: NodeId) -> Option<Tile> {
     let held = decree.moment.state(id)?.acceptor().accepted.as_ref()?;
     let is = |chosen: Option<&Proposal>| chosen.is_some_and(|chosen| chosen.value == held.value);
     let (fill, tone) = match (is(decree.chosen), is(decree.also_chosen)) {
-        (true, _) => (Fill::Solid, ballot_tone(held.ballot)),
+        (true, _) => (Fill::Solid, decree.value_tone(held)),
         (_, true) => (Fill::Solid, Tone::Bad),
-        _ => (Fill::Outlined, ballot_tone(held.ballot)),
+        _ => (Fill::Outlined, decree.value_tone(held)),
     };
     let ballot = decree.name(held.ballot);
     let hint = say!(decree.lang, "accepted “{}” in ballot {ballot}", "已接受“{}”，编号 {ballot}", held.value);
-    Some(Tile::new(&*held.value, fill, tone).corner(ballot).hint(hint))
+    let is_evidence = decree.evidence == Some(Evidence::Votes(held.ballot));
+    Some(Tile { is_evidence, ..Tile::new(&*held.value, fill, tone).corner(ballot).hint(hint) })
 }
 
 /// Counts the nodes that have no card of their own.

@@ -7,7 +7,7 @@ use lamplight_scene::say;
 
 use super::Decree;
 use crate::protocol::synod::{Phase, Proposal};
-use crate::scene::picture::{duel_note, quorum_note, quoted};
+use crate::scene::picture::{cited, duel_note, quorum_note, quoted};
 
 pub(super) fn headline(decree: &Decree) -> (String, Tone) {
     let lang = decree.lang;
@@ -26,8 +26,8 @@ pub(super) fn headline(decree: &Decree) -> (String, Tone) {
         };
         return (text, Tone::Plain);
     };
-    let value = quoted(&chosen.value);
-    if let Some(other) = decree.also_chosen.map(|other| quoted(&other.value)) {
+    let value = cited(&chosen.value);
+    if let Some(other) = decree.also_chosen.map(|other| cited(&other.value)) {
         return (
             say!(lang, "Both {value} and {other} are chosen.", "{value}和{other}都被选定了。"),
             Tone::Bad,
@@ -46,7 +46,7 @@ pub(super) fn headline(decree: &Decree) -> (String, Tone) {
     });
     if let Some((id, wish)) = adopter {
         let text = sentence(decree.moment.names(), &|names| {
-            let (id, wish) = (names.of(id), quoted(wish));
+            let (id, wish) = (names.of(id), cited(wish));
             say!(
                 lang,
                 "{id} wanted {wish}, but must propose {value}.",

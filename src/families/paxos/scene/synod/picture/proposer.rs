@@ -1,11 +1,12 @@
 //! What a proposer has counted in each phase, by name, and the reader's box that fires it.
 
 use lamplight_protocol::{ClientId, NodeId, NodeSet};
+use lamplight_scene::model::Tone;
 use lamplight_scene::picture::{Argument, Block, CommandBox, Content, Fill, Part, Slots, Tile};
 use lamplight_scene::{say, word};
 use lamplight_sim::{Intervention, InterventionOf};
 
-use super::Decree;
+use super::{Decree, Evidence};
 use crate::protocol::synod::{Command, Phase, Synod, Tally};
 use crate::scene::picture::{clipped, quorum_word};
 use crate::scene::synod::ballot_tone;
@@ -35,7 +36,7 @@ pub(super) fn tallies(decree: &Decree, id: NodeId, is_wide: bool, has_room: bool
         decree.moment.part(part, Block { is_blank: running.is_none(), ..block })
     };
     let promises = counted.map(|tally| promises(decree, tally)).unwrap_or_default();
-    let votes = counted.map(|tally| names(decree, tally, tally.accepted_by)).unwrap_or_default();
+    let votes = counted.map(|tally| votes(decree, tally)).unwrap_or_default();
     // The winning promises stay until there is more to count than the proposer's own vote.
     let has_votes = votes.len() >= usize::from(decree.quorums.phase_2.min(2));
     let promises = row("promises", word!(lang, "promises", "收到的承诺"), decree.quorums.phase_1, promises);
@@ -46,19 +47,26 @@ pub(super) fn tallies(decree: &Decree, id: NodeId, is_wide: bool, has_room: bool
     }
 }
 
-fn names(decree: &Decree, tally: &Tally, voters: NodeSet) -> Vec<Tile> {
-    let tile = |id| Tile::new(decree.moment.name(id).or_else(""), Fill::Solid, ballot_tone(tally.ballot));
-    voters.iter().map(tile).collect()
+fn names(decree: &Decree, voters: NodeSet, tone: Tone) -> Vec<Tile> {
+    voters.iter().map(|id| Tile::new(decree.moment.name(id).or_else(""), Fill::Solid, tone)).collect()
 }
 
-/// The promise with the highest report comes first, in the color of the ballot that it reports.
+fn votes(decree: &Decree, tally: &Tally) -> Vec<Tile> {
+    let tone = decree.proposal(tally.ballot).map_or(ballot_tone(tally.ballot), |it| decree.value_tone(it));
+    names(decree, tally.accepted_by, tone)
+}
+
+/// The promise with the highest report comes first, in the color of the value that it reports.
 fn promises(decree: &Decree, tally: &Tally) -> Vec<Tile> {
-    let Some((reporter, report)) = &tally.report else { return names(decree, tally, tally.promised_by) };
+    let tone = ballot_tone(tally.ballot);
+    let Some((reporter, report)) = &tally.report else { return names(decree, tally.promised_by, tone) };
     let value = clipped(&report.value);
     let text =
         decree.moment.label(|names| say!(decree.lang, "{}: {value}", "{}：{value}", names.of(*reporter)));
-    let first = Tile::new(text.or_else(&value), Fill::Filled, ballot_tone(report.ballot));
-    [vec![first], names(decree, tally, tally.promised_by.without(NodeSet::of(*reporter)))].concat()
+    let is_evidence = decree.evidence == Some(Evidence::Votes(report.ballot));
+    let first =
+        Tile { is_evidence, ..Tile::new(text.or_else(&value), Fill::Filled, decree.value_tone(report)) };
+    [vec![first], names(decree, tally.promised_by.without(NodeSet::of(*reporter)), tone)].concat()
 }
 
 /// The client that asks this proposer first, unless a workload keeps it busy.

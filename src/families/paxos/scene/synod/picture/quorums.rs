@@ -23,6 +23,10 @@ pub(super) fn regions(decree: &Decree) -> Vec<Region> {
         false => promised(decree, latest),
     });
     regions.retain(|region| !region.members.is_empty());
+    // Two regions with the same members show no overlap worth pointing out.
+    if matches!(regions.as_slice(), [earlier, latest] if earlier.members == latest.members) {
+        regions.remove(0);
+    }
     regions
 }
 
