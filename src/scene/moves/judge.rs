@@ -30,7 +30,7 @@ struct Judge<'a, P: Portray> {
 pub(super) fn verdict<P: Portray>(trial: Recording<P>, from: u32, names: &RunNames) -> Verdict {
     let before = trial.at(from);
     let actions = Vec::from_iter(trial.interventions().range(from..).map(|(_, action)| action.clone()));
-    let awaited = Awaited::of(&before, trial.head(), &actions);
+    let awaited = Awaited::of(&before, &trial, &actions);
     let ahead = LookAhead::new(trial, from, awaited);
     Judge { ahead, before, actions, recovered: RecoveryCache::default(), names }.verdict()
 }
@@ -70,7 +70,7 @@ impl<P: Portray> Judge<'_, P> {
             },
             (early, _) => match early.or_else(|| decided(end)) {
                 Some((end, own)) => (
-                    self.first_step(end, own.state, &|step| self.conclusion(step).as_ref() == Some(&own)),
+                    self.first_step(end, own.state, &|now| self.conclusion_of(now).as_ref() == Some(&own)),
                     own,
                     false,
                 ),
@@ -92,9 +92,13 @@ impl<P: Portray> Judge<'_, P> {
 
     /// What the family says at a cursor position. Its names still have their delimiters.
     fn conclusion(&self, step: u32) -> Option<Conclusion> {
-        let (cluster, found) = (self.ahead.trial.at(step), Cell::new(None));
+        self.conclusion_of(&self.ahead.trial.at(step))
+    }
+
+    fn conclusion_of(&self, cluster: &Cluster<P>) -> Option<Conclusion> {
+        let (step, found) = (cluster.steps(), Cell::new(None));
         let previews = Default::default();
-        let now = Moment::new(&cluster, Some(&self.ahead.trial), &self.recovered, &previews, self.names);
+        let now = Moment::new(cluster, Some(&self.ahead.trial), &self.recovered, &previews, self.names);
         phrase(&WithArticles(&self.names.for_picture()), &|names| {
             let request = self.ahead.awaited.as_ref().map(|awaited| awaited.at(step));
             found.set(P::conclusion(
@@ -113,9 +117,20 @@ impl<P: Portray> Judge<'_, P> {
     }
 
     /// A cursor position after the last news, and as early as possible, at which something holds that holds at `end`.
-    fn first_step(&self, end: u32, state: State, holds: &dyn Fn(u32) -> bool) -> u32 {
+    fn first_step(&self, end: u32, state: State, holds: &dyn Fn(&Cluster<P>) -> bool) -> u32 {
         let is_answered = self.ahead.awaited.as_ref().is_some_and(|awaited| !awaited.at(end).is_waiting);
         let mut low = self.ahead.last_news(end, !is_answered || state == State::Stuck);
+        // Each try runs on from the last one that failed, because a large cluster is slow to replay from a keyframe.
+        let mut earlier = self.ahead.trial.at(low);
+        let mut holds = |step: u32| {
+            let mut cluster = earlier.clone();
+            self.ahead.trial.move_to(&mut cluster, step);
+            let is_true = holds(&cluster);
+            if !is_true {
+                earlier = cluster;
+            }
+            is_true
+        };
         let (mut high, mut stride) = (low, 8);
         while high < end && !holds(high) {
             (low, high, stride) = (high + 1, (high + stride).min(end), 2 * stride);
@@ -154,8 +169,8 @@ impl<P: Portray> Judge<'_, P> {
                 say!(lang, "The outcome is still open after {}", "{} 之后仍没有结果", time(elapsed, lang));
             return (end, Conclusion::new(State::Undecided, word!(lang, "undecided", "未有结果"), outcome));
         }
-        let headline = |step| {
-            sentence(&names, &|names| narration::headline::<P>(&P::headline(&ahead.trial.at(step)), names))
+        let headline = |cluster: &Cluster<P>| {
+            sentence(&names, &|names| narration::headline::<P>(&P::headline(cluster), names))
         };
         let (state, label, outcome) = match request {
             Some(request) if request.is_waiting => {
@@ -172,7 +187,7 @@ impl<P: Portray> Judge<'_, P> {
                 let step = ahead.last_news(end, true);
                 let outcome = say!(lang, "The run goes on", "运行仍在继续");
                 let conclusion = Conclusion::new(State::Done, word!(lang, "goes on", "继续运行"), outcome);
-                return (step, conclusion.note(headline(step)));
+                return (step, conclusion.note(headline(&ahead.trial.at(step))));
             }
             None => (
                 State::Done,
@@ -180,9 +195,9 @@ impl<P: Portray> Judge<'_, P> {
                 say!(lang, "The cluster has settled", "集群已稳定"),
             ),
         };
-        let last = headline(end);
+        let last = headline(&ahead.trial.at(end));
         (
-            self.first_step(end, state, &|step| headline(step) == last),
+            self.first_step(end, state, &|now| headline(now) == last),
             Conclusion::new(state, label, outcome).note(last),
         )
     }
@@ -202,7 +217,7 @@ impl<P: Portray> Judge<'_, P> {
         if let Some((_, violation)) = self.ahead.trial.violations().next().filter(|_| self.ahead.was_violated)
             && state != State::Harmed
         {
-            let (invariant, _) = P::violation_text(violation, lang);
+            let (invariant, _) = P::named_violation(violation, &names.for_picture());
             note = say!(
                 lang,
                 "An earlier violation of “{invariant}” remains.",

@@ -31,12 +31,17 @@ pub(super) struct Awaited<P: Portray> {
 
 impl<P: Portray> Awaited<P> {
     /// The last command of a move, or else the last one of a client that was waiting already.
-    pub(super) fn of(before: &Cluster<P>, after: &Cluster<P>, actions: &[InterventionOf<P>]) -> Option<Self> {
+    pub(super) fn of(
+        before: &Cluster<P>,
+        trial: &Recording<P>,
+        actions: &[InterventionOf<P>],
+    ) -> Option<Self> {
         let sender = actions.iter().rev().find_map(|action| match action {
             Intervention::Command { client, .. } => Some(*client),
             _ => None,
         });
-        let client = after.clients().get(sender.or_else(|| reader::waiting_client(before))?.index())?;
+        let client = sender.or_else(|| reader::waiting_client(trial, before))?;
+        let client = trial.head().clients().get(client.index())?;
         let command = client.waiting.back().or(client.outstanding.as_ref().map(|it| &it.command))?.clone();
         Some(Awaited {
             client: client.id,
