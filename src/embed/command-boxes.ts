@@ -11,8 +11,15 @@ export const COMMAND_BOX_STYLE = `
 .command-box input { flex: 1; min-inline-size: 0; padding: 0 0 0 0.5rem; border: 0; outline: none; background: none; color: var(--lamplight-ink); font: 16px ui-monospace, monospace; }
 .command-box input:not([placeholder=""]) { font-family: inherit; }
 .command-box button { min-inline-size: 44px; padding: 0 0.4rem; border: 0; border-radius: 0; background: var(--lamplight-ink); color: var(--lamplight-paper); font-size: 13px; font-weight: 600; }
+.command-box button + button { margin-inline-start: 1px; }
+.command-box.is-stacked { flex-wrap: wrap; }
+.command-box.is-stacked input { flex-basis: 100%; block-size: 48%; }
+.command-box.is-stacked button { flex: 1; min-block-size: 0; block-size: 52%; }
 @media print { .command-box { display: none; } }
 `;
+
+/** `BOX_HEIGHT` in `src/draw/stage/composed/command_box.rs`. A higher box has its buttons below its text. */
+const ROW_HEIGHT = 44;
 
 /** Sends a command, and resolves to whether it was accepted. */
 type Send = (control: Control, command: string) => Promise<boolean>;
@@ -24,6 +31,7 @@ type Adjust = (adjustment: Adjustment) => Promise<boolean>;
 class CommandBox {
   readonly #input = html("input", { type: "text", name: "command", autocomplete: "off", autocapitalize: "off", spellcheck: false, enterKeyHint: "send" });
   readonly #button = html("button", { type: "submit" });
+  readonly #second = html("button", { type: "submit" });
   readonly element = html("form", { className: "command-box" }, this.#input, this.#button);
   #control: Control | undefined;
   #isEdited = false;
@@ -46,7 +54,8 @@ class CommandBox {
     this.element.onsubmit = async (event) => {
       event.preventDefault();
       if (!this.#control) return;
-      const { argument, live } = this.#control;
+      const { live } = this.#control;
+      const argument = event.submitter === this.#second ? live?.second : this.#control.argument;
       const text = this.#input.value.trim();
       const command = argument ? argument.before + text + argument.after : text;
       // A phone's keyboard would cover the result.
@@ -64,6 +73,10 @@ class CommandBox {
     this.#input.placeholder = live?.placeholder ?? "";
     Object.assign(this.#input, { ariaLabel: argument?.label ?? say(lang, "command"), inputMode: argument?.is_number ? "numeric" : "text" });
     this.#button.textContent = argument?.button ?? say(lang, "send");
+    this.#second.textContent = live?.second?.button ?? "";
+    if (!live?.second) this.#second.remove();
+    else if (!this.#second.parentNode) this.element.append(this.#second);
+    this.element.classList.toggle("is-stacked", control.size[1] > ROW_HEIGHT);
     if (!this.#isEdited && this.#input.value !== suggestion) this.#input.value = suggestion;
   }
 }

@@ -20,7 +20,7 @@ export interface Control {
   client: number;
   suggestion: string;
   argument: { before: string; after: string; label: string; button: string; is_number: boolean } | null;
-  live: { setting: string; placeholder: string; is_setting: boolean; has_text: boolean } | null;
+  live: { setting: string; placeholder: string; is_setting: boolean; has_text: boolean; second: Control["argument"] } | null;
 }
 
 /** `PlacedInput` in the same file. */

@@ -30,6 +30,12 @@ pub trait Commands: Participant {
         0..nodes
     }
 
+    /// Whether clients currently count one of [`Commands::client_targets`] among the servers. A node that is down is `None`.
+    #[doc(hidden)]
+    fn is_known_to_clients(_node: NodeId, _nodes: &[Option<Self>], _options: &Self::Options) -> bool {
+        true
+    }
+
     /// The node that must get this command, in place of the client's usual one.
     #[doc(hidden)]
     fn command_target(

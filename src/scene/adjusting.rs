@@ -1,6 +1,8 @@
 //! The settings that a reader changes in a picture. A preview changes only the picture, and a final value may start a new run.
 
 use crate::control::{Adjustment, Value};
+use crate::names::Names;
+use crate::protocol::Participant;
 use crate::scenario::Scenario;
 use crate::sim::{Cluster, ClusterSetup, Recording};
 use crate::sorted::SortedMap;
@@ -20,6 +22,10 @@ pub type Restated<P> = Result<Option<ClusterSetup<P>>, String>;
 /// It also gets each node's process. For a crashed node, that is the one that would start from its disk.
 type Restate<P> = fn(&Cluster<P>, &[Option<P>], &Adjustment, &Previews, Lang) -> Restated<P>;
 
+/// It gets the options of the old run, and the setup of the new one.
+type Compare<P> =
+    fn(&<P as Participant>::Options, &ClusterSetup<P>, &Adjustment, &dyn Names) -> Option<String>;
+
 /// How a protocol's picture is adjusted.
 pub struct Adjuster<P: Portray> {
     /// A setup with the new value, whose timed actions lead to a state like this cluster's.
@@ -27,7 +33,9 @@ pub struct Adjuster<P: Portray> {
     /// Whether those actions have had their effect.
     pub is_settled: fn(&Cluster<P>) -> bool,
     /// The caption after an adjustment.
-    pub explain: fn(&Adjustment, &dyn crate::names::Names) -> Option<String>,
+    pub explain: fn(&Adjustment, &dyn Names) -> Option<String>,
+    /// A caption in its place, which says what a new run has changed.
+    pub compare: Compare<P>,
 }
 
 /// The values that a picture shows, and the run does not have.
@@ -36,6 +44,8 @@ pub struct Previews {
     values: SortedMap<String, Value>,
     /// The latest adjustment, and the cursor position at which its caption holds.
     latest: Option<(u32, Adjustment)>,
+    /// What that adjustment has changed.
+    comparison: Option<(Lang, String)>,
 }
 
 impl Previews {
@@ -49,7 +59,7 @@ impl Previews {
         let is_short = !matches!(&adjustment.value, Value::Text(text) if text.len() > TEXT_BYTES_MAX);
         if is_short && (is_known || self.values.len() < PREVIEWS_MAX) {
             self.values.insert(adjustment.setting.clone(), adjustment.value.clone());
-            self.latest = Some((cursor, adjustment));
+            (self.latest, self.comparison) = (Some((cursor, adjustment)), None);
         }
     }
 
@@ -61,17 +71,26 @@ impl Previews {
     }
 
     /// Those of a new run, which has the adjusted value itself.
-    pub(crate) fn after(&self, adjustment: Adjustment, cursor: u32) -> Previews {
+    pub(crate) fn after(
+        &self,
+        adjustment: Adjustment,
+        cursor: u32,
+        comparison: Option<(Lang, String)>,
+    ) -> Previews {
         let mut previews = self.clone();
         previews.forget_text();
         previews.values.remove(&adjustment.setting);
-        Previews { latest: Some((cursor, adjustment)), ..previews }
+        Previews { latest: Some((cursor, adjustment)), comparison, ..previews }
     }
 
     /// The picture follows the run again, instead of what was typed.
     pub(crate) fn forget_text(&mut self) {
         self.values.retain(|_, value| !matches!(value, Value::Text(_)));
         self.latest = None;
+    }
+
+    pub(crate) fn comparison(&self, lang: Lang) -> Option<String> {
+        self.comparison.as_ref().filter(|(known, _)| *known == lang).map(|(_, text)| text.clone())
     }
 
     pub(crate) fn latest_at(&self, cursor: u32) -> Option<&Adjustment> {

@@ -656,7 +656,9 @@ impl<P: Portray> Workbench for OpenRun<P> {
 
     fn caption(&mut self, cursor: u32, lang: Lang) -> Option<Sentence> {
         let sentence = self.worded_step(cursor, (lang, Wording::Caption))?;
-        let explain = |adjustment| (P::ADJUSTER?.explain)(adjustment, &self.names(lang));
+        let explain = |adjustment| {
+            self.previews.comparison(lang).or_else(|| (P::ADJUSTER?.explain)(adjustment, &self.names(lang)))
+        };
         Some(match self.previews.latest_at(cursor).and_then(explain) {
             Some(text) => Sentence { text, source: None, address: None, ..sentence },
             None => sentence,
@@ -751,8 +753,10 @@ impl<P: Portray> Workbench for OpenRun<P> {
         let scenario = Scenario { preset: self.preset, ..Scenario::of_setup(setup, self.seed) };
         let recording = adjusting::settle(&scenario, adjuster.is_settled, lang)
             .inspect_err(|_| self.previews.refuse(&adjustment))?;
+        let comparison =
+            (adjuster.compare)(&cluster.setup().options, &scenario.setup, &adjustment, &self.names(lang));
         let mut run = OpenRun::new(&Scenario { cursor: recording.steps(), ..scenario }, recording);
-        run.previews = self.previews.after(adjustment, run.cursor());
+        run.previews = self.previews.after(adjustment, run.cursor(), comparison.map(|text| (lang, text)));
         if run.naming.has_same_hosts(&self.naming) {
             run.naming = self.naming.clone();
         }

@@ -56,13 +56,23 @@ impl<P: Participant> Cluster<P> {
         if actor.issued == 0 {
             actor.restrict_to(&targets);
         }
-        let next = actor.another_target(targets);
+        let next = actor.another_target(targets.clone());
+        let is_known = |node: &NodeId| P::is_known_to_clients(*node, &self.nodes, &self.setup.options);
+        // In place of an unknown node, the client asks a known one, and if possible not the one that has just failed it.
+        let known = |node: NodeId, failed: Option<NodeId>| {
+            if is_known(&node) {
+                return node;
+            }
+            let others = targets.clone().map(NodeId).filter(|it| Some(*it) != failed && is_known(it));
+            let others = Vec::from_iter(others);
+            others.get(node.index() % others.len().max(1)).copied().or(failed).unwrap_or(node)
+        };
         match &mut actor.outstanding {
             // The answer is overdue, or nobody could serve it: ask somebody else.
             Some(_) if actor.follows_redirect => actor.follows_redirect = false,
             Some(outstanding) => {
                 outstanding.attempts = outstanding.attempts.saturating_add(1);
-                outstanding.asked = next;
+                outstanding.asked = known(next, Some(outstanding.asked));
             }
             None => {
                 let Some(command) = actor.next_command(nodes, &self.setup.options, workload.as_ref()) else {
@@ -72,7 +82,8 @@ impl<P: Participant> Cluster<P> {
                 actor.issued += 1;
                 actor.outstanding = Some(Outstanding {
                     request: RequestId(actor.issued),
-                    asked: P::command_target(&self.setup.options, client, &command).unwrap_or(actor.target),
+                    asked: P::command_target(&self.setup.options, client, &command)
+                        .unwrap_or_else(|| known(actor.target, None)),
                     command,
                     attempts: 1,
                     since_us: now_us,

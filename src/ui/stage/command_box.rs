@@ -1,6 +1,6 @@
 //! The native input over a picture's command box.
 
-use web_sys::HtmlInputElement;
+use web_sys::{Element, HtmlInputElement};
 use yew::prelude::*;
 
 use super::picture_input::use_place;
@@ -22,6 +22,9 @@ pub(super) struct Props {
     pub is_on_fork: bool,
 }
 
+/// The height of a box whose buttons are beside its text. A higher one has them below it.
+const ROW_HEIGHT: f64 = 44.0;
+
 fn adjust(setting: &str, text: String, is_final: bool) -> Ask {
     Ask::Adjust(Adjustment { setting: setting.to_owned(), value: Value::Text(text), is_final })
 }
@@ -30,6 +33,22 @@ fn adjust(setting: &str, text: String, is_final: bool) -> Ask {
 #[component]
 pub(super) fn CommandBox(Props { ui, control, scale, is_on_fork }: &Props) -> Html {
     let (form, input) = (use_node_ref(), use_node_ref());
+    let (button, second_button) = (use_node_ref(), use_node_ref());
+    let second = control.live.as_ref().and_then(|live| live.second.as_ref());
+    let parts = [form.clone(), input.clone(), button.clone(), second_button.clone()];
+    use_effect_with((parts, second.is_some(), control.size.1 > ROW_HEIGHT), |(parts, _, is_stacked)| {
+        let [form, input, button, second] = parts;
+        for (part, name, stacked, usual) in [
+            (form, "flex-wrap", "wrap", ""),
+            (input, "flex-basis", "100%", ""),
+            (button, "flex", "1", ""),
+            (second, "flex", "1", ""),
+            (second, "margin-left", "1px", "1px"),
+        ] {
+            let value = if *is_stacked { stacked } else { usual };
+            part.cast::<Element>().iter().for_each(|element| dom::set_property(element, name, value));
+        }
+    });
     // The text that the reader has not sent yet.
     let is_edited = use_mut_ref(|| false);
     use_place(&form, control.at, control.size, *scale);
@@ -59,6 +78,7 @@ pub(super) fn CommandBox(Props { ui, control, scale, is_on_fork }: &Props) -> Ht
     };
     let onsubmit = {
         let (ui, input, control) = (ui.clone(), input.clone(), control.clone());
+        let (second, second_button) = (second.cloned(), second_button.clone());
         Callback::from(move |event: SubmitEvent| {
             event.prevent_default();
             let Some(input) = input.cast::<HtmlInputElement>() else { return };
@@ -70,7 +90,8 @@ pub(super) fn CommandBox(Props { ui, control, scale, is_on_fork }: &Props) -> Ht
             if let Some(live) = control.live.as_ref().filter(|live| live.is_setting) {
                 return ui.ask(adjust(&live.setting, input.value(), true));
             }
-            let command = match &control.argument {
+            let is_second = event.submitter() == second_button.cast();
+            let command = match second.as_ref().filter(|_| is_second).or(control.argument.as_ref()) {
                 Some(Argument { before, after, .. }) => format!("{before}{}{after}", input.value().trim()),
                 None => input.value(),
             };
@@ -101,7 +122,10 @@ pub(super) fn CommandBox(Props { ui, control, scale, is_on_fork }: &Props) -> Ht
             <input ref={input} type="text" name="command" aria-label={label} {oninput} {onfocus} {pattern} title={hint} inputmode={keyboard}
                 placeholder={control.live.as_ref().map(|live| live.placeholder.clone())} required={argument.is_some()} autocomplete="off" autocapitalize="off" spellcheck="false" enterkeyhint="send" />
             if let Some(argument) = argument {
-                <button type="submit" class="has-word">{ argument.button.clone() }</button>
+                <button ref={button} type="submit" class="has-word">{ argument.button.clone() }</button>
+                if let Some(second) = second {
+                    <button ref={second_button} type="submit" class="has-word">{ second.button.clone() }</button>
+                }
             } else {
                 <button type="submit" aria-label={word!(lang, "Send", "发送")} title={word!(lang, "Send (Enter)", "发送（Enter）")}>
                     <span aria-hidden="true">{ "↵" }</span>

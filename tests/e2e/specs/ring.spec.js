@@ -14,16 +14,16 @@ const headline = (page) => page.locator(".headline");
 const stage = (page) => page.locator(".stage");
 
 test("a reader finds a key, adds a server and compares algorithms, all on the tour", { tag: "@journey" }, async ({ page }) => {
-  await openPage(page, "./?tour=consistent-hashing&stop=7");
+  await openPage(page, "./?tour=consistent-hashing&rev=2&stop=8");
   await keyBox(page).click();
   await page.keyboard.type("user:42");
   await expect(headline(page)).toHaveText(/^“user:42” belongs to n\d\.$/);
   await expect(stage(page)).toContainText("next clockwise");
-  await button(page, "Add n5").click();
-  await expect(headline(page)).toHaveText("n5 joins, so 6 of 24 keys move.");
+  await button(page, "Add n4").click();
+  await expect(headline(page)).toHaveText("n4 joins, so 3 of 12 keys move.");
   await expect(keyBox(page)).toHaveValue("melon");
   await button(page, "Next").click();
-  await expect(headline(page)).toHaveText("The ring moved 6 of 24 keys. Mod N would move 18.");
+  await expect(headline(page)).toHaveText("The ring moved 3 of 12 keys. Mod N would move 9.");
   await page.getByRole("combobox", { name: "Algorithm to compare with" }).selectOption({ label: "Rendezvous" });
   await expect(headline(page)).toContainText("Rendezvous would move");
   await expect(button(page, "Back to the tour")).toBeHidden();
@@ -33,18 +33,33 @@ test("a reader finds a key, adds a server and compares algorithms, all on the to
 for (const [by, viewport] of [["mouse", { width: 1366, height: 650 }], ["touch", { width: 375, height: 667 }]]) {
   test(`by ${by}, the slider evens the load out in a new run, which the address keeps`, async ({ page }) => {
     await page.setViewportSize(viewport);
-    await openPage(page, "./?tour=consistent-hashing&stop=14");
+    await openPage(page, "./?tour=consistent-hashing&rev=2&stop=15");
     await expect(headline(page)).toContainText("1.86 times the mean");
     await dragSlider(slider(page), 1, by);
     await expect(button(page, "Back to the tour")).toBeVisible();
     await expect(slider(page)).toHaveAttribute("aria-valuetext", "200");
     await expect(headline(page)).toContainText(/1\.0\d times the mean/);
-    await expect(page.locator(".caption")).toContainText("even out");
+    await expect(page.locator(".caption")).toContainText("With 200 virtual nodes per server, the fullest has");
     await addressWritten(page);
     await page.reload();
     await expect(slider(page)).toHaveAttribute("aria-valuetext", "200");
     await button(page, "Back to the tour").click();
     await expect(headline(page)).toContainText("1.86 times the mean");
+  });
+}
+
+for (const [host, open] of [
+  ["Watch", (page) => openPage(page, "./?tour=consistent-hashing&rev=2&stop=6")],
+  ["a figure", (page) => openMarkup(page, `${LOADER}<lamplight-cluster scenario="consistent-hashing/groceries" start="step >= 16" controls="faults"></lamplight-cluster>`)],
+]) {
+  test(`in ${host} on a phone, one button writes a key and the other reads it`, async ({ page }) => {
+    await page.setViewportSize({ width: 375, height: 667 });
+    await open(page);
+    await keyBox(page).fill("mango");
+    await button(page, "Write").tap();
+    await expect(page.getByText("Your write is stored").first()).toBeVisible();
+    await button(page, "Read").tap();
+    await expect(page.getByText("Your read returns “2”").first()).toBeVisible();
   });
 }
 
@@ -118,7 +133,7 @@ test("a figure has the same controls, and Undo takes a new run back", async ({ p
   await button(page, "keys: 1000").click();
   await expect(picture).toContainText("1.86×");
   await dragSlider(slider(page), 1, "mouse");
-  await expect(figure.locator("[part=sentence]")).toContainText("even out");
+  await expect(figure.locator("[part=sentence]")).toContainText("With 200 virtual nodes per server, the fullest has");
   await expect(picture).not.toContainText("1.86×");
   await expectNoAxeViolations(page, "lamplight-cluster");
   await button(page, "Undo").click();
@@ -129,7 +144,7 @@ test("a figure has the same controls, and Undo takes a new run back", async ({ p
 
 test("the key box, a server's button and the slider work in Firefox", async ({ firefox, site }) => {
   const problems = [];
-  const page = await openInFirefox(firefox, new URL("?tour=consistent-hashing&stop=14", site.url).href, problems, { width: 1366, height: 650 });
+  const page = await openInFirefox(firefox, new URL("?tour=consistent-hashing&rev=2&stop=15", site.url).href, problems, { width: 1366, height: 650 });
   const text = () => page.evaluate(() => document.querySelector(".headline")?.textContent ?? "");
   await expect.poll(text).toContain("1.86 times the mean");
   await page.focus('input[aria-label="Virtual nodes per server"]');

@@ -1,12 +1,12 @@
-//! A hash ring with its servers and keys, the servers' loads, and the inputs that change them.
+//! A hash ring or buckets with their servers and keys, the servers' loads, and the inputs that change them.
 
 use serde::{Deserialize, Serialize};
 
-use super::{CommandBox, Label, Tile};
+use super::{CommandBox, Fill, Label, Tile};
 use crate::kit::control::Input;
 use crate::model::Tone;
 use crate::protocol::NodeId;
-use crate::sim::Address;
+use crate::sim::{Address, EventId};
 
 /// A position on a ring: the upper half of a hash. It starts at the top and goes clockwise.
 pub type Turn = u32;
@@ -86,6 +86,8 @@ pub struct RingKey {
     pub position: Turn,
     pub owner: NodeId,
     pub state: KeyState,
+    /// Whether *Why?* points to it.
+    pub is_evidence: bool,
 }
 
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize, Deserialize)]
@@ -106,6 +108,45 @@ pub struct RingWalk {
     /// The virtual nodes at which it finds a replica, and those whose server it has met already.
     pub hits: Vec<Turn>,
     pub skips: Vec<Turn>,
+}
+
+/// Each server's keys side by side, for a rule that has no ring.
+#[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
+pub struct Buckets {
+    /// The rule, applied to one key.
+    pub rule: Label,
+    /// They share one card.
+    pub clients: Vec<Address>,
+    pub key_box: Option<CommandBox>,
+    pub response: Option<(Label, Tone)>,
+    pub buckets: Vec<Bucket>,
+    /// How many keys each bucket has room for, at least.
+    pub rows: u16,
+}
+
+#[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
+pub struct Bucket {
+    pub node: NodeId,
+    pub is_member: bool,
+    pub caption: Label,
+    /// The button that adds a spare.
+    pub button: Option<Input>,
+    pub keys: Vec<BucketKey>,
+}
+
+#[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
+pub struct BucketKey {
+    /// A user's text.
+    pub name: String,
+    /// Its hash, or where it moves.
+    pub note: Label,
+    pub fill: Fill,
+    pub tone: Tone,
+    pub is_followed: bool,
+    /// Whether *Why?* points to it.
+    pub is_evidence: bool,
+    /// The message that carries it, and the bucket to which that goes.
+    pub flight: Option<(EventId, NodeId)>,
 }
 
 /// How many keys each server has.

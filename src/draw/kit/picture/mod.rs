@@ -268,6 +268,7 @@ pub enum Part {
     Timeline(Label, Timeline),
     Tree(TreeView),
     KeyRing(Box<key_ring::KeyRing>),
+    Buckets(Box<key_ring::Buckets>),
     Bars(key_ring::Bars),
     Sites(deployment::Sites),
     Exchange(deployment::Exchange),

@@ -156,6 +156,7 @@ fn block(Block { part, shown, .. }: &mut Block, visit: Visit<'_>) {
                 tiles(&mut status.tiles, visit);
             }
         }
+        Part::Buckets(part) => ours(part.buckets.iter_mut().map(|bucket| &mut bucket.caption), visit),
         Part::Bars(bars) => ours([&mut bars.title, &mut bars.figure, &mut bars.figure_note], visit),
         Part::Inputs(groups) => ours(groups.iter_mut().map(|group| &mut group.title), visit),
         Part::Sites(part) => {

@@ -126,6 +126,8 @@ pub struct Live {
     pub is_setting: bool,
     /// Whether the picture follows a text. When that ends, the box returns to its suggestion.
     pub has_text: bool,
+    /// A second button, which sends another command with the same text. In a high box, both are below the text.
+    pub second: Option<Argument>,
 }
 
 /// The one word of a command that the reader types.

@@ -3,7 +3,7 @@
 use super::rect::{Extent, Rect};
 use super::sheet::{LINE, Sheet};
 use super::{
-    bars, card, command_box, hosts, inputs, key_ring, lanes, peers, plot, replicas, sites, slots,
+    bars, buckets, card, command_box, hosts, inputs, key_ring, lanes, peers, plot, replicas, sites, slots,
     small_parts, spacetime, timeline,
 };
 use crate::kit::picture::{Block, Part, Shown};
@@ -57,6 +57,7 @@ pub(super) fn extent(sheet: &Sheet<'_>, block: &Block, width: f64) -> Extent {
         Part::SpaceTime(part) => spacetime::extent(part),
         Part::Tree(_) => small_parts::TREE,
         Part::KeyRing(ring) => key_ring::extent(sheet, ring, width),
+        Part::Buckets(part) => buckets::extent(sheet, part),
         Part::Bars(_) => bars::extent(sheet, width),
         Part::Inputs(_) => inputs::EXTENT,
         Part::Sites(part) => sites::extent(part, width),
@@ -96,6 +97,7 @@ pub(super) fn draw(sheet: &mut Sheet<'_>, block: &Block, rect: Rect) {
         Part::KeyRing(ring) => key_ring::draw(sheet, ring, rect),
         Part::Sites(part) => sites::draw(sheet, part, rect),
         Part::Exchange(part) => hosts::exchange(sheet, part, rect),
+        Part::Buckets(part) => buckets::draw(sheet, part, rect),
         Part::Bars(bars) => bars::draw(sheet, bars, rect),
         Part::Inputs(groups) => inputs::draw(sheet, groups, rect),
     }

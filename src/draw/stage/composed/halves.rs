@@ -80,7 +80,7 @@ fn has_machine(sheet: &Sheet<'_>, block: &Block) -> bool {
         Part::Row(blocks) | Part::Column(blocks) | Part::Wrap { blocks, .. } => any(blocks),
         Part::Card(card) => !card.addresses.is_empty() || any(&card.body),
         Part::Lanes(lanes) => lanes.machines,
-        Part::Peers(_) | Part::KeyRing(_) | Part::Exchange(_) => true,
+        Part::Peers(_) | Part::KeyRing(_) | Part::Buckets(_) | Part::Exchange(_) => true,
         Part::Sites(part) => !part.is_list && part.sites.iter().any(|site| !site.hosts.is_empty()),
         _ => false,
     }

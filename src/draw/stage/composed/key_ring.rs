@@ -6,12 +6,13 @@ use super::sheet::{BOLD, LINE, Sheet, TEXT, line, whole};
 use super::{command_box, ring_keys, ring_labels};
 use crate::area::Area;
 use crate::kit::picture::key_ring::{KeyRing, RingServer, RingWalk, Turn};
-use crate::kit::picture::{Glyph, Label, Symbol};
+use crate::kit::picture::{CommandBox, Glyph, Label, Symbol};
 use crate::list::{Anchor, Font, Item};
 use crate::model::Tone;
 use crate::palette::Paint;
 use crate::path::{Path, Point};
 use crate::protocol::NodeId;
+use crate::sim::Address;
 use crate::{turn, word};
 
 const RADIUS_MAX: f64 = 220.0;
@@ -21,7 +22,10 @@ const SPARE_RADIUS: f64 = 11.0;
 const VIRTUAL_RADIUS: f64 = 11.0;
 /// The least size of a target (WCAG 2.5.8), and the size for a finger.
 const TARGET_MIN: f64 = 26.0;
-const TARGET: f64 = 44.0;
+pub(super) const TARGET: f64 = 44.0;
+/// A narrower box has its two buttons below its text, and this size.
+const TWO_BUTTONS_MIN: f64 = 170.0;
+const STACKED_BOX: Point = (104.0, 72.0);
 const SIGN: Font = Font::bold(14.0);
 
 /// Where a ring is.
@@ -42,6 +46,11 @@ impl Geometry {
 
     pub(super) fn is_large(self) -> bool {
         self.radius >= LARGE_MIN
+    }
+
+    /// Whether a key box has room for two buttons beside its text.
+    fn fits_two_buttons(self) -> bool {
+        1.3 * self.radius >= TWO_BUTTONS_MIN
     }
 
     /// Clockwise. Equal ends make a whole circle.
@@ -151,39 +160,42 @@ fn ranges(sheet: &mut Sheet<'_>, ring: &KeyRing, geometry: Geometry) {
     }
 }
 
+/// The one card of all clients, with the host's box on it if there is one.
+pub(super) fn client_card(
+    sheet: &mut Sheet<'_>,
+    clients: &[Address],
+    key_box: Option<&CommandBox>,
+    rect: Rect,
+) {
+    let usual = match clients.len() {
+        0 => return,
+        1 => sheet.own_word(word!(sheet.view.lang, "client", "客户端")),
+        _ => word!(sheet.view.lang, "clients", "客户端"),
+    };
+    let title =
+        sheet.given_name(clients.get(..1).unwrap_or_default()).cloned().unwrap_or_else(|| usual.into());
+    machine::draw(sheet, clients, rect.area(machine::CORNER), Look::card(Tone::Plain, true), |sheet| {
+        if key_box.is_none() {
+            sheet.write(rect.inset(4.0, 0.0), &title, BOLD, Anchor::Middle, Paint::Ink);
+        }
+    });
+    key_box.into_iter().for_each(|part| command_box::place(sheet, part, rect));
+}
+
 /// Draws the middle, and returns the areas that it covers.
 fn client(sheet: &mut Sheet<'_>, ring: &KeyRing, geometry: Geometry) -> Vec<Area> {
     let (x, y) = geometry.center;
     let key_box = ring.key_box.as_ref().filter(|_| sheet.view.has_controls);
-    let width = (1.3 * geometry.radius).clamp(114.0, 190.0);
+    let width = (1.3 * geometry.radius).clamp(114.0, 220.0);
+    let has_two_buttons = key_box.and_then(|it| it.live.as_ref()).is_some_and(|live| live.second.is_some());
+    let is_stacked = has_two_buttons && !geometry.fits_two_buttons();
     let rect = match key_box {
+        Some(_) if is_stacked => Rect::around((x, y - 2.0), STACKED_BOX.0, STACKED_BOX.1),
         Some(_) => Rect::around((x, y - LINE / 2.0), width, command_box::BOX_HEIGHT),
-        None => Rect::around((x, y - LINE / 2.0), 0.66 * width, 28.0),
+        None => Rect::around((x, y - LINE / 2.0), 0.66 * width.min(190.0), 28.0),
     };
-    let mut taken = Vec::new();
-    if !ring.clients.is_empty() {
-        let usual = match ring.clients.len() {
-            1 => sheet.own_word(word!(sheet.view.lang, "client", "客户端")),
-            _ => word!(sheet.view.lang, "clients", "客户端"),
-        };
-        let title = sheet
-            .given_name(ring.clients.get(..1).unwrap_or_default())
-            .cloned()
-            .unwrap_or_else(|| usual.into());
-        machine::draw(
-            sheet,
-            &ring.clients,
-            rect.area(machine::CORNER),
-            Look::card(Tone::Plain, true),
-            |sheet| {
-                if key_box.is_none() {
-                    sheet.write(rect.inset(4.0, 0.0), &title, BOLD, Anchor::Middle, Paint::Ink);
-                }
-            },
-        );
-        key_box.into_iter().for_each(|part| command_box::place(sheet, part, rect));
-        taken.push(rect.area(machine::CORNER));
-    }
+    client_card(sheet, &ring.clients, key_box, rect);
+    let mut taken = Vec::from_iter((!ring.clients.is_empty()).then(|| rect.area(machine::CORNER)));
     if let Some(button) = ring.button.as_ref().filter(|_| key_box.is_some()) {
         let place = Rect::around((x, rect.bottom() + TARGET / 2.0), BOLD.width(&button.label) + 16.0, TARGET);
         let face = place.inset(0.0, 7.0);
@@ -194,7 +206,9 @@ fn client(sheet: &mut Sheet<'_>, ring: &KeyRing, geometry: Geometry) -> Vec<Area
         return taken;
     }
     let hint = (key_box.is_some() && ring.notes.is_empty()).then(|| (ring.hint.clone(), Tone::Plain));
-    for (row, (note, tone)) in (0..).zip(ring.notes.iter().chain(&hint)) {
+    // Below a high box, the ring has room for the last line only.
+    let skipped = if is_stacked { ring.notes.len().saturating_sub(1) } else { 0 };
+    for (row, (note, tone)) in (0..).zip(ring.notes.iter().skip(skipped).chain(&hint)) {
         let center = (x, rect.bottom() + 11.0 + LINE * f64::from(row));
         let (font, room) = (if *tone == Tone::Plain { TEXT } else { BOLD }, 1.4 * geometry.radius);
         let text = whole(note, font, room).map_or_else(|| font.fit(note.shortest(), room), str::to_owned);
@@ -226,9 +240,11 @@ fn place(ring: &KeyRing, server: &RingServer, geometry: Geometry, taken: &mut Ve
     });
     let usual = Area::circle(geometry.at(server.position, geometry.radius), radius);
     // The lines below the client come and go, and must not move a server.
+    let below = if ring.key_box.is_some() && !geometry.fits_two_buttons() { LINE } else { 0.0 };
+    let (x, y) = geometry.center;
+    let middle = Area::rect((x, y + below / 2.0), 1.3 * geometry.radius, 78.0 + below);
     let is_free = |spot: &Area| {
-        let is_clear = ring.clients.is_empty()
-            || spot.gap(Area::rect(geometry.center, 1.3 * geometry.radius, 78.0)) >= 0.0;
+        let is_clear = ring.clients.is_empty() || spot.gap(middle) >= 0.0;
         (is_clear || *spot == usual)
             && taken.iter().filter(|it| it.is_circle()).all(|it| it.gap(*spot) >= 2.0)
     };

@@ -6,6 +6,7 @@
 mod arrows;
 mod bars;
 mod border;
+mod buckets;
 mod card;
 mod changes;
 mod channels;

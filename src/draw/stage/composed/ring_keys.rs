@@ -94,6 +94,8 @@ fn beads(sheet: &mut Sheet<'_>, ring: &KeyRing, geometry: Geometry, taken: &mut 
             }
         };
         let mut items = vec![circle];
+        let mark = || Item::circle(center, size + 5.0).class("evidence").stroke(Paint::AmberText, 2.0);
+        items.extend(key.is_evidence.then(mark));
         let text = font.fit(&key.name, NAME_WIDTH_MAX);
         let is_followed = ring.walk.as_ref().is_some_and(|walk| walk.name == key.name);
         let spots =

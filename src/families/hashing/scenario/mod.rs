@@ -49,6 +49,7 @@ pub(crate) const POINTS: &[(&str, &str)] = &[
     ("consistent-hashing/broken-handover", "violated"),
     ("consistent-hashing/replica-down", "time >= 900ms and no node.hints >= 1"),
     ("consistent-hashing/fruit", "step >= 10"),
+    ("consistent-hashing/groceries", "step >= 16"),
 ];
 
 pub(crate) fn presets() -> Vec<Preset<Server>> {
@@ -138,7 +139,8 @@ pub(crate) fn presets() -> Vec<Preset<Server>> {
             replica_down_text,
             replica_down,
         ),
-        preset("fruit", |l| word!(l, "Your own ring", "你自己的哈希环"), fruit_text, fruit),
+        preset("fruit", |l| word!(l, "A small ring: 24 keys", "小型哈希环：24 个键"), fruit_text, fruit),
+        preset("groceries", |l| word!(l, "Your own ring", "你自己的哈希环"), groceries_text, groceries),
     ]
 }
 
@@ -160,6 +162,15 @@ pub(crate) const FRUIT: [&str; 24] = [
     "hazel", "lemon", "lime", "lychee", "mango", "melon", "peach", "papaya", "plum", "potato", "prune",
     "tomato", "yuzu",
 ];
+
+/// They are chosen so that when n4 joins n1 to n3, the average shares move: a quarter on the ring, and three quarters with
+/// modulo. On the ring, each later server takes at least one of them too.
+pub(crate) const GROCERIES: [&str; 12] = [
+    "acai", "cashew", "coconut", "corn", "date", "fig", "lemon", "mango", "melon", "pepper", "potato", "yuzu",
+];
+
+/// How many servers a reader can have in [`groceries`].
+pub(crate) const GROCERY_NODES: u16 = 8;
 
 /// These keys, each with the value 1.
 pub(crate) fn data<'a>(keys: impl IntoIterator<Item = &'a str>) -> Vec<KeyValue> {
@@ -190,6 +201,20 @@ fn fruit() -> Setup {
         ..Options::default()
     };
     Setup { options: ServerOptions { initial_data: data(FRUIT), ..options.into() }, ..Setup::default() }
+}
+
+fn groceries_text(lang: Lang) -> &'static str {
+    word!(
+        lang,
+        "Three servers store 12 keys. Read or write a key, add up to five servers, or drag the slider.",
+        "三台服务器存储 12 个键。读写一个键、添加至多五台服务器，或者拖动滑块。"
+    )
+}
+
+fn groceries() -> Setup {
+    let options =
+        ServerOptions { initial_data: data(GROCERIES), clients_ask_members: true, ..fruit().options };
+    Setup { nodes: GROCERY_NODES, options, ..Setup::default() }
 }
 
 fn at(at_us: u64, act: Act) -> Scripted<Act> {

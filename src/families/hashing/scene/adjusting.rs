@@ -5,18 +5,20 @@ use lamplight_protocol::NodeId;
 use lamplight_protocol::key_value::TEXT_BYTES_MAX;
 use lamplight_protocol::sorted::{SortedMap, SortedSet};
 use lamplight_scene::adjusting::{Adjuster, Previews, Restated};
+use lamplight_scene::circle::ratio_text;
 use lamplight_scene::control::{Adjustment, Value};
+use lamplight_scene::key_value::is_quotable;
 use lamplight_scene::names::Names;
 use lamplight_scene::{Lang, say};
 use lamplight_sim::{Cluster, ClusterSetup, Intervention, Scripted, Unsynced};
 
 use crate::protocol::Algorithm;
 use crate::protocol::store::{
-    INITIAL_DATA_MAX, KeyValue, NAME_CHARS_MAX, Server, ServerOptions, Status, Topology,
+    INITIAL_DATA_MAX, KeyValue, NAME_CHARS_MAX, Server, ServerOptions, Status, Topology, key_name,
 };
-use crate::scenario::{FRUIT, SERVER, data};
+use crate::scenario::{FRUIT, GROCERIES, GROCERY_NODES, SERVER, data};
 
-pub(super) const ADJUSTER: Adjuster<Server> = Adjuster { restate, is_settled, explain };
+pub(super) const ADJUSTER: Adjuster<Server> = Adjuster { restate, is_settled, explain, compare };
 
 pub(super) const KEY: &str = "key";
 pub(super) const KEYS: &str = "keys";
@@ -29,7 +31,7 @@ pub(super) const COMPARISON: &str = "comparison";
 pub(super) const MANY_KEYS: u32 = 1_000;
 /// With more, the bars have no room for their names.
 const NAMED_SERVERS_MAX: usize = 20;
-/// How many servers the reader can add to those that they have named.
+/// How many servers the reader can add at least to those that they have named.
 const SPARES: u16 = 2;
 /// When the servers that were down crash again. All have started by then.
 const CRASH_US: u64 = 20_000;
@@ -38,6 +40,11 @@ const CRASH_US: u64 = 20_000;
 pub(super) fn compared_with(own: Algorithm) -> Vec<Algorithm> {
     use Algorithm::{Ketama, Maglev, Modulo, MultiProbe, Rendezvous, Ring};
     [Modulo, Ring, Rendezvous, Maglev, MultiProbe, Ketama].into_iter().filter(|it| *it != own).collect()
+}
+
+/// The few keys that were chosen for a cluster of this size.
+pub(super) fn few_keys(nodes: u16) -> &'static [&'static str] {
+    if nodes >= GROCERY_NODES { &GROCERIES } else { &FRUIT }
 }
 
 /// The distinct words in the key box, unless that still has its suggestion.
@@ -70,7 +77,7 @@ fn restarted(cluster: &Cluster<Server>, nodes: &[Option<Server>]) -> Option<Clus
     let options = &mut setup.options;
     options.initial_members = members.last()?.0 + 1;
     options.spares = (0..options.initial_members).map(NodeId).filter(|it| !members.contains(it)).collect();
-    options.initial_data = stored_data(options, nodes);
+    (options.initial_data, options.clients_ask_members) = (stored_data(options, nodes), true);
     let crash = |node| Scripted {
         at_us: CRASH_US,
         from_leader: false,
@@ -93,7 +100,7 @@ fn name_servers(setup: &mut ClusterSetup<Server>, names: &[&str], lang: Lang) ->
             "共有 {count} 台服务器，上限是 {NAMED_SERVERS_MAX} 台。更多的服务器请使用 `lamplight hash`。"
         ));
     }
-    (setup.nodes, setup.script) = (count as u16 + SPARES, Vec::new());
+    (setup.nodes, setup.script) = ((count as u16 + SPARES).max(setup.nodes.min(GROCERY_NODES)), Vec::new());
     let options = &mut setup.options;
     (options.initial_members, options.spares, options.weights) = (count as u16, Vec::new(), Vec::new());
     options.topology =
@@ -133,7 +140,9 @@ fn restate(
             // In small chunks, so many keys would take minutes to move.
             options.chunk_keys = options.chunk_keys.max(MANY_KEYS / 10);
         }
-        (KEYS, _) => (options.initial_keys, options.initial_data) = (0, data(FRUIT)),
+        (KEYS, _) => {
+            (options.initial_keys, options.initial_data) = (0, data(few_keys(setup.nodes).iter().copied()))
+        }
         (KEY, typed) => (options.initial_keys, options.initial_data) = (0, data(words(Some(typed)))),
         (SERVERS, _) => name_servers(&mut setup, &words(previews.get(KEY)), lang)?,
         _ => return Ok(None),
@@ -174,6 +183,63 @@ fn is_settled(cluster: &Cluster<Server>) -> bool {
         && !cluster.nodes().iter().flatten().any(Server::is_recovering)
 }
 
+/// What the slider has changed: which keys have another primary, and how even the load is.
+fn compare(
+    old: &ServerOptions,
+    setup: &ClusterSetup<Server>,
+    adjustment: &Adjustment,
+    names: &dyn Names,
+) -> Option<String> {
+    let (lang, new) = (names.lang(), Some(&setup.options).filter(|_| adjustment.setting == VIRTUAL_NODES)?);
+    let members = Vec::from_iter((0..setup.nodes).map(NodeId).filter(|node| new.is_initial_member(*node)));
+    let generated = (0..new.initial_keys).map(key_name);
+    let keys: SortedSet<_> = new.initial_data.iter().map(|it| it.key.clone()).chain(generated).collect();
+    let place = |options: &ServerOptions| {
+        let placement = options.topology.place(&members, setup.nodes, options).ok()?;
+        let list =
+            |key: &std::sync::Arc<str>| placement.preference_list(key.as_bytes(), options.replicas.into());
+        Some(Vec::from_iter(keys.iter().map(list)))
+    };
+    let (before, after, count) = (place(old)?, place(new)?, new.virtual_nodes);
+    let lead = say!(
+        lang,
+        "With {count} virtual node{} per {}",
+        "每台{1}有 {count} 个虚拟节点时{0:.0}",
+        lamplight_scene::lang::plural(count),
+        SERVER.one(names)
+    );
+    if let ([old], [new], Some(key)) = (&before[..], &after[..], keys.iter().find(|key| is_quotable(key))) {
+        let (from, to) = (names.of(*old.first()?), names.of(*new.first()?));
+        return Some(match from == to {
+            true => say!(
+                lang,
+                "{lead}, “{key}” stays on {to}, which still comes first on its walk.",
+                "{lead}，“{key}”仍在 {to} 上，因为最先遇到的还是它。"
+            ),
+            false => say!(
+                lang,
+                "{lead}, “{key}” moves from {from} to {to}, which now comes first on its walk.",
+                "{lead}，“{key}”从 {from} 迁到 {to}，因为现在最先遇到的是它。"
+            ),
+        });
+    }
+    let [was, is] = [&before, &after].map(|lists| {
+        let load = |node: &NodeId| lists.iter().filter(|list| list.contains(node)).count();
+        ratio_text(
+            members.iter().map(load).max().unwrap_or(0),
+            lists.iter().map(Vec::len).sum(),
+            members.len(),
+        )
+    });
+    let (moved, all) =
+        (before.iter().zip(&after).filter(|(old, new)| old.first() != new.first()).count(), keys.len());
+    (all > 0).then(|| say!(
+        lang,
+        "{lead}, the fullest has {is} times the mean, where it had {was}. The new positions move {moved} of {all} keys.",
+        "{lead}，最满的一台是平均值的 {is} 倍，此前是 {was} 倍。位置变了，{all} 个键中有 {moved} 个随之迁移。"
+    ))
+}
+
 fn explain(adjustment: &Adjustment, names: &dyn Names) -> Option<String> {
     let (lang, server, servers) = (names.lang(), SERVER.one(names), SERVER.many(names));
     Some(match (adjustment.setting.as_str(), &adjustment.value) {
@@ -184,8 +250,8 @@ fn explain(adjustment: &Adjustment, names: &dyn Names) -> Option<String> {
             }
             1 => say!(
                 lang,
-                "The hash alone fixes the place, so nobody needs a directory. Press Enter to send the request.",
-                "哈希值本身就决定了位置，所以无需查表。按 Enter 发送请求。"
+                "The hash alone fixes the place, so nobody needs a directory. Press Read or Write to send a request.",
+                "哈希值本身就决定了位置，所以无需查表。按“读取”或“写入”发送请求。"
             ),
             count => say!(
                 lang,

@@ -1,13 +1,15 @@
-//! What a [`Server`] has and a [`Dynamo`] lacks: the picture, its controls, and the scenarios that need the newer options.
+//! What a [`Server`] has and a [`Dynamo`] lacks: the picture, its controls, the verdicts, and the scenarios that need the newer options.
 
 use lamplight_scene::adjusting::Adjuster;
+use lamplight_scene::conclusion::{Conclusion, Move};
 use lamplight_scene::moment::Moment;
 use lamplight_scene::picture::Picture;
 use lamplight_scene::scenario::FieldKind;
 use lamplight_scene::scenario::preset::{Preset, Presets};
+use lamplight_scene::settings::SettingValue;
 use lamplight_sim::ClusterSetup;
 
-use super::{adjusting, picture};
+use super::{adjusting, conclusion, picture};
 use crate::protocol::store::{Dynamo, Options, Server, ServerOptions, Store, StoreOptions};
 use crate::scenario;
 
@@ -16,12 +18,16 @@ use crate::scenario;
 pub trait SceneOptions: StoreOptions {
     const POINTS: &'static [(&'static str, &'static str)];
     const ADJUSTER: Option<Adjuster<Store<Self>>>;
-    /// The numbers that a scenario file leaves out while they are 0.
-    const OMITTED: &'static [&'static str];
+    /// The options that a scenario file leaves out while they have these values.
+    const OMITTED: &'static [(&'static str, SettingValue)];
 
     fn presets() -> Vec<Preset<Store<Self>>>;
 
     fn picture(moment: &Moment<'_, Store<Self>>) -> Option<Picture>;
+
+    fn conclusion(_made: &Move<'_, Store<Self>>, _now: &Moment<'_, Store<Self>>) -> Option<Conclusion> {
+        None
+    }
 }
 
 impl<O: SceneOptions> Presets for Store<O> {
@@ -37,7 +43,8 @@ impl<O: SceneOptions> Presets for Store<O> {
 impl SceneOptions for ServerOptions {
     const POINTS: &'static [(&'static str, &'static str)] = scenario::POINTS;
     const ADJUSTER: Option<Adjuster<Server>> = Some(adjusting::ADJUSTER);
-    const OMITTED: &'static [&'static str] = &["token_range"];
+    const OMITTED: &'static [(&'static str, SettingValue)] =
+        &[("token_range", SettingValue::Figure(0)), ("clients_ask_members", SettingValue::Switch(false))];
 
     fn presets() -> Vec<Preset<Server>> {
         scenario::presets()
@@ -45,6 +52,10 @@ impl SceneOptions for ServerOptions {
 
     fn picture(moment: &Moment<'_, Server>) -> Option<Picture> {
         Some(picture::picture(moment))
+    }
+
+    fn conclusion(made: &Move<'_, Server>, now: &Moment<'_, Server>) -> Option<Conclusion> {
+        Some(conclusion::of(made, now))
     }
 }
 
@@ -64,7 +75,7 @@ const SETUPS: &[fn() -> ClusterSetup<Dynamo>] = setups!(0 1 2 3 4 5 6 7 8 9 10 1
 impl SceneOptions for Options {
     const POINTS: &'static [(&'static str, &'static str)] = scenario::POINTS.split_at(SETUPS.len()).0;
     const ADJUSTER: Option<Adjuster<Dynamo>> = None;
-    const OMITTED: &'static [&'static str] = &[];
+    const OMITTED: &'static [(&'static str, SettingValue)] = &[];
 
     fn presets() -> Vec<Preset<Dynamo>> {
         let preset = |(Preset { name, title, look_for, seed, .. }, &setup)| Preset {

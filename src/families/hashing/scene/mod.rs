@@ -7,11 +7,13 @@ mod broken_reasons;
 mod circle;
 pub mod comparison;
 mod compat;
+mod conclusion;
 mod facts;
 mod findings;
 pub mod headline;
 mod key;
 mod location;
+mod losses;
 mod messages;
 mod obstacles;
 mod option_labels;
@@ -29,6 +31,7 @@ use lamplight_protocol::{NodeId, RuleSet};
 use lamplight_scene::Lang;
 use lamplight_scene::adjusting::Adjuster;
 use lamplight_scene::circle::{Circle, position_text};
+use lamplight_scene::conclusion::{Conclusion, Move};
 use lamplight_scene::detail::Detail;
 use lamplight_scene::facts::{ClusterFactOf, FactOf, Verb};
 use lamplight_scene::key_value::{is_generated, named_value};
@@ -43,7 +46,6 @@ use lamplight_scene::playback::{Because, Cue, Decision, Parties};
 use lamplight_scene::portray::{Face, Layout, Portrait, Portray, ViolationOf};
 use lamplight_scene::property::Property;
 use lamplight_scene::scenario::json::value_of;
-use lamplight_scene::settings::SettingValue;
 use lamplight_scene::story::Hints;
 use lamplight_scene::{Topic, meaning, say, word};
 use lamplight_sim::step::Body;
@@ -160,12 +162,15 @@ impl<O: SceneOptions> Portray for Store<O> {
     }
 
     fn setup_form(_: Lang) -> SetupForm {
-        let omitted = O::OMITTED.iter().map(|field| (*field, SettingValue::Figure(0))).collect();
-        SetupForm { omitted, ..SetupForm::default() }
+        SetupForm { omitted: O::OMITTED.to_vec(), ..SetupForm::default() }
     }
 
     fn picture(moment: &Moment<'_, Self>) -> Option<Picture> {
         O::picture(moment)
+    }
+
+    fn conclusion(made: &Move<'_, Self>, now: &Moment<'_, Self>) -> Option<Conclusion> {
+        O::conclusion(made, now)
     }
 
     fn host_name(node: NodeId, options: &O) -> Option<String> {

@@ -13,6 +13,7 @@ pub(super) fn label(field: &str, lang: Lang) -> Option<&'static str> {
         "initial_members" => word!(lang, "Initial members", "初始成员数"),
         "initial_keys" => word!(lang, "Initial keys", "初始键数"),
         "sloppy_quorum" => word!(lang, "Sloppy quorum", "宽松法定人数"),
+        "clients_ask_members" => word!(lang, "Clients ask only members", "客户端只访问成员"),
         "read_repair" => word!(lang, "Read repair", "读修复"),
         "read_load_factor_thousandths" => {
             word!(lang, "Read load bound, thousandths", "读负载上限（‰）")

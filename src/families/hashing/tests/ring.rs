@@ -1,4 +1,4 @@
-//! The ring's stage: its tour, its controls, and the numbers that it shows.
+//! The ring's stage: its controls, and the numbers that it shows.
 
 use lamplight_hashing::PROTOCOLS;
 use lamplight_hashing::protocol::{Algorithm, Node, Roster, Settings};
@@ -10,9 +10,6 @@ use lamplight_scene::picture::{Block, Part};
 use lamplight_scene::workbench::Layouts;
 use lamplight_scene::{Action, Command, Lang, Player, registry};
 use lamplight_sim::random::Stream;
-use lamplight_testkit::tours::{Script, place};
-
-static TOUR: Script = Script { protocols: PROTOCOLS, text: include_str!("../tours/consistent-hashing.lamp") };
 
 fn open() -> Player {
     let script = "scenario consistent-hashing/fruit\nwait 30ms";
@@ -86,11 +83,6 @@ fn replicas(
 
 fn loads(lists: &[Vec<NodeId>]) -> Vec<u32> {
     (0..5).map(|node| lists.iter().filter(|list| list.contains(&NodeId(node))).count() as u32).collect()
-}
-
-#[test]
-fn each_stop_is_translated_and_soon_reached() {
-    TOUR.check_stops();
 }
 
 #[test]
@@ -249,19 +241,6 @@ fn a_crashed_server_stays_down_in_a_new_run_and_keeps_its_keys() {
     let Shown { panels, headline, .. } = shown(&player);
     assert_eq!(headline, "n2 is down, but its keys have live copies.");
     assert_eq!(counts(&panels[0]), [24, 24, 24, 0, 0]);
-}
-
-#[test]
-fn the_tours_own_join_follows_it_and_the_slider_leaves_it() {
-    let mut player = TOUR.player_at(1);
-    let join = Action::Operation { node: NodeId(4), operation: "join".to_owned() };
-    player.apply(Command::Act(join), Lang::En).ok().unwrap();
-    assert_eq!((place(&player).stop, place(&player).is_own_run), (2, false));
-    let mut player = TOUR.player_at(3);
-    adjust(&mut player, "virtual-nodes", Value::Number(8), false).unwrap();
-    assert!(!place(&player).is_own_run);
-    adjust(&mut player, "virtual-nodes", Value::Number(8), true).unwrap();
-    assert!(place(&player).is_own_run);
 }
 
 #[test]

@@ -1,4 +1,4 @@
-//! The commands of a workload for the store, and the node that an operation names.
+//! The commands of a workload for the store, the nodes that clients ask, and the node that an operation names.
 
 use lamplight_protocol::{ClientId, Commands, NodeId};
 
@@ -7,6 +7,14 @@ use super::{Command, Operation, Store, StoreOptions};
 impl<O: StoreOptions> Commands for Store<O> {
     fn random_command(client: ClientId, _nodes: u16, keys: u16, random: &mut dyn rand::Rng) -> Command {
         Command::random(client, keys, random)
+    }
+
+    fn is_known_to_clients(node: NodeId, nodes: &[Option<Self>], options: &O) -> bool {
+        let informed = nodes.iter().flatten().filter(|it| it.knows_the_ring());
+        !options.clients_ask_members()
+            || informed
+                .max_by_key(|it| it.membership().era())
+                .is_none_or(|it| it.membership().get(node).owns())
     }
 
     fn node_of_operation(operation: &mut Operation) -> Option<&mut NodeId> {

@@ -27,6 +27,11 @@ pub trait StoreOptions:
     /// These options, with the defaults of those that they lack.
     fn whole(&self) -> Cow<'_, ServerOptions>;
 
+    /// See [`ServerOptions::clients_ask_members`].
+    fn clients_ask_members(&self) -> bool {
+        false
+    }
+
     /// The topology, if these options have one.
     fn topology_mut(&mut self) -> Option<&mut Topology> {
         None
@@ -107,4 +112,5 @@ flat_options! {
     ] => topology: Topology,
     spares: Vec<NodeId>,
     initial_data: Vec<KeyValue>,
+    clients_ask_members: bool,
 }

@@ -34,6 +34,10 @@ pub struct ServerOptions {
     #[serde(skip_serializing_if = "Vec::is_empty")]
     #[cfg_attr(feature = "schema", schemars(length(max = INITIAL_DATA_MAX)))]
     pub initial_data: Vec<KeyValue>,
+    /// Whether clients send requests only to the ring's current members, like a client that polls the membership (Dynamo §6.4).
+    /// Otherwise they also ask nodes outside the ring, which forward the requests.
+    #[serde(skip_serializing_if = "std::ops::Not::not")]
+    pub clients_ask_members: bool,
 }
 
 /// A key with its value.
@@ -76,6 +80,10 @@ impl DerefMut for ServerOptions {
 impl StoreOptions for ServerOptions {
     fn topology_mut(&mut self) -> Option<&mut Topology> {
         Some(&mut self.topology)
+    }
+
+    fn clients_ask_members(&self) -> bool {
+        self.clients_ask_members
     }
 
     fn base(&self) -> &Options {

@@ -51,7 +51,9 @@ fn panel(
 ) -> Bars {
     let (moment, members) = (spread.moment, spread.own.change.after);
     let bar = |node: NodeId| Bar { is_member: members.contains(node), ..Bar::default() };
-    let mut bars = Vec::from_iter(moment.node_ids().map(bar));
+    let has_servers = moment.cluster.setup().nodes > ring::SERVERS_MAX;
+    let last = if has_servers { moment.node_ids().next_back() } else { spread.drawn().iter().last() };
+    let mut bars = Vec::from_iter(moment.node_ids().take_while(|node| Some(*node) <= last).map(bar));
     // An old replica keeps serving its copies until the whole change is complete.
     let is_leaving = !spread.has_arrived();
     for (key, holders) in contents.into_iter().flat_map(|(it, holders)| it.keys.iter().zip(holders)) {
@@ -79,7 +81,7 @@ fn panel(
         bars,
         scale: 0,
         mean: contents.filter(|_| moment.shows("mean")).map(|(it, _)| (it.copies(), members.len())),
-        has_servers: moment.cluster.setup().nodes > ring::SERVERS_MAX,
+        has_servers,
     }
 }
 

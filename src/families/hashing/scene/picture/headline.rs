@@ -14,7 +14,7 @@ use super::spread::{Focus, Spread};
 use super::walk::Walk;
 use super::{bars, requests, shares};
 use crate::protocol::store::{LeaveObstacle, Server};
-use crate::scene::headline;
+use crate::scene::{headline, losses};
 
 const MANY_VIRTUAL_NODES: u32 = 50;
 const FEW_KEYS_PER_SERVER: u32 = 100;
@@ -36,6 +36,9 @@ pub(super) fn of_spread(spread: &Spread<'_>, other: Option<&Assignment>) -> (Str
     let is_typed = matches!(spread.focus, Focus::Key { is_sent: false, .. });
     not_running(spread.moment)
         .or_else(|| Some((missing_keys(spread).filter(|_| !is_typed)?, Tone::Bad)))
+        .or_else(|| {
+            Some((lost_keys(spread).filter(|_| !is_typed && spread.focus != Focus::Change)?, Tone::Bad))
+        })
         .or_else(|| Some((crashed_member(spread)?, Tone::Plain)))
         .or_else(|| moves(spread, other))
         .unwrap_or_else(|| match spread.focus {
@@ -74,6 +77,15 @@ fn missing_keys(spread: &Spread<'_>) -> Option<String> {
     (missing > 0).then(|| {
         say!(lang, "{id} still lacks {missing} of the keys that it owns.", "{id} 负责的键还缺 {missing} 个。")
     })
+}
+
+fn lost_keys(spread: &Spread<'_>) -> Option<String> {
+    let lang = spread.moment.lang;
+    match losses::lost_keys(spread.moment) {
+        0 => None,
+        1 => Some(say!(lang, "1 key was lost with a disk.", "1 个键已随磁盘丢失。")),
+        lost => Some(say!(lang, "{lost} keys were lost with a disk.", "{lost} 个键已随磁盘丢失。")),
+    }
 }
 
 fn crashed_member(spread: &Spread<'_>) -> Option<String> {
@@ -165,6 +177,9 @@ fn balance(spread: &Spread<'_>) -> String {
                 "{name} has {ratio} times the mean: {keys} keys are too few to even out.",
                 "{name} 是平均值的 {ratio} 倍：{keys} 个键太少，无法均衡。"
             );
+        }
+        if most * members == all {
+            return say!(lang, "The keys are spread evenly.", "键的分布完全均匀。");
         }
         return say!(
             lang,

@@ -11,7 +11,7 @@ use super::assignment::virtual_nodes;
 use super::spread::{Spread, typed_words};
 use crate::protocol::Algorithm;
 use crate::protocol::store::{Operation, Place, Server};
-use crate::scenario::{FRUIT, SERVER};
+use crate::scenario::SERVER;
 use crate::scene::adjusting::{self, COMPARISON, KEY, KEYS, MANY_KEYS, REPLICAS, SERVERS, VIRTUAL_NODES};
 use crate::scene::tables::algorithm_text;
 
@@ -19,26 +19,32 @@ use crate::scene::tables::algorithm_text;
 const VIRTUAL_NODE_COUNTS: [u32; 22] =
     [1, 2, 3, 4, 5, 6, 8, 10, 12, 16, 20, 25, 30, 40, 50, 60, 80, 100, 125, 150, 175, 200];
 
-/// What the key box suggests until the client has a command.
-const EXAMPLE_KEY: &str = "user:42";
+/// What the key box suggests until the client has a command: the first of these that is stored, or else the last.
+const EXAMPLE_KEYS: [&str; 2] = ["melon", "user:42"];
 
-/// Enter reads a key that the store has, writes any other, and replaces the stored keys by a list of several.
+pub(super) fn example_key(spread: &Spread<'_>) -> &'static str {
+    let [first, last] = EXAMPLE_KEYS;
+    if spread.placed.find(Place::of(&first.into()).position).is_some() { first } else { last }
+}
+
+/// One more than the key's greatest number, so that a read shows whether it has seen the write.
+fn next_value(spread: &Spread<'_>, key: &str) -> u64 {
+    let (moment, place) = (spread.moment, Place::of(&key.into()));
+    let held = moment.node_ids().filter_map(|id| moment.state(id)?.held(&place));
+    let numbers = held.flat_map(|it| it.siblings.iter()).filter_map(|it| it.value.parse::<u32>().ok());
+    numbers.max().map_or(1, |most| u64::from(most) + 1)
+}
+
+/// Its buttons read and write a key. A list of several words replaces the stored keys instead.
 pub(super) fn key_box(spread: &Spread<'_>) -> Option<CommandBox> {
     let (moment, lang) = (spread.moment, spread.moment.lang);
     let client = moment.cluster.clients().first()?.id;
     let known = moment.next_command(client).or(moment.last_command(client));
-    let offered = known.map_or(EXAMPLE_KEY, |command| &**command.key());
+    let offered = known.map_or(example_key(spread), |command| &**command.key());
     let words = typed_words(moment);
-    let key = words.first().copied().unwrap_or(offered);
-    let is_stored = spread.placed.find(Place::of(&key.into()).position).is_some();
-    let (before, after, button) = match is_stored {
-        _ if words.len() > 1 => ("", "", word!(lang, "Keys", "作为键")),
-        true => ("get ", "", word!(lang, "Get", "读取")),
-        false => ("put ", " 1", word!(lang, "Put", "写入")),
-    };
-    let argument = Argument {
+    let button = |before: &str, after: String, button: &str| Argument {
         before: before.to_owned(),
-        after: after.to_owned(),
+        after,
         label: say!(
             lang,
             "A key, or a list of keys or {} names",
@@ -48,11 +54,20 @@ pub(super) fn key_box(spread: &Spread<'_>) -> Option<CommandBox> {
         button: button.to_owned(),
         is_number: false,
     };
+    let (argument, second) = if words.len() > 1 {
+        (button("", String::new(), word!(lang, "Keys", "作为键")), None)
+    } else {
+        // Unlike `put`, an update replaces the stored value.
+        let value = format!(" {}", next_value(spread, words.first().copied().unwrap_or(offered)));
+        let write = button("update ", value, word!(lang, "Write", "写入"));
+        (button("get ", String::new(), word!(lang, "Read", "读取")), Some(write))
+    };
     let live = Live {
         setting: KEY.to_owned(),
         placeholder: say!(lang, "any key", "键名"),
         is_setting: words.len() > 1,
         has_text: moment.preview(KEY).is_some(),
+        second,
     };
     Some(CommandBox {
         suggestion: offered.to_owned(),
@@ -159,7 +174,7 @@ pub(super) fn groups(spread: &Spread<'_>) -> Vec<InputGroup> {
         KEYS,
         word!(lang, "keys", "键数"),
         spread.placed.keys.len() as u32,
-        [FRUIT.len() as u32, MANY_KEYS],
+        [adjusting::few_keys(spread.moment.cluster.setup().nodes).len() as u32, MANY_KEYS],
     );
     let replicas = choices(REPLICAS, word!(lang, "replicas", "副本数"), options.replicas.into(), [1, 3]);
     // On a phone, the ring's own buttons add and remove servers.

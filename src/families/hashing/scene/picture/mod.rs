@@ -4,6 +4,7 @@
 
 mod assignment;
 mod bars;
+mod buckets;
 mod copies;
 mod headline;
 mod inputs;

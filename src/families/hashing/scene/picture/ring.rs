@@ -68,7 +68,8 @@ pub(super) fn of_spread(spread: &Spread<'_>) -> KeyRing {
         button: (moment.shows("controls") && !has_list).then(|| inputs::membership(spread, node)).flatten(),
         status: None,
     };
-    let servers: Vec<RingServer> = moment.node_ids().filter(|_| nodes <= SERVERS_MAX).map(server).collect();
+    let servers: Vec<RingServer> =
+        spread.drawn().iter().filter(|_| nodes <= SERVERS_MAX).map(server).collect();
     let key_box = moment.shows("controls").then(|| inputs::key_box(spread)).flatten();
     let is_modulo = moment.shows("buckets") && own.options.algorithm == Algorithm::Modulo;
     let rule = say!(moment.lang, "hash mod {}", "哈希 mod {}", own.change.after.len());
@@ -123,6 +124,7 @@ fn keys(spread: &Spread<'_>) -> Vec<RingKey> {
             true => KeyState::Kept,
             false => KeyState::Moved,
         },
+        is_evidence: spread.is_evidence(index),
     })
     .collect()
 }
@@ -181,7 +183,7 @@ fn notes(spread: &Spread<'_>, name: &str) -> Vec<(Label, Tone)> {
 }
 
 /// The reader's last command with its response, if it is for this key.
-fn response(spread: &Spread<'_>, name: &str) -> Option<(Label, Tone)> {
+pub(super) fn response(spread: &Spread<'_>, name: &str) -> Option<(Label, Tone)> {
     let row = spread.moment.command_row(|_| name.to_owned()).filter(|row| !row.stops_load)?;
     let is_for_key = spread.moment.last_command(row.client).is_some_and(|it| **it.key() == *name);
     is_for_key.then(|| (Label::or(format!("{} {}", row.command, row.response), row.response), row.tone))

@@ -12,9 +12,13 @@ use lamplight_scene::{say, word};
 use lamplight_sim::Intervention;
 
 use super::assignment::{Assignment, Change, Replicas};
-use super::{bars, groups, halves, headline, inputs, ring};
+use super::{bars, buckets, groups, halves, headline, inputs, ring};
 use crate::protocol::store::{Operation, Server, ServerOptions};
 use crate::scene::adjusting::{self, COMPARISON, KEY, VIRTUAL_NODES};
+
+/// A ring with more nodes than this, and with more idle spares, draws only the next spare.
+const NODES_MAX: u16 = 5;
+const SPARES_MAX: u16 = 2;
 
 /// What the picture answers.
 #[derive(Clone, Copy, PartialEq)]
@@ -40,6 +44,10 @@ pub(super) struct Spread<'a> {
     /// For each key, the nodes that have it on disk. In a preview, these are its replicas.
     pub holders: Vec<NodeSet>,
     pub running: NodeSet,
+    /// All nodes but the idle spares that the run never mentions.
+    pub involved: NodeSet,
+    /// Whether *Why?* is open.
+    is_explained: bool,
 }
 
 pub(super) fn picture(moment: &Moment<'_, Server>) -> Picture {
@@ -55,14 +63,25 @@ pub(super) fn picture(moment: &Moment<'_, Server>) -> Picture {
         Assignment::of(spread.placed, moment.cluster.setup().nodes, options, spread.own.change)
     });
     let panels = Block::row(bars::panels(&spread, compared.as_ref(), other.as_deref())).gaps(12, 0);
-    let mut side = vec![groups(moment), panels];
-    if moment.shows("controls") {
-        side.push(Block::from(Part::Inputs(inputs::groups(&spread))).with_controls_or(Part::Space.into()));
-    }
-    let root =
-        halves(Part::KeyRing(Box::new(ring::of_spread(&spread))).into(), Block::column(side).gaps(0, 4));
+    let has_buckets = buckets::suit(moment);
+    let keys = Block::from(match has_buckets {
+        true => Part::Buckets(Box::new(buckets::of(&spread))),
+        false => Part::KeyRing(Box::new(ring::of_spread(&spread))),
+    });
+    // Buckets show the loads themselves, so they need bars only for a figure or a comparison.
+    let has_panels = !has_buckets || ["summary", "mean", "comparison"].iter().any(|it| moment.shows(it));
+    let controls = moment.shows("controls").then(|| {
+        let mut groups = inputs::groups(&spread);
+        groups.truncate(if has_panels { groups.len() } else { 1 });
+        Block::from(Part::Inputs(groups)).with_controls_or(Part::Space.into())
+    });
+    let column = |blocks: [Block; 2]| Block::column(blocks.into_iter().chain(controls).collect()).gaps(0, 4);
+    let root = match has_panels {
+        true => halves(keys, column([groups(moment), panels])),
+        false => column([groups(moment), keys]),
+    };
     let mut picture = Picture::new(root);
-    if moment.shows("moves") || spread.focus == Focus::Change {
+    if has_panels && (moment.shows("moves") || spread.focus == Focus::Change) {
         picture = picture
             .explain(Symbol::Tile(Fill::Solid, Tone::Leader), word!(lang, "moves", "迁移"))
             .explain(Symbol::Tile(Fill::Outlined, Tone::Leader), word!(lang, "yet to arrive", "尚未到达"));
@@ -99,8 +118,41 @@ impl<'a> Spread<'a> {
             true => holders(moment, placed),
             false => own.keys.iter().map(|key| key.after).collect(),
         };
-        let running = moment.node_ids().filter(|node| moment.cluster.node(*node).is_some()).collect();
-        Some(Spread { moment, placed, focus, sent, own, holders, running })
+        let running: NodeSet =
+            moment.node_ids().filter(|node| moment.cluster.node(*node).is_some()).collect();
+        let mentioned = moment.actions().filter_map(|action| match action {
+            Intervention::Operation { node, .. }
+            | Intervention::Crash { node, .. }
+            | Intervention::Pause { node }
+            | Intervention::LoseDisk { node } => Some(*node),
+            _ => None,
+        });
+        let involved = mentioned.collect::<NodeSet>().union(initial).union(members);
+        let is_explained = moment.explained().is_some();
+        Some(Spread { moment, placed, focus, sent, own, holders, running, involved, is_explained })
+    }
+
+    /// The servers on the ring.
+    pub(super) fn drawn(&self) -> NodeSet {
+        let spares = self.moment.node_ids().collect::<NodeSet>().without(self.involved);
+        // A spare that a script is about to add is the next one.
+        let has_next = self.involved.iter().last() > self.own.change.after.iter().last();
+        let is_few = self.moment.cluster.setup().nodes <= NODES_MAX || spares.len() <= SPARES_MAX;
+        match spares.first() {
+            _ if is_few => self.involved.union(spares),
+            Some(next) if !has_next => self.involved.union(NodeSet::of(next)),
+            _ => self.involved,
+        }
+    }
+
+    /// Whether *Why?* points to a key: one that is unavailable, that the change moves, or that the reader follows.
+    pub(super) fn is_evidence(&self, key: usize) -> bool {
+        self.is_explained
+            && match self.focus {
+                Focus::Change => self.own.keys.get(key).is_some_and(|it| !it.new_ones().is_empty()),
+                Focus::Key { name, .. } => self.placed.keys.get(key).is_some_and(|it| *it.name == *name),
+                Focus::Balance => self.is_unavailable(key),
+            }
     }
 
     fn compared_options(&self) -> ServerOptions {

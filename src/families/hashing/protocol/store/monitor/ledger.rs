@@ -310,6 +310,15 @@ impl Ledger {
         self.acknowledged_by_key().map(|(place, known)| (place, known.dot, known.holders))
     }
 
+    /// The values that clients were told are written, and that these versions neither are nor replace.
+    #[cfg(feature = "scene")]
+    pub(super) fn missed(&self, place: &Place, siblings: &Siblings) -> impl Iterator<Item = Dot> {
+        let all = self.keys.get(place).map(Vec::as_slice).unwrap_or_default();
+        // A read that finds nothing has the same result as one that finds the tombstone.
+        let matters = |known: &&Known| known.is_acknowledged && !(known.is_tombstone && siblings.is_empty());
+        all.iter().filter(matters).map(|known| known.dot).filter(move |dot| !include(siblings, dot, all))
+    }
+
     /// All keys.
     pub(super) fn places(&self) -> impl Iterator<Item = &Place> {
         self.keys.keys()

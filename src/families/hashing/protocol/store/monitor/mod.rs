@@ -260,6 +260,27 @@ impl DynamoMonitor {
         self.ledger.acknowledged_versions().filter(|(_, _, holders)| holders.is_empty()).count()
     }
 
+    /// How many keys have an acknowledged write that is on no disk, or only on these.
+    #[cfg(feature = "scene")]
+    pub(crate) fn lost_keys(&self, wiped: lamplight_protocol::NodeSet) -> usize {
+        let mut gone = Nodes::default();
+        wiped.iter().for_each(|node| gone.insert(node));
+        let lost = self.ledger.acknowledged_versions().filter(|(_, _, holders)| gone.includes(*holders));
+        let mut places = Vec::from_iter(lost.map(|(place, ..)| place));
+        places.dedup();
+        places.len()
+    }
+
+    /// The acknowledged writes of a key that a read with this result has not seen.
+    #[cfg(feature = "scene")]
+    pub(crate) fn missed_writes(
+        &self,
+        place: &Place,
+        siblings: &super::Siblings,
+    ) -> impl Iterator<Item = Dot> {
+        self.ledger.missed(place, siblings)
+    }
+
     /// On how many disks a version is known to be.
     pub fn copies(&self, place: &Place, dot: &Dot) -> usize {
         self.ledger.copies(place, dot)
