@@ -199,7 +199,10 @@ const PAXOS: &[Claim] = &[
     }),
     ("No proposer learns the result", |seen, _| seen.holds("cluster.chosen != none and any client waits")),
     ("A value can still be chosen", |seen, _| seen.holds("cluster.chosen = none and no client waits")),
-    ("The proposal gets no answer", |seen, _| seen.is_waiting()),
+    // The proposal may be the scenario's own.
+    ("The proposal gets no answer", |seen, _| {
+        seen.holds("any client waits") && (seen.has_timed_actions() || !seen.comes_true("no client waits"))
+    }),
     ("{} is stuck", |seen, texts| {
         seen.holds(&format!("{}.role != idle", texts[0]))
             && (seen.has_timed_actions() || !seen.comes_true(&format!("{}.chosen != none", texts[0])))
