@@ -49,7 +49,7 @@ pub(crate) fn next_scripted<P: Portray>(
 
 /// A client that the reader can use, and that has a command without a response.
 pub(crate) fn waiting_client<P: Portray>(recording: &Recording<P>, cluster: &Cluster<P>) -> Option<ClientId> {
-    // The reader's command stops a workload, whose last requests may still wait too.
+    // The reader may share a client with the scenario's commands, or with the last requests of a workload.
     let has_own_command = |client: &ClientId| {
         let mut earlier = recording.interventions().range(..cluster.steps()).rev();
         let own = earlier.find_map(|(_, act)| command_of::<P>(act, *client));
@@ -58,8 +58,9 @@ pub(crate) fn waiting_client<P: Portray>(recording: &Recording<P>, cluster: &Clu
         cluster.workload().is_none() && own.map(P::command_text) == last.map(P::command_text)
     };
     let had_workload = has_workload(cluster) || cluster.setup().workload.is_some();
-    let mut busy = untimed_clients(cluster).filter(|client| is_busy(cluster, *client));
-    busy.find(|client| !had_workload || has_own_command(client))
+    let is_unshared = |client: &ClientId| !had_workload && free_clients(cluster).any(|it| it == *client);
+    let mut busy = (0..cluster.setup().clients).map(ClientId).filter(|client| is_busy(cluster, *client));
+    busy.find(|client| is_unshared(client) || has_own_command(client))
 }
 
 fn is_busy<P: Portray>(cluster: &Cluster<P>, client: ClientId) -> bool {
@@ -78,14 +79,10 @@ fn has_workload<P: Portray>(cluster: &Cluster<P>) -> bool {
 
 /// The clients that send only what they are told to.
 fn free_clients<P: Portray>(cluster: &Cluster<P>) -> impl Iterator<Item = ClientId> {
-    untimed_clients(cluster).filter(|_| !has_workload(cluster))
-}
-
-/// The clients for which the scenario has no command of its own.
-fn untimed_clients<P: Portray>(cluster: &Cluster<P>) -> impl Iterator<Item = ClientId> {
+    let count = if has_workload(cluster) { 0 } else { cluster.setup().clients };
     let is_timed =
         |client| cluster.setup().script.iter().any(|line| command_of::<P>(&line.act, client).is_some());
-    (0..cluster.setup().clients).map(ClientId).filter(move |client| !is_timed(*client))
+    (0..count).map(ClientId).filter(move |client| !is_timed(*client))
 }
 
 #[doc(hidden)]

@@ -96,7 +96,7 @@ impl Seen {
             .unwrap_or_default()
     }
 
-    /// The client of the move's command, or else one that was waiting before it and that only the reader uses.
+    /// The client of the move's command, or else one that was waiting before it and to which the reader has sent one.
     pub fn client(&mut self) -> Option<String> {
         let sender = self.actions.iter().find_map(|action| match action {
             Action::Command { client, .. } => Some(client.to_string()),
@@ -104,12 +104,9 @@ impl Seen {
         });
         let is_free = self.before.conditions().workload.is_none();
         let file: serde_json::Value = serde_json::from_str(&self.before.json()).unwrap();
-        let uses = |lines: &serde_json::Value, client: u16| {
-            lines.as_array().into_iter().flatten().any(|line| line["act"]["command"]["client"] == client)
-        };
-        let clients = (0..self.now.clients()).filter(|client| {
-            uses(&file["interventions"], *client) && !uses(&file["setup"]["script"], *client)
-        });
+        let lines = || file["interventions"].as_array().into_iter().flatten();
+        let clients = (0..self.now.clients())
+            .filter(|client| lines().any(|it| it["act"]["command"]["client"] == *client));
         let mut clients = clients.map(|client| ClientId(client).to_string());
         sender.or_else(|| clients.find(|client| is_free && self.held(&format!("{client}.waiting"))))
     }
