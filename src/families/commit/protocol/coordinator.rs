@@ -103,7 +103,7 @@ impl Coordination {
     }
 
     /// Whose request it is, if that is known.
-    pub(super) fn client(&self) -> Option<(ClientId, RequestId)> {
+    pub(crate) fn client(&self) -> Option<(ClientId, RequestId)> {
         self.asked_by.or(self.origin.as_ref().map(|origin| (origin.client, origin.request)))
     }
 
@@ -159,6 +159,12 @@ impl Coordinator {
             }
         }
         aborts
+    }
+
+    /// Whether it remembers how a request ended.
+    #[cfg(feature = "scene")]
+    pub(crate) fn has_ended(&self, client: ClientId, request: RequestId) -> bool {
+        self.sessions.look_up(client, request) != super::session::Known::New
     }
 
     pub(super) fn open(&self) -> impl Iterator<Item = TransactionId> {

@@ -8,6 +8,7 @@ mod because;
 mod broken_reasons;
 mod causes;
 mod commands;
+mod conclusion;
 mod facts;
 pub mod headline;
 mod heuristic;

@@ -2,6 +2,7 @@
 
 use lamplight_check::replay::{RunChecker, findings};
 use lamplight_protocol::{NodeId, Participant, RuleSet, Watched};
+use lamplight_scene::conclusion::{Conclusion, Move};
 use lamplight_scene::detail::Detail;
 use lamplight_scene::facts::{ClusterFactOf, FactOf, Verb};
 use lamplight_scene::model::{Cell, Field, Outline, Prompt, Quorum, Table, Tone};
@@ -22,9 +23,9 @@ use super::facts::{self, FactsOf};
 use super::headline::{self, Headline};
 use super::view::{View, views};
 use super::{
-    TAIL_CELLS, badge, beats, because, broken_reasons, commands, fields, heuristic, messages, option_labels,
-    picture, portrait, properties, quorums, reasons, records, refusals, roles, story, tables, trace,
-    violations,
+    TAIL_CELLS, badge, beats, because, broken_reasons, commands, conclusion, fields, heuristic, messages,
+    option_labels, picture, portrait, properties, quorums, reasons, records, refusals, roles, story, tables,
+    trace, violations,
 };
 use crate::describe;
 use crate::protocol::monitor::Member;
@@ -81,6 +82,10 @@ macro_rules! shared_items {
 
         fn picture(moment: &Moment<'_, Self>) -> Option<Picture> {
             Some(picture::picture(moment))
+        }
+
+        fn conclusion(made: &Move<'_, Self>, now: &Moment<'_, Self>) -> Option<Conclusion> {
+            Some(conclusion::of(made, now))
         }
 
         fn cue(message: &Message, from: &Parties, to: &Parties, lang: Lang) -> Option<Cue> {

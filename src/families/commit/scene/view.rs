@@ -7,7 +7,7 @@ use crate::protocol::monitor::Member;
 use crate::protocol::{Branch, BranchState, Coordinator, Duty, Log, Outcome, Site, TransactionId};
 
 /// A node of 2PC or 3PC that can be drawn.
-pub(super) trait Drawn: Portray + Member {}
+pub(crate) trait Drawn: Portray + Member {}
 
 impl<P: Portray + Member> Drawn for P {}
 

@@ -1,16 +1,24 @@
 //! The tour, and the script lines that make its strip.
 
 use lamplight_commit::PROTOCOLS;
-use lamplight_protocol::NodeId;
+use lamplight_protocol::{ClientId, NodeId};
+use lamplight_scene::commentary::Press;
 use lamplight_scene::workbench::Layouts;
 use lamplight_scene::{Action, Command, Lang, Player, registry};
-use lamplight_testkit::tours::{Script, place, play_out, send};
+use lamplight_testkit::moves::{make, play_to_verdict};
+use lamplight_testkit::tours::{Script, place, play_out, said, send};
 
 static TOUR: Script = Script { protocols: PROTOCOLS, text: include_str!("../tours/two-phase-commit.lamp") };
-/// The stops at which the money is gone, at which the reader pays, and at which only bank A has committed.
-const GONE: usize = 2;
-const FIRST_TURN: usize = 3;
-const HALF_DONE: usize = 9;
+/// The stops at which the banks have voted, only bank A has committed, the reader overdraws, that has aborted, and the banks are blocked.
+const VOTED: usize = 3;
+const HALF_DONE: usize = 6;
+const OVERDRAW: usize = 9;
+const ABORTED: usize = 11;
+const BLOCKED: usize = 14;
+
+fn payment(amount: i64) -> String {
+    format!("transfer {amount} from alice to bob")
+}
 
 fn picture(player: &Player) -> String {
     format!("{:?}", player.frame(Layouts::Picture, Lang::En).annotations.picture)
@@ -29,8 +37,11 @@ fn the_banks_block_between_their_votes_and_the_first_decision() {
 
 #[test]
 fn the_total_counts_what_is_due_and_misses_what_is_gone() {
-    for (stop, total, share) in [(GONE, 170, "gone"), (HALF_DONE, 200, "due")] {
-        let picture = picture(&TOUR.player_at(stop));
+    let debit = "scenario two-phase-commit/commit\nset script = []\nc1 add alice@n2 -30\nexpect n2 committed\nsay \"Gone.\"";
+    for (script, stop, total, share) in
+        [(Script { text: debit, ..TOUR }, 0, 170, "gone"), (TOUR, HALF_DONE, 200, "due")]
+    {
+        let picture = picture(&script.player_at(stop));
         assert!(
             picture.contains(&format!("Figure {{ value: \"{total}\"")) && picture.contains(share),
             "{picture}"
@@ -39,13 +50,164 @@ fn the_total_counts_what_is_due_and_misses_what_is_gone() {
 }
 
 #[test]
-fn the_readers_amount_forks_the_tour_unless_it_is_the_scripts() {
-    for (amount, forks) in [(30, false), (45, true)] {
-        let mut player = TOUR.player_at(FIRST_TURN);
-        send(&mut player, 0, &format!("transfer {amount} from alice to bob"));
+fn every_stop_offers_pay_and_no_raw_command() {
+    let mut player = TOUR.player_at(0);
+    for stop in 0..place(&player).stops {
+        player.press(Press::Stop(stop), Lang::En).unwrap();
+        let picture = picture(&player);
+        assert!(picture.contains("button: \"Pay\"") && !picture.contains("@n"), "{stop}: {picture}");
+        assert_eq!(picture.contains("Bob pays Alice"), place(&player).is_at_end, "{stop}");
+    }
+}
+
+#[test]
+fn next_alone_shows_the_banks_blocked() {
+    let mut player = TOUR.player_at(0);
+    for _ in 0..BLOCKED {
+        player.press(Press::Next, Lang::En).unwrap();
         play_out(&mut player);
-        assert_eq!(place(&player).is_own_run, forks);
-        assert_eq!(picture(&player).contains("✓ committed"), forks);
+    }
+    assert!(said(&player).text().contains("both are blocked"));
+    assert!(picture(&player).contains("Transaction 1 is blocked") && picture(&player).contains("Lock(Bad"));
+}
+
+#[test]
+fn the_banks_stay_blocked_on_the_readers_run_until_the_reader_restarts_the_coordinator() {
+    let mut player = TOUR.player_at(BLOCKED);
+    let stuck = make(&mut player, Action::Command { client: ClientId(0), command: payment(5) });
+    assert!(
+        stuck.text().ends_with("the coordinator is down. Bank A and bank B are blocked."),
+        "{}",
+        stuck.text()
+    );
+    player.press(Press::Repair(0), Lang::En).unwrap();
+    assert!(play_to_verdict(&mut player, "").text().ends_with("Alice with 65 and Bob with 135."));
+}
+
+#[test]
+fn every_invitation_can_be_obeyed_with_any_amount() {
+    let others = |_: &str| Vec::from([1, 45, 70, 100, 101, 500, 0, -5, i64::MAX].map(payment));
+    assert_eq!(TOUR.check_invitations(&others), 2);
+}
+
+#[test]
+fn an_affordable_amount_goes_through_the_whole_tour() {
+    for amount in [1, 45, 100] {
+        let mut player = TOUR.player_at(0);
+        send(&mut player, 0, &payment(amount));
+        play_out(&mut player);
+        assert!(place(&player).is_on_script() && picture(&player).contains(&format!("+{amount}")));
+        let mut captions = String::new();
+        for stop in 0..place(&player).stops {
+            player.press(Press::Stop(stop), Lang::En).unwrap();
+            captions += &said(&player).text();
+        }
+        let balances = format!("Alice has {} and Bob has {}", 100 - amount, 100 + amount);
+        assert_eq!(captions.matches(&balances).count(), 2, "{captions}");
+        assert!(!captions.contains("30") && !captions.contains('{'), "{captions}");
+    }
+}
+
+#[test]
+fn the_first_page_takes_the_readers_amount() {
+    let text = include_str!("../../../../static/first-page/two-phase-commit.lamp");
+    let mut player = Script { text, ..TOUR }.player_at(0);
+    send(&mut player, 0, &payment(45));
+    play_out(&mut player);
+    assert!(place(&player).is_on_script() && picture(&player).contains("+45"));
+
+    player.press(Press::Stop(place(&player).stops - 1), Lang::En).unwrap();
+    assert!(said(&player).text().ends_with("Now pay an amount of your own."));
+    send(&mut player, 0, &payment(5));
+    assert!(play_to_verdict(&mut player, "").text().ends_with("Alice with 50 and Bob with 150."));
+}
+
+#[test]
+fn an_amount_that_does_not_fit_the_story_gets_its_verdict_and_next_continues() {
+    for (stop, amount, verdict, card) in [
+        (
+            0,
+            250,
+            "Your payment aborted, because bank A voted no: Alice has only 100. It moved no money.",
+            "aborted",
+        ),
+        (
+            0,
+            -5,
+            "Your payment is rejected, because an amount cannot be negative. No money is lost.",
+            "rejected",
+        ),
+        (
+            OVERDRAW,
+            20,
+            "Your payment committed, because every bank voted yes. It leaves Alice with 50 and Bob with 150.",
+            "✓ committed",
+        ),
+    ] {
+        let mut player = TOUR.player_at(stop);
+        send(&mut player, 0, &payment(amount));
+        assert_eq!(play_to_verdict(&mut player, "").text(), verdict);
+        assert!(picture(&player).contains(&format!("response: \"{card}\"")), "{}", picture(&player));
+        player.press(Press::Next, Lang::En).unwrap();
+        play_out(&mut player);
+        assert!(place(&player).is_on_script() && place(&player).stop == stop + 1);
+    }
+}
+
+#[test]
+fn an_abort_shows_no_earlier_commit_record() {
+    let picture = picture(&TOUR.player_at(ABORTED));
+    assert!(picture.contains("text: \"abort\"") && !picture.contains("commit T1"), "{picture}");
+}
+
+#[test]
+fn why_marks_the_promises_of_blocked_banks_and_shows_the_split_without_the_wait() {
+    let mut player = TOUR.player_at(BLOCKED);
+    let plain = picture(&player);
+    player.press(Press::Why(true), Lang::En).unwrap();
+    assert_eq!(picture(&player).replace("is_evidence: true", "is_evidence: false"), plain);
+    assert!(picture(&player).contains("prepared transaction 1") && picture(&player) != plain);
+    player.press(Press::WithoutRule, Lang::En).unwrap();
+    assert!(
+        play_to_verdict(&mut player, "").text().starts_with("Transaction 1 has both committed and aborted")
+    );
+}
+
+#[test]
+fn a_lock_that_is_released_with_the_vote_breaks_the_promise() {
+    let mut player = TOUR.player_at(VOTED);
+    player.press(Press::Why(true), Lang::En).unwrap();
+    player.press(Press::WithoutRule, Lang::En).unwrap();
+    let verdict = play_to_verdict(&mut player, "").text();
+    assert!(
+        verdict.starts_with("Bank A may be unable to keep its promise, because it released"),
+        "{verdict}"
+    );
+}
+
+#[test]
+fn each_stop_has_its_own_explanation() {
+    TOUR.check_explanations("tests/transcripts/two-phase-commit-why.txt");
+}
+
+#[test]
+fn each_goal_can_be_reached() {
+    let (bank_a, bank_b) = (NodeId(1), NodeId(2));
+    let repayment =
+        Action::Command { client: ClientId(1), command: "transfer 10 from bob to alice".to_owned() };
+    let mut player = TOUR.player_at(usize::MAX);
+    let verdict = make(&mut player, repayment.clone()).text();
+    assert!(verdict.starts_with("Your payment aborted, because it deadlocked"), "{verdict}");
+    assert!(picture(&player).contains("✓ committed") && !picture(&player).contains("waiting…"));
+    assert_eq!(said(&player).goals.iter().filter(|goal| goal.is_reached).count(), 1);
+    for stop in [
+        Action::Crash { node: bank_a, unsynced: Default::default(), unsent: 0 },
+        Action::Crash { node: bank_b, unsynced: Default::default(), unsent: 0 },
+        Action::Partition { groups: vec![vec![bank_a]] },
+        Action::Partition { groups: vec![vec![bank_b]] },
+    ] {
+        let wipe = vec![Action::LoseDisk { node: bank_b }, Action::Restart { node: bank_b }];
+        TOUR.check_goals([vec![repayment.clone()], vec![stop], wipe]);
     }
 }
 
@@ -76,7 +238,8 @@ fn no_caption_on_a_fork_of_the_strip_shows_a_transactions_id() {
 
 #[test]
 fn the_strip_follows_the_protocol_and_not_its_labels() {
-    let text = TOUR.text.replace("set script = []", "set script = []\nbreak abort_when_all_are_in_doubt");
+    let (first_run, _) = TOUR.text.split_once("\n---").unwrap();
+    let text = first_run.replace("set script = []", "set script = []\nbreak abort_when_all_are_in_doubt");
     let results = Script { text: text.leak(), ..TOUR }.results();
     assert_eq!(Vec::from_iter(results.iter().map(|(label, _)| label)), ["aborts", "commits"]);
 }

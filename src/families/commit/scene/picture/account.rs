@@ -22,6 +22,8 @@ pub(crate) struct Account<'a> {
     /// The balance if the lock's holder commits.
     pub pending: Option<i64>,
     pub holder: Option<TransactionId>,
+    /// Whether *Why?* marks the pending change.
+    pub is_evidence: bool,
     waiter: Option<TransactionId>,
     locks: &'a LockTable,
 }
@@ -34,7 +36,15 @@ impl<'a> Account<'a> {
         let key = locked.map(|(key, _)| key).or_else(|| Some(written()?.0))?;
         let holder = locked.and_then(|(_, lock)| Some(lock.holders.first()?.0));
         let waiter = locked.and_then(|(_, lock)| Some(lock.waiters.front()?.0));
-        Some(Account { key, committed: store.get(key).value, pending: None, holder, waiter, locks })
+        Some(Account {
+            key,
+            committed: store.get(key).value,
+            pending: None,
+            holder,
+            is_evidence: false,
+            waiter,
+            locks,
+        })
     }
 
     /// The balance, its pending change, the lock and its first waiter. The lock is red only if the headline is.
@@ -57,7 +67,10 @@ impl<'a> Account<'a> {
         let change = self.pending.map_or(Content::Nothing, |after| {
             let text = format!("{:+}", after.saturating_sub(self.committed)).replace('-', "−");
             let hint = say!(lang, "{after} on commit", "提交后为 {after}");
-            Content::Tile(Tile::new(text, Fill::Bare, Tone::Plain).hint(hint))
+            Content::Tile(Tile {
+                is_evidence: self.is_evidence,
+                ..Tile::new(text, Fill::Bare, Tone::Plain).hint(hint)
+            })
         });
         let owner = self.holder.filter(|_| self.holder != focus || self.waiter.is_some());
         let owner = owner.map(transaction_tag).unwrap_or_default();

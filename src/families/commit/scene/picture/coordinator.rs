@@ -7,6 +7,7 @@ use lamplight_scene::picture::{Block, Card, CardStyle, Content, Fill, Label, Slo
 use lamplight_scene::{say, word};
 use lamplight_sim::Address;
 
+use super::evidence::Evidence;
 use super::focus::Focus;
 use super::{log, parts};
 use crate::protocol::{AbortCause, COORDINATOR, Duty, Ended, Outcome, Phase, Vote};
@@ -55,7 +56,7 @@ fn has_pre_commit<P: Drawn>(moment: &Moment<'_, P>) -> bool {
 
 /// A panel for each phase. The one that the coordinator is in stands out.
 fn phases<P: Drawn>(moment: &Moment<'_, P>, focus: Option<&Focus<'_>>, is_wide: bool) -> Block {
-    let (lang, t) = (moment.lang, focus.map(|focus| focus.t));
+    let lang = moment.lang;
     let phase = focus.and_then(|focus| Some(focus.book?.phase));
     let mut number = 0;
     let mut panel = |name: &str, is_current: bool, body: Block| {
@@ -83,7 +84,7 @@ fn phases<P: Drawn>(moment: &Moment<'_, P>, focus: Option<&Focus<'_>>, is_wide: 
     let deciding = panel(
         word!(lang, "decide", "决定"),
         is_deciding,
-        log::tail(moment, t, COORDINATOR, records, is_wide),
+        log::tail(moment, focus, COORDINATOR, records, is_wide),
     );
     panels.push(moment.part("log", deciding.weight(4)));
     Block::row(panels).gaps(6, 0)
@@ -154,5 +155,7 @@ fn vote<P: Drawn>(moment: &Moment<'_, P>, focus: &Focus<'_>, site: NodeId) -> Op
         (_, Some(true)) => (word!(lang, "yes", "赞成"), Tone::Good),
         (_, None) => return None,
     };
-    is_counted.then(|| Tile::new(text, Fill::Solid, tone))
+    let mut tile = Tile::new(text, Fill::Solid, tone);
+    tile.is_evidence = focus.evidence == Some(Evidence::Votes);
+    is_counted.then_some(tile)
 }

@@ -3,11 +3,12 @@
 use lamplight_protocol::{NodeId, NodeSet};
 use lamplight_sim::Cluster;
 
+use super::evidence::Evidence;
 use crate::protocol::monitor::{Account, Guess};
-use crate::protocol::{AbortCause, COORDINATOR, Coordination, Outcome, Phase, TransactionId};
+use crate::protocol::{AbortCause, COORDINATOR, Coordination, Outcome, Phase, Site, TransactionId};
 use crate::scene::view::Drawn;
 
-pub(super) struct Focus<'a> {
+pub(crate) struct Focus<'a> {
     pub t: TransactionId,
     /// What the monitor has seen of it, whichever nodes remember that.
     pub account: &'a Account,
@@ -19,13 +20,15 @@ pub(super) struct Focus<'a> {
     pub aborted: NodeSet,
     /// The heuristic decisions on it.
     pub guesses: Vec<Guess>,
+    /// What *Why?* marks of it.
+    pub(super) evidence: Option<Evidence>,
 }
 
 fn deciders(account: &Account, outcome: Outcome) -> NodeSet {
     account.decided.iter().filter(|(_, other)| *other == outcome).map(|(node, _)| *node).collect()
 }
 
-fn is_split(account: &Account) -> bool {
+pub(crate) fn is_split(account: &Account) -> bool {
     !deciders(account, Outcome::Commit).is_empty() && !deciders(account, Outcome::Abort).is_empty()
 }
 
@@ -33,31 +36,42 @@ pub(super) fn latest_aborts<P: Drawn>(cluster: &Cluster<P>) -> Vec<(TransactionI
     cluster.node(COORDINATOR).and_then(P::coordinator).map(|node| node.latest_aborts()).unwrap_or_default()
 }
 
+/// The coordinator's open transactions, if it is up.
+pub(crate) fn books<P: Drawn>(cluster: &Cluster<P>) -> impl Iterator<Item = (TransactionId, &Coordination)> {
+    cluster.node(COORDINATOR).and_then(P::coordinator).into_iter().flat_map(|it| it.transactions())
+}
+
+fn sites<P: Drawn>(cluster: &Cluster<P>) -> impl Iterator<Item = (NodeId, &Site)> {
+    cluster.nodes().iter().flatten().filter_map(|node| Some((node.id(), node.site()?)))
+}
+
 impl<'a> Focus<'a> {
     /// A recent transaction with conflicting decisions or a wrong guess, or else the oldest open one, or else the newest.
     pub(super) fn of<P: Drawn>(cluster: &'a Cluster<P>) -> Option<Focus<'a>> {
         let accounts = cluster.monitor().accounts();
-        let coordinator = cluster.node(COORDINATOR).and_then(P::coordinator);
-        let books = || coordinator.into_iter().flat_map(|coordinator| coordinator.transactions());
-        let sites = || cluster.nodes().iter().flatten().filter_map(|node| Some((node.id(), node.site()?)));
         let is_wrong = |(guess, real): &(Guess, Option<Outcome>)| *real == Some(guess.guessed.opposite());
         let candidates = [
             accounts.iter().rev().find(|(_, account)| is_split(account)).map(|(t, _)| *t),
             cluster.monitor().guesses().filter(is_wrong).map(|(guess, _)| guess.transaction).max(),
-            sites().filter_map(|(_, site)| site.heuristics.keys().next().copied()).min(),
-            books().next().map(|(t, _)| t),
-            sites().filter_map(|(_, site)| Some(site.in_doubt().next()?.0)).min(),
+            sites(cluster).filter_map(|(_, site)| site.heuristics.keys().next().copied()).min(),
+            books(cluster).next().map(|(t, _)| t),
+            sites(cluster).filter_map(|(_, site)| Some(site.in_doubt().next()?.0)).min(),
             accounts.keys().next_back().copied(),
         ];
-        let (t, account) = candidates.into_iter().flatten().find_map(|t| Some((t, accounts.get(&t)?)))?;
-        let book = books().find(|(other, _)| *other == t).map(|(_, book)| book);
-        let in_doubt = sites().filter(|(_, site)| site.in_doubt().any(|(other, _)| other == t));
+        candidates.into_iter().flatten().find_map(|t| Focus::about(cluster, t))
+    }
+
+    /// `None` unless the transaction is recent.
+    pub(crate) fn about<P: Drawn>(cluster: &'a Cluster<P>, t: TransactionId) -> Option<Focus<'a>> {
+        let account = cluster.monitor().accounts().get(&t)?;
+        let book = books(cluster).find(|(other, _)| *other == t).map(|(_, book)| book);
+        let in_doubt = sites(cluster).filter(|(_, site)| site.in_doubt().any(|(other, _)| other == t));
         let in_doubt = in_doubt.map(|(id, _)| id).collect();
         let committed = deciders(account, Outcome::Commit);
         let aborted = deciders(account, Outcome::Abort);
         let durable = cluster.monitor().guesses().map(|(guess, _)| guess);
         let mut guesses: Vec<Guess> = durable.filter(|guess| guess.transaction == t).collect();
-        for (id, site) in sites() {
+        for (id, site) in sites(cluster) {
             let logging = site.heuristics.get(&t).filter(|_| guesses.iter().all(|guess| guess.site != id));
             guesses.extend(logging.map(|it| Guess {
                 transaction: t,
@@ -66,12 +80,12 @@ impl<'a> Focus<'a> {
                 is_reported: false,
             }));
         }
-        let mut focus = Focus { t, account, book, in_doubt, committed, aborted, guesses };
+        let mut focus = Focus { t, account, book, in_doubt, committed, aborted, guesses, evidence: None };
         // The monitor counts a decision only once it is durable or announced, which is later than a node acts on it.
         if let Some(Phase::Completing(outcome)) = book.map(|book| book.phase) {
             focus.add(COORDINATOR, outcome);
         }
-        for (id, site) in sites().filter(|(id, _)| account.participants.contains(id)) {
+        for (id, site) in sites(cluster).filter(|(id, _)| account.participants.contains(id)) {
             if let Some(outcome) = site.ended(t).and_then(|ended| ended.outcome()) {
                 focus.add(id, outcome);
             }
@@ -110,7 +124,7 @@ impl<'a> Focus<'a> {
     }
 
     /// The bank that aborted first, if it did so by the termination protocol of 3PC.
-    pub(super) fn aborting_backup<P: Drawn>(&self, cluster: &Cluster<P>) -> Option<NodeId> {
+    pub(crate) fn aborting_backup<P: Drawn>(&self, cluster: &Cluster<P>) -> Option<NodeId> {
         let known = self.account.decided.iter().find(|(_, outcome)| *outcome == Outcome::Abort);
         let first = known.map(|(node, _)| *node).or(self.aborted.first()).filter(|node| *node != COORDINATOR);
         let settings = P::settings(&cluster.setup().options);
@@ -119,13 +133,13 @@ impl<'a> Focus<'a> {
     }
 
     /// Why the coordinator aborted it, if it runs and remembers.
-    pub(super) fn abort_cause<P: Drawn>(&self, cluster: &Cluster<P>) -> Option<AbortCause> {
+    pub(crate) fn abort_cause<P: Drawn>(&self, cluster: &Cluster<P>) -> Option<AbortCause> {
         let remembered = || latest_aborts(cluster).into_iter().find(|(t, _)| *t == self.t);
         self.book.and_then(|book| book.cause).or_else(|| Some(remembered()?.1))
     }
 
     /// Whether the first vote that a participant sent was not a no.
-    pub(super) fn agreed(&self, site: NodeId) -> Option<bool> {
+    pub(crate) fn agreed(&self, site: NodeId) -> Option<bool> {
         self.account.votes.iter().find(|(voter, _)| *voter == site).map(|(_, is_no)| !is_no)
     }
 }

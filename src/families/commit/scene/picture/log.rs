@@ -7,7 +7,9 @@ use lamplight_scene::names::phrase;
 use lamplight_scene::picture::{Block, Content, Fill, Label, Slots, Tile};
 use lamplight_scene::{Lang, word};
 
-use crate::protocol::{COORDINATOR, Record, TransactionId, Write};
+use super::evidence::Evidence;
+use super::focus::Focus;
+use crate::protocol::{COORDINATOR, Record, Site, Write};
 use crate::scene::beats::{transaction_name, transaction_tag};
 use crate::scene::records;
 use crate::scene::view::Drawn;
@@ -29,10 +31,10 @@ fn kind(record: &Record, shows_ends: bool, lang: Lang) -> Option<&'static str> {
     }
 }
 
-/// A row of `most` tiles. Only records of other transactions than `focus` name theirs.
+/// A row of `most` tiles. Only records of other transactions than the one in focus name theirs.
 pub(super) fn tail<P: Drawn>(
     moment: &Moment<'_, P>,
-    focus: Option<TransactionId>,
+    focus: Option<&Focus<'_>>,
     id: NodeId,
     most: usize,
     is_titled: bool,
@@ -40,6 +42,12 @@ pub(super) fn tail<P: Drawn>(
     let lang = moment.lang;
     // They would displace the decisions, so only a lesson about them asks for them.
     let shows_ends = moment.is_chosen("end-records") && moment.shows("end-records");
+    let evidence = focus.and_then(|focus| focus.evidence);
+    let focus = focus.map(|focus| focus.t);
+    // An earlier commit record beside an abort would read as that transaction's outcome.
+    let oldest = focus.filter(|_| !moment.is_chosen("earlier-records"));
+    let in_doubt = || moment.state(id).and_then(P::site).into_iter().flat_map(Site::in_doubt);
+    let is_current = |t| Some(t) >= oldest || in_doubt().any(|(other, _)| other == t);
     let is_down = moment.cluster.node(id).is_none();
     // A commit record can survive a killed process without an fsync. The monitor counts it only after one.
     let is_unsynced = |record: &Record| {
@@ -57,6 +65,7 @@ pub(super) fn tail<P: Drawn>(
         let omits_begin = P::settings(moment.options()).asks_outcomes && !moment.is_chosen("log");
         let shown: Vec<_> = entries
             .filter(|(_, entry)| !(omits_begin && matches!(entry.record, Record::Initiation { .. })))
+            .filter(|(_, entry)| entry.record.transaction().is_some_and(is_current))
             .filter_map(|(at, entry)| Some((at, entry, kind(&entry.record, shows_ends, lang)?)))
             .collect();
         for (at, entry, kind) in shown.iter().skip(shown.len().saturating_sub(most)) {
@@ -74,7 +83,16 @@ pub(super) fn tail<P: Drawn>(
                 true => Label::from(*kind),
                 false => Label::or(format!("{kind} {}", transaction_tag(t)), *kind),
             };
-            let tile = Tile::new(text, if is_durable { fill } else { Fill::Outlined }, tone);
+            let mut tile = Tile::new(text, if is_durable { fill } else { Fill::Outlined }, tone);
+            tile.is_evidence = focus == Some(t)
+                && match entry.record {
+                    Record::Prepared { .. } => evidence == Some(Evidence::Promises),
+                    Record::Commit { .. } | Record::Abort { .. } => {
+                        evidence == Some(Evidence::Decisions)
+                            || (id == COORDINATOR && evidence == Some(Evidence::Votes))
+                    }
+                    _ => false,
+                };
             let record = phrase(&lang, &|_| format!("{kind} {}", transaction_name(t, lang)));
             tiles.push(Some(tile.hint(records::hint(&record, entry.write, is_durable, lang))));
         }

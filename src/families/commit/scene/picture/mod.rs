@@ -2,7 +2,8 @@
 
 pub(super) mod account;
 mod coordinator;
-mod focus;
+mod evidence;
+pub(super) mod focus;
 mod heuristic;
 mod log;
 pub(super) mod participant;
@@ -35,7 +36,7 @@ const NARROW_CLIENT_WIDTH: u16 = 44;
 
 pub(super) fn picture<P: Drawn>(moment: &Moment<'_, P>) -> Picture {
     let lang = moment.lang;
-    let focus = Focus::of(moment.cluster);
+    let focus = Focus::of(moment.cluster).map(|focus| Focus { evidence: evidence::of(moment), ..focus });
     let focus = focus.as_ref();
     let verdict = Verdict::written(moment.names(), &|names| {
         let Some(focus) = focus else { return Verdict::idle(lang) };
@@ -74,12 +75,20 @@ pub(super) fn picture<P: Drawn>(moment: &Moment<'_, P>) -> Picture {
     let coordinator = |is_wide| coordinator::card(moment, focus, is_wide).block();
     let total = money.map(|money| total::block(moment, money, verdict.tone));
     let space = || Block::from(Part::Space);
-    let wide = |clients: Block| {
-        let total = Block::column(total.iter().cloned().chain([space()]).collect()).gaps(0, 0);
+    let wide = |clients: Block, second: Option<Block>| {
+        let total =
+            Block::column(total.iter().cloned().chain([space()]).collect()).gaps(0, 0).width(SIDE_WIDTH);
+        let mut banks = Vec::from_iter(banks(true).into_iter().map(|bank| bank.width(BANK_WIDTH)));
+        let right = match second {
+            Some(second) => {
+                banks.insert(banks.len() / 2, total);
+                second.width(SIDE_WIDTH)
+            }
+            None => total,
+        };
         let width = coordinator::width::<P>(moment);
-        let top = vec![clients.width(SIDE_WIDTH), coordinator(true).width(width), total.width(SIDE_WIDTH)];
-        let gap_x = if sites.len() <= NARROW_CARDS { 150 } else { 30 };
-        let banks = banks(true).into_iter().map(|bank| bank.width(BANK_WIDTH)).collect();
+        let top = vec![clients.width(SIDE_WIDTH), coordinator(true).width(width), right];
+        let gap_x = if sites.len() <= NARROW_CARDS && banks.len() == sites.len() { 150 } else { 30 };
         Block::column(vec![Block::row(top).gaps(130, 0), Block::row(banks).gaps(gap_x, 8)]).gaps(0, 100)
     };
     let above_banks = |top: Block| Block::column(vec![top, Block::row(banks(false)).gaps(6, 8)]).gaps(0, 100);
@@ -99,14 +108,18 @@ pub(super) fn picture<P: Drawn>(moment: &Moment<'_, P>) -> Picture {
         true => moment.client_lines(),
         false => Block::row(vec![space(), clients(CLIENT_WIDTH)]),
     };
-    let mut root = Block::either(wide(beside), narrow);
+    let mut root = Block::either(wide(beside, None), narrow);
     if let Some(reader) = reader::card(moment) {
-        let others = moment.other_client_cards(1);
+        let second = reader::second_card(moment);
+        let others = if second.is_some() { Vec::new() } else { moment.other_client_cards(1) };
         let beside = Block::column([reader.clone()].into_iter().chain(others).collect());
         let total = total.clone().map(|total| total.width(NARROW_TOTAL_WIDTH));
-        let first = Block::row([reader].into_iter().chain(total).collect()).gaps(8, 0);
-        let narrow = above_banks(Block::column(vec![first, coordinator(false)]).gaps(0, 20));
-        root = Block::either(wide(beside), narrow).with_controls_or(root);
+        let first = Block::row([reader].into_iter().chain(second.clone().or(total)).collect()).gaps(8, 0);
+        let mut middle = coordinator::card(moment, focus, false);
+        // Two boxes side by side need the room of the phases.
+        middle.body.retain(|_| second.is_none());
+        let narrow = above_banks(Block::column(vec![first, middle.block()]).gaps(0, 20));
+        root = Block::either(wide(beside, second), narrow).with_controls_or(root);
     }
     explained(Picture::new(root))
 }

@@ -8,6 +8,7 @@ use lamplight_scene::{Lang, word};
 use lamplight_sim::Address;
 
 use super::account::{self, Account};
+use super::evidence::Evidence;
 use super::focus::Focus;
 use super::{log, parts};
 use crate::describe::branch_text;
@@ -41,14 +42,17 @@ pub(super) fn card<P: Drawn>(
         false => (status, tone),
     };
     let site = moment.state(id).filter(|node| !matches!(node.duty(), Duty::Out(_))).and_then(P::site);
-    let slots =
-        site.and_then(account).map_or_else(account::blank, |it| it.slots(moment, id, in_focus, verdict));
+    let mut account = site.and_then(account);
+    if let Some(account) = account.as_mut().filter(|account| account.holder == in_focus) {
+        account.is_evidence = focus.is_some_and(|focus| focus.evidence == Some(Evidence::Changes));
+    }
+    let slots = account.map_or_else(account::blank, |it| it.slots(moment, id, in_focus, verdict));
     Card::new([Address::Node(id)], moment.name(id))
         .status(status, tone)
         .with(account::block(moment, slots))
         .with(log::tail(
             moment,
-            in_focus,
+            focus,
             id,
             if is_wide || moment.is_chosen("earlier-records") { 2 } else { 1 },
             // An author's page does not introduce it as a lesson does.
