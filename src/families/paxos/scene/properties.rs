@@ -234,8 +234,16 @@ fn shared_rule_text(name: &str, lang: Lang) -> Option<&'static str> {
         "prepare_before_durable" => chinese(
             "提议者在编号持久化之前就发送 Prepare，因而崩溃后可能重复使用该编号（违反《Paxos Made Simple》§2.5）。",
         ),
-        "promise_below_promise" => chinese("接受者收到编号更低的 Prepare 时降低自己的承诺（违反 P1a）。"),
-        "accept_below_promise" => chinese("接受者接受编号低于其承诺的提案（违反 P1a）。"),
+        "promise_below_promise" => Some(word!(
+            lang,
+            "An acceptor lowers its promise when it receives a Prepare with a lower ballot.",
+            "接受者收到编号更低的 Prepare 时降低自己的承诺。"
+        )),
+        "accept_below_promise" => Some(word!(
+            lang,
+            "An acceptor accepts a ballot lower than the one it promised.",
+            "接受者接受编号低于其承诺的提案。"
+        )),
         "accept_without_promise" => chinese(
             "接受者接受提案时不提高承诺，因而之后可能接受编号更低的提案（违反《Paxos Made Simple》§2.2）。",
         ),

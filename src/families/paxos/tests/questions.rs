@@ -10,7 +10,7 @@ fn task_of(text: &str) -> Option<Task> {
         "At the third stop, select Quinn and crash it. The promises still block Pat's old ballot, but Pat repeats phase 1 and gets tea chosen." =>
         {
             let condition = "Pat learned tea and 3 nodes.accepted_ballot = 2.n1";
-            (Some(3), vec![(vec![crash(2)], "“tea” is chosen, because 3 of 3 acceptors", condition)])
+            (Some(3), vec![(vec![crash(2)], "“tea” is chosen", condition)])
         }
         "At the fourth stop, type any value on Quinn's card and press Propose. Quinn still learns tea." => {
             let proposal = Action::Command { client: ClientId(1), command: "propose cocoa".to_owned() };

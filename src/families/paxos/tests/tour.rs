@@ -205,12 +205,19 @@ fn shown(player: &mut Player) -> String {
 fn the_reader_meets_no_address_and_no_label_from_the_paper() {
     let check = |player: &mut Player| {
         let text = shown(player);
-        let is_address = |word: &&str| ["c1", "c2", "n1", "n2", "n3", "P2c"].contains(word);
+        let is_address = |word: &&str| ["c1", "c2", "n1", "n2", "n3", "P1a", "P2c"].contains(word);
         assert_eq!(text.split(|it: char| !it.is_alphanumeric()).find(is_address), None, "{text}");
     };
     for stop in 0..=DUEL_OVER + 1 {
         let mut player = TOUR.player_at(stop);
         press(&mut player, Press::Why(true));
+        check(&mut player);
+    }
+    for stop in [RIVAL + 3, DUEL_OVER - 2] {
+        let mut player = TOUR.player_at(stop);
+        press(&mut player, Press::Why(true));
+        press(&mut player, Press::WithoutRule);
+        play_to_verdict(&mut player, "");
         check(&mut player);
     }
     for stop in [1, TWO_VALUES, RIVAL - 2, DUEL_OVER + 1] {
