@@ -47,20 +47,16 @@ pub(crate) fn next_scripted<P: Portray>(
     Some(NextScripted { step, scripted, typed })
 }
 
-/// A client that the reader can use, and that has a command without a response.
+/// The client with the reader's latest command that has no response.
 pub(crate) fn waiting_client<P: Portray>(recording: &Recording<P>, cluster: &Cluster<P>) -> Option<ClientId> {
-    // The reader may share a client with the scenario's commands, or with the last requests of a workload.
-    let has_own_command = |client: &ClientId| {
-        let mut earlier = recording.interventions().range(..cluster.steps()).rev();
-        let own = earlier.find_map(|(_, act)| command_of::<P>(act, *client));
-        let actor = cluster.clients().get(client.index());
-        let last = actor.and_then(|it| it.waiting.back().or(it.outstanding.as_ref().map(|it| &it.command)));
-        cluster.workload().is_none() && own.map(P::command_text) == last.map(P::command_text)
-    };
-    let had_workload = has_workload(cluster) || cluster.setup().workload.is_some();
-    let is_unshared = |client: &ClientId| !had_workload && free_clients(cluster).any(|it| it == *client);
-    let mut busy = (0..cluster.setup().clients).map(ClientId).filter(|client| is_busy(cluster, *client));
-    busy.find(|client| is_unshared(client) || has_own_command(client))
+    let mut earlier = recording.interventions().range(..cluster.steps()).rev();
+    earlier.find_map(|(_, act)| {
+        let Intervention::Command { client, command } = act else { return None };
+        let actor = cluster.clients().get(client.index()).filter(|_| cluster.workload().is_none())?;
+        // The reader may share a client with the scenario's commands, or with the last requests of a workload.
+        let last = actor.waiting.back().or(actor.outstanding.as_ref().map(|it| &it.command))?;
+        (P::command_text(last) == P::command_text(command)).then_some(*client)
+    })
 }
 
 fn is_busy<P: Portray>(cluster: &Cluster<P>, client: ClientId) -> bool {

@@ -96,7 +96,7 @@ impl Seen {
             .unwrap_or_default()
     }
 
-    /// The client of the move's command, or else one that was waiting before it and to which the reader has sent one.
+    /// The client of the move's command, or else the reader's latest one that was waiting before it.
     pub fn client(&mut self) -> Option<String> {
         let sender = self.actions.iter().find_map(|action| match action {
             Action::Command { client, .. } => Some(client.to_string()),
@@ -104,10 +104,9 @@ impl Seen {
         });
         let is_free = self.before.conditions().workload.is_none();
         let file: serde_json::Value = serde_json::from_str(&self.before.json()).unwrap();
-        let lines = || file["interventions"].as_array().into_iter().flatten();
-        let clients = (0..self.now.clients())
-            .filter(|client| lines().any(|it| it["act"]["command"]["client"] == *client));
-        let mut clients = clients.map(|client| ClientId(client).to_string());
+        let lines = file["interventions"].as_array().into_iter().flatten().rev();
+        let clients = lines.filter_map(|line| line["act"]["command"]["client"].as_u64());
+        let mut clients = clients.map(|client| ClientId(client as u16).to_string());
         sender.or_else(|| clients.find(|client| is_free && self.held(&format!("{client}.waiting"))))
     }
 

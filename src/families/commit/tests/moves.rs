@@ -1,10 +1,12 @@
 //! Every move of a reader ends in a true verdict.
 
 use lamplight_commit::PROTOCOLS;
+use lamplight_protocol::ClientId;
 use lamplight_scene::{Action, Lang, Player, registry};
 use lamplight_sim::random::Stream;
 use lamplight_testkit::moves::{Claim, Monkey, Seen, make};
 use lamplight_testkit::questions::{crash, restart, send};
+use lamplight_testkit::tours::Script;
 
 fn command(stream: &mut Stream) -> String {
     let amount = stream.between(1, 60);
@@ -90,7 +92,8 @@ fn repaired(seen: &Seen) -> Box<dyn lamplight_scene::Workbench> {
     }
     let _ = run.act(Action::Heal, Lang::En);
     let settled = run.condition(&format!("at rest or time >= {}us", run.now_us() + 2_000_000)).unwrap();
-    let step = run.until(&settled, run.cursor(), 2_000).unwrap();
+    // A workload can use up the steps first.
+    let step = run.until(&settled, run.cursor(), 2_000).unwrap_or(run.cursor() + 2_000);
     run.seek(step);
     run
 }
@@ -142,6 +145,7 @@ fn is_decided(seen: &Seen, number: &str, verb: &str) -> bool {
         format!("{verb}s {t}"),
         format!("decides to {verb} {t}"),
         format!("{t}: {verb}"),
+        format!("has not voted on {t}, so it {verb}s"),
     ];
     texts.iter().any(|text| has_happened(seen, text))
         || (verb == "abort"
@@ -224,8 +228,10 @@ const CLAIMS: &[Claim] = &[
     }),
     ("{} found no pre-commit", is_uncertain_backup),
     ("{} voted no: {} has only {}", |seen, texts| {
+        // A bank that is down has no facts.
+        let balance = format!("{}.balance = {}", address(seen, texts[0]), texts[2]);
         response_has(seen, "overdrawn")
-            && (seen.has_timed_actions() || is(seen, texts[0], &format!("{{}}.balance = {}", texts[2])))
+            && (seen.has_timed_actions() || seen.holds(&balance) || holds_once_repaired(seen, &balance))
     }),
     ("{} voted no: {}", |seen, texts| {
         has_happened(seen, &format!("{} voted no because {}", texts[0], texts[1]))
@@ -358,4 +364,16 @@ fn a_repair_tells_the_fate_of_a_payment_whose_client_the_scenario_also_uses() {
     assert!(make(&mut player, send("transfer 9 from alice to bob")).text().contains("gets no answer"));
     let verdict = make(&mut player, restart(1)).text();
     assert!(verdict.starts_with("Your payment committed"), "{verdict}");
+}
+
+#[test]
+fn a_repair_tells_the_fate_of_the_readers_latest_payment() {
+    let text = include_str!("../tours/two-phase-commit.lamp");
+    let mut player = Script { protocols: PROTOCOLS, text }.player_at(0);
+    make(&mut player, crash(1));
+    make(&mut player, send("transfer 9 from alice to bob"));
+    let command = "transfer -1 from bob to alice".to_owned();
+    make(&mut player, Action::Command { client: ClientId(1), command });
+    let verdict = make(&mut player, restart(1)).text();
+    assert!(verdict.starts_with("Your payment is rejected"), "{verdict}");
 }

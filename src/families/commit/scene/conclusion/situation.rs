@@ -160,11 +160,11 @@ impl<'a, P: Drawn> Situation<'a, P> {
 
     /// What keeps a client's request from ever getting its response.
     pub(super) fn silence(&self, client: ClientId) -> Option<Obstacle> {
+        let cluster = self.moment.cluster;
+        let outstanding = cluster.clients().get(client.index())?.outstanding.as_ref()?;
         if let Some(obstacle) = self.obstacle(client, COORDINATOR) {
             return Some(obstacle);
         }
-        let cluster = self.moment.cluster;
-        let outstanding = cluster.clients().get(client.index())?.outstanding.as_ref()?;
         let mut own = books(cluster).filter(|(_, book)| book.client() == Some((client, outstanding.request)));
         if let Some(obstacle) = own.find_map(|(t, book)| self.withholder(t, book)) {
             return Some(obstacle);
