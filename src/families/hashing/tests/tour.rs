@@ -122,6 +122,12 @@ fn each_key_is_in_the_bucket_of_its_remainder() {
 }
 
 #[test]
+fn a_phone_shows_the_hash_of_every_key() {
+    let list = format!("{:?}", drawn(&TOUR.player_at(0), PHONE, Lang::En));
+    assert_eq!(list.matches("\"hash ").count(), 12);
+}
+
+#[test]
 fn each_moved_key_travels_from_its_old_bucket_to_its_new_one() {
     let mut player = TOUR.player_at(FIRST_JOIN);
     player.apply(Command::Act(operate(3, "join")), Lang::En).ok().unwrap();
@@ -184,6 +190,7 @@ fn a_read_of_an_unavailable_key_asks_only_members_and_says_why_it_waits() {
         "Your read gets no answer, because “mango” belongs to n3, which is down. Nothing is lost."
     );
     assert!(picture(&player).contains("waiting: unavailable") && !picture(&player).contains("waiting…"));
+    assert!(format!("{:?}", drawn(&player, PHONE, Lang::En)).contains("\"unavailable\""));
     let mut later = player.bench().copy().unwrap();
     later.record(later.now_us() + 5_000_000, u32::MAX).unwrap();
     let mut asked = BTreeSet::new();

@@ -78,8 +78,7 @@ pub(super) fn of(spread: &Spread<'_>) -> Buckets {
         key_box: has_controls.then(|| inputs::key_box(spread)).flatten(),
         response: spread.sent.and_then(|name| ring::response(spread, name)),
         buckets,
-        // One more row takes most of the keys that arrive before others have left.
-        rows: spread.involved.iter().map(load).max().unwrap_or(0) as u16 + 1,
+        rows: spread.involved.iter().map(load).max().unwrap_or(0) as u16,
     }
 }
 
