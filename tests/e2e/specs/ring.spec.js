@@ -98,7 +98,7 @@ test("pasted names become the servers, which the address keeps", async ({ page }
   await expect(page.locator(".caption")).toContainText("names of the servers");
   await button(page, "Use as servers").click();
   await expect(button(page, "Remove <i>c</i>")).toBeVisible();
-  await expect(keyBox(page)).toHaveValue("user:42");
+  await expect(keyBox(page)).toHaveValue("melon");
   await addressWritten(page);
   await page.reload();
   await button(page, "Remove cache-a.prod").click();
