@@ -92,8 +92,8 @@ fn repaired(seen: &Seen) -> Box<dyn lamplight_scene::Workbench> {
     }
     let _ = run.act(Action::Heal, Lang::En);
     let settled = run.condition(&format!("at rest or time >= {}us", run.now_us() + 2_000_000)).unwrap();
-    // A workload can use up the steps first.
-    let step = run.until(&settled, run.cursor(), 2_000).unwrap_or(run.cursor() + 2_000);
+    // A resumed bank may first handle thousands of resent messages.
+    let step = run.until(&settled, run.cursor(), 20_000).unwrap();
     run.seek(step);
     run
 }
