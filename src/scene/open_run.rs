@@ -756,6 +756,9 @@ impl<P: Portray> Workbench for OpenRun<P> {
         let comparison =
             (adjuster.compare)(&cluster.setup().options, &scenario.setup, &adjustment, &self.names(lang));
         let mut run = OpenRun::new(&Scenario { cursor: recording.steps(), ..scenario }, recording);
+        // Undo returns to this run, which must then show its own value again.
+        self.previews.refuse(&adjustment);
+        self.previews.forget_text();
         run.previews = self.previews.after(adjustment, run.cursor(), comparison.map(|text| (lang, text)));
         if run.naming.has_same_hosts(&self.naming) {
             run.naming = self.naming.clone();

@@ -3,6 +3,7 @@
 use lamplight_hashing::PROTOCOLS;
 use lamplight_hashing::protocol::{Algorithm, Node, Roster, Settings};
 use lamplight_protocol::NodeId;
+use lamplight_scene::commentary::Press;
 use lamplight_scene::control::{Adjustment, Value};
 use lamplight_scene::facts::FactValue;
 use lamplight_scene::picture::key_ring::{Bars, KeyRing};
@@ -220,6 +221,18 @@ fn a_new_run_keeps_the_readers_value_of_a_generated_key() {
     send(&mut player, "get user:7");
     assert_eq!(shown(&player).ring.notes[1].0.text, "get user:7 → mine");
     assert_eq!(stored(&player).iter().sum::<u32>(), 1_000);
+}
+
+#[test]
+fn undo_shows_the_old_run_without_the_sliders_preview() {
+    let mut player = open();
+    let before = shown(&player).headline;
+    for is_final in [false, true] {
+        adjust(&mut player, "virtual-nodes", Value::Number(200), is_final).unwrap();
+    }
+    assert_ne!(shown(&player).headline, before);
+    player.press(Press::Undo, Lang::En).unwrap();
+    assert_eq!(shown(&player).headline, before);
 }
 
 #[test]
