@@ -45,8 +45,8 @@ pub(super) struct RenderArgs {
 }
 
 pub(super) fn run(args: &RenderArgs, output: &mut dyn Write) -> Result<Ending, CliError> {
-    let (bench, report) = args.input.open(Lang::En)?;
-    let mut report = report.unwrap_or_default();
+    let (mut bench, report) = args.input.open(Lang::En)?;
+    let report = report.unwrap_or_default();
     let has_stops = report.tour.is_some();
     if args.animate && report.expectations.iter().any(|expectation| !expectation.holds) {
         notice("an `expect` line failed; nothing was written");
@@ -83,7 +83,7 @@ pub(super) fn run(args: &RenderArgs, output: &mut dyn Write) -> Result<Ending, C
             has_controls: false,
         };
         let length = args.seconds.map_or(animation::Length::Brief, animation::Length::Seconds);
-        report.animate(bench.as_mut(), &request, length).map_err(CliError::Input)?.svg
+        report.animate(bench.as_ref(), &request, length).map_err(CliError::Input)?.svg
     } else if args.poster {
         poster::in_both_themes(&svg::render_poster(&*bench, lang))
     } else {

@@ -3,7 +3,6 @@
 import type { Adjustment, Control, DisplayList } from "./display-list.ts";
 import { html } from "./dom.ts";
 import { place } from "./picture-inputs.ts";
-import { say } from "./words.js";
 
 export const COMMAND_BOX_STYLE = `
 .command-box { position: absolute; display: flex; box-sizing: border-box; overflow: hidden; border: 1.5px solid var(--lamplight-muted); border-radius: 9px; background: var(--lamplight-raised); direction: ltr; }
@@ -17,9 +16,6 @@ export const COMMAND_BOX_STYLE = `
 .command-box.is-stacked button { flex: 1; min-block-size: 0; block-size: 52%; }
 @media print { .command-box { display: none; } }
 `;
-
-/** `BOX_HEIGHT` in `src/draw/stage/composed/command_box.rs`. A higher box has its buttons below its text. */
-const ROW_HEIGHT = 44;
 
 /** Sends a command, and resolves to whether it was accepted. */
 type Send = (control: Control, command: string) => Promise<boolean>;
@@ -54,10 +50,9 @@ class CommandBox {
     this.element.onsubmit = async (event) => {
       event.preventDefault();
       if (!this.#control) return;
-      const { live } = this.#control;
-      const argument = event.submitter === this.#second ? live?.second : this.#control.argument;
-      const text = this.#input.value.trim();
-      const command = argument ? argument.before + text + argument.after : text;
+      const { live, buttons } = this.#control;
+      const { before, after } = buttons[event.submitter === this.#second ? 1 : 0];
+      const command = before + this.#input.value.trim() + after;
       // A phone's keyboard would cover the result.
       if (matchMedia("(pointer: coarse)").matches) this.#input.blur();
       this.#isEdited = !(await (live?.is_setting ? setText(live.setting, true) : send(this.#control, command)));
@@ -65,18 +60,19 @@ class CommandBox {
     };
   }
 
-  show(control: Control, unit: number, lang: string): void {
+  show(control: Control, unit: number): void {
     if (this.#control?.live?.has_text && !control.live?.has_text) this.#isEdited = false;
     this.#control = control;
-    const { argument, live, suggestion } = control;
+    const { label, format, buttons: [first, ...others], live, suggestion } = control;
     place(this.element, control, unit);
     this.#input.placeholder = live?.placeholder ?? "";
-    Object.assign(this.#input, { ariaLabel: argument?.label ?? say(lang, "command"), inputMode: argument?.is_number ? "numeric" : "text" });
-    this.#button.textContent = argument?.button ?? say(lang, "send");
-    this.#second.textContent = live?.second?.button ?? "";
-    if (!live?.second) this.#second.remove();
+    const { pattern = ".*", hint = "", keyboard = "text" } = format ?? {};
+    Object.assign(this.#input, { ariaLabel: label, required: Boolean(format), pattern, title: hint, inputMode: keyboard });
+    this.#button.textContent = first.label;
+    this.#second.textContent = others.at(0)?.label ?? "";
+    if (others.length === 0) this.#second.remove();
     else if (!this.#second.parentNode) this.element.append(this.#second);
-    this.element.classList.toggle("is-stacked", control.size[1] > ROW_HEIGHT);
+    this.element.classList.toggle("is-stacked", control.is_stacked);
     if (!this.#isEdited && this.#input.value !== suggestion) this.#input.value = suggestion;
   }
 }
@@ -95,7 +91,7 @@ export class CommandBoxes {
   }
 
   /** A box that stays keeps its element, and so the focus. */
-  show({ controls = [], width }: DisplayList, lang: string): void {
+  show({ controls = [], width }: DisplayList): void {
     for (const [client, { element }] of this.#boxes) {
       if (controls.some((control) => control.client === client)) continue;
       element.remove();
@@ -104,7 +100,7 @@ export class CommandBoxes {
     for (const control of controls) {
       const box = this.#boxes.get(control.client) ?? new CommandBox(this.#send, this.#adjust);
       this.#boxes.set(control.client, box);
-      box.show(control, this.#container.offsetWidth / width, lang);
+      box.show(control, this.#container.offsetWidth / width);
       if (!box.element.parentNode) this.#container.append(box.element);
     }
   }

@@ -19,8 +19,11 @@ export interface Control {
   size: [number, number];
   client: number;
   suggestion: string;
-  argument: { before: string; after: string; label: string; button: string; is_number: boolean } | null;
-  live: { setting: string; placeholder: string; is_setting: boolean; has_text: boolean; second: Control["argument"] } | null;
+  label: string;
+  format: { pattern: string; hint: string; keyboard: string } | null;
+  buttons: { label: string; before: string; after: string }[];
+  is_stacked: boolean;
+  live: { setting: string; placeholder: string; is_setting: boolean; has_text: boolean } | null;
 }
 
 /** `PlacedInput` in the same file. */

@@ -797,7 +797,7 @@ export class Figure {
         const list = JSON.parse(await this.cluster.draw({ picture, filter, composed, parts, in_beat: inBeat, has_controls: hasControls, scales: this.#sharedScales, ...view, ...marks }));
         if (picture !== "stage") return list;
         this.#noteScales(list.scales ?? []);
-        this.#commandBoxes.show(list, this.#lang);
+        this.#commandBoxes.show(list);
         this.#inputs.show(list);
         this.#isBeatDrawn = inBeat;
         return inBeat ? { ...list, now_us: this.#beats.screenUs } : list;

@@ -107,6 +107,7 @@ export type ScenarioId =
   | "consistent-hashing/broken-handover"
   | "consistent-hashing/replica-down"
   | "consistent-hashing/fruit"
+  | "consistent-hashing/groceries"
   | "paxos-commit/commit"
   | "paxos-commit/where-two-phase-blocks"
   | "paxos-commit/one-acceptor"
@@ -571,6 +572,7 @@ export interface Settings {
   "options.break_rules.two_replicas_on_one_node"?: boolean;
   "options.break_rules.update_repeated"?: boolean;
   "options.chunk_keys"?: number;
+  "options.clients_ask_members"?: boolean;
   "options.compact_every_records"?: number;
   "options.gossip_interval_us"?: number;
   "options.handoff_interval_us"?: number;
@@ -1274,6 +1276,7 @@ export interface ConsistentHashingFile {
     | "broken-handover"
     | "replica-down"
     | "fruit"
+    | "groceries"
     | "consistent-hashing/join"
     | "consistent-hashing/dies-during-the-move"
     | "consistent-hashing/ring"
@@ -1294,7 +1297,8 @@ export interface ConsistentHashingFile {
     | "consistent-hashing/dense-ring"
     | "consistent-hashing/broken-handover"
     | "consistent-hashing/replica-down"
-    | "consistent-hashing/fruit";
+    | "consistent-hashing/fruit"
+    | "consistent-hashing/groceries";
   protocol: "consistent-hashing";
   seed?: number | null;
   setup?: {
@@ -5228,6 +5232,7 @@ export interface StoreOptions {
     update_repeated?: boolean;
   };
   chunk_keys?: number;
+  clients_ask_members?: boolean;
   compact_every_records?: number;
   gossip_interval_us?: number;
   handoff_interval_us?: number;

@@ -19,8 +19,6 @@ const WORDS = {
   left: ["You have left the story, and this run is yours.", "你已离开讲解，现在这次运行由你掌控。"],
   return: ["Back to the story", "回到讲解"],
   assumptions: ["Assumptions", "假设条件"],
-  command: ["Your command", "你的命令"],
-  send: ["Send", "发送"],
   position: ["Position in the run", "播放进度"],
   stage: ["Cluster", "集群"],
   scroller: ["Scrollable picture", "可滚动的图示"],

@@ -2,7 +2,7 @@
 
 use serde::{Deserialize, Serialize};
 
-use super::picture::{Argument, Live};
+use super::picture::Live;
 use crate::path::Point;
 use crate::protocol::{ClientId, NodeId};
 
@@ -15,8 +15,38 @@ pub struct Control {
     pub client: ClientId,
     /// What it holds until the reader types.
     pub suggestion: String,
-    pub argument: Option<Argument>,
+    /// Its accessible name.
+    pub label: String,
+    /// Set if the box holds only a part of a command.
+    pub format: Option<Format>,
+    /// Enter presses the first.
+    pub buttons: Vec<Submit>,
+    /// Whether they are below the text, and not beside it.
+    pub is_stacked: bool,
     pub live: Option<Live>,
+}
+
+/// What the browser checks before it sends. The protocol's own error would be about whole commands.
+#[derive(Clone, PartialEq, Eq, Debug, Serialize)]
+pub struct Format {
+    pub pattern: &'static str,
+    pub hint: &'static str,
+    /// The value of `inputmode`.
+    pub keyboard: &'static str,
+}
+
+/// A button that sends the typed text, with these texts around it.
+#[derive(Clone, PartialEq, Eq, Debug, Serialize)]
+pub struct Submit {
+    pub label: String,
+    pub before: String,
+    pub after: String,
+}
+
+impl Submit {
+    pub fn command(&self, text: &str) -> String {
+        format!("{}{}{}", self.before, text.trim(), self.after)
+    }
 }
 
 /// A button, a slider or a list. The picture draws it, so its native input is invisible.

@@ -34,8 +34,8 @@ pub struct Tour {
     held_us: u64,
     /// Whether its stops are the verdicts on a reader's moves.
     has_moves: bool,
-    /// The script's command on the way to this stop, if the reader has just tried another.
-    pub(crate) resumed_with: Option<String>,
+    /// Whether the way to this stop has the script's command, after the reader has tried another.
+    pub(crate) is_resumed: bool,
     /// Whether the first stop follows the last.
     pub(crate) loops: bool,
 }
@@ -63,7 +63,7 @@ impl Tour {
             played_us: 0,
             held_us: 0,
             has_moves: false,
-            resumed_with: None,
+            is_resumed: false,
             loops: false,
         }
     }
@@ -219,7 +219,7 @@ impl Tour {
     pub(crate) fn select(&mut self, index: usize, is_ahead: bool) {
         self.index = index.min(self.last());
         self.is_ahead = is_ahead && self.index > 0;
-        (self.played_us, self.held_us, self.resumed_with) = (0, 0, None);
+        (self.played_us, self.held_us, self.is_resumed) = (0, 0, false);
     }
 
     pub(crate) fn arrive(&mut self) {

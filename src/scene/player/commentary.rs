@@ -76,19 +76,19 @@ impl Player {
         if cursor > tour.last_step() && self.figure.is_none() {
             return Commentary::default();
         }
-        let lead = match (&self.waiting, &tour.resumed_with) {
+        let lead = match (&self.waiting, tour.is_resumed) {
             (Some(_), _) => {
                 say!(lang, "Your request waits until this step is over.", "你的请求将在这一步结束后发出。")
             }
-            (None, Some(command)) => {
+            (None, true) => {
                 say!(
                     lang,
-                    "The {0} continues with “{command}”.",
-                    "{0}改用“{command}”继续。",
+                    "The {} continues with its own example.",
+                    "{}改用它自己的例子继续。",
                     self.script_noun(lang)
                 )
             }
-            (None, None) => String::new(),
+            (None, false) => String::new(),
         };
         Commentary {
             caption: tour.caption(lang),

@@ -127,15 +127,14 @@ impl Player {
     }
 
     fn continue_tour(&mut self) -> Option<Change> {
-        let OwnRun { origin, replaced, .. } = self.own.as_ref()?;
-        let replaced = replaced.clone();
-        let mut change = self.show_stop(*origin);
-        if replaced.is_some() {
+        let &OwnRun { origin, replaces_command, .. } = self.own.as_ref()?;
+        let mut change = self.show_stop(origin);
+        if replaces_command {
             self.tour.as_mut()?.skip_to_next_leg();
         }
         self.motion = Motion::Still;
         change.merge(self.step_tour(true));
-        self.tour.as_mut()?.resumed_with = replaced;
+        self.tour.as_mut()?.is_resumed = replaces_command;
         Some(change)
     }
 

@@ -68,9 +68,8 @@ impl Player {
     pub(super) fn intervene(&mut self, actions: Vec<Action>, lang: Lang) -> Result<Change, Refusal> {
         let (branch, cursor) = (current_branch(self.bench.as_ref()), self.bench.cursor());
         let first = actions.first();
-        let replaced = first.and_then(|action| self.bench.next_scripted(action)).zip(self.touring());
-        let replaced =
-            replaced.filter(|(next, tour)| next.step < tour.next_step()).map(|(next, _)| next.scripted);
+        let next = first.and_then(|action| self.bench.next_scripted(action)).zip(self.touring());
+        let replaces_command = next.is_some_and(|(next, tour)| next.step < tour.next_step());
         let undoes_loss = first.is_some_and(|action| self.would_undo_loss(action));
         let copy = self.beats.and_then(|_| self.bench.copy());
         let is_remembered = copy.map(|copy| self.remember(copy)).is_some();
@@ -85,7 +84,7 @@ impl Player {
             self.undo.clear();
         }
         let own = self.leave_script(left_at);
-        own.replaced = replaced.or(own.replaced.take());
+        own.replaces_command |= replaces_command;
         (own.by_beats, own.is_silent) = (true, false);
         (self.rest, self.routine, self.end) = Default::default();
         self.reading.tell(self.bench.cursor());

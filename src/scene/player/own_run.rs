@@ -49,8 +49,8 @@ pub(super) struct OwnRun {
     pub origin: usize,
     /// What began it, if that was no intervention: a new setup, or a broken rule.
     pub opening: Option<Rc<JudgedMove>>,
-    /// The script's command that the reader has replaced with theirs.
-    pub replaced: Option<String>,
+    /// Whether the reader's command has taken the place of the script's.
+    pub replaces_command: bool,
     /// Whether Next and Play go by beats, and not by stops.
     pub by_beats: bool,
     /// Whether a program has made the moves. It has its own words for them, so they get no verdicts.
@@ -86,7 +86,7 @@ impl OwnRun {
             from,
             origin,
             opening: None,
-            replaced: None,
+            replaces_command: false,
             by_beats: false,
             is_silent: false,
             tour: Tour::of_moves([(from, String::new())]),

@@ -1,16 +1,14 @@
 //! The native input over a picture's command box.
 
-use web_sys::{Element, HtmlInputElement};
+use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
 use super::picture_input::use_place;
 use crate::scene::Command;
 use crate::scene::control::{Adjustment, Control, Value};
-use crate::scene::picture::Argument;
 use crate::sim::Intervention;
 use crate::ui::ask::{Ask, Ui};
 use crate::ui::dom;
-use crate::word;
 
 #[derive(Properties, PartialEq)]
 pub(super) struct Props {
@@ -22,9 +20,6 @@ pub(super) struct Props {
     pub is_on_fork: bool,
 }
 
-/// The height of a box whose buttons are beside its text. A higher one has them below it.
-const ROW_HEIGHT: f64 = 44.0;
-
 fn adjust(setting: &str, text: String, is_final: bool) -> Ask {
     Ask::Adjust(Adjustment { setting: setting.to_owned(), value: Value::Text(text), is_final })
 }
@@ -33,22 +28,7 @@ fn adjust(setting: &str, text: String, is_final: bool) -> Ask {
 #[component]
 pub(super) fn CommandBox(Props { ui, control, scale, is_on_fork }: &Props) -> Html {
     let (form, input) = (use_node_ref(), use_node_ref());
-    let (button, second_button) = (use_node_ref(), use_node_ref());
-    let second = control.live.as_ref().and_then(|live| live.second.as_ref());
-    let parts = [form.clone(), input.clone(), button.clone(), second_button.clone()];
-    use_effect_with((parts, second.is_some(), control.size.1 > ROW_HEIGHT), |(parts, _, is_stacked)| {
-        let [form, input, button, second] = parts;
-        for (part, name, stacked, usual) in [
-            (form, "flex-wrap", "wrap", ""),
-            (input, "flex-basis", "100%", ""),
-            (button, "flex", "1", ""),
-            (second, "flex", "1", ""),
-            (second, "margin-left", "1px", "1px"),
-        ] {
-            let value = if *is_stacked { stacked } else { usual };
-            part.cast::<Element>().iter().for_each(|element| dom::set_property(element, name, value));
-        }
-    });
+    let second = use_node_ref();
     // The text that the reader has not sent yet.
     let is_edited = use_mut_ref(|| false);
     use_place(&form, control.at, control.size, *scale);
@@ -78,7 +58,7 @@ pub(super) fn CommandBox(Props { ui, control, scale, is_on_fork }: &Props) -> Ht
     };
     let onsubmit = {
         let (ui, input, control) = (ui.clone(), input.clone(), control.clone());
-        let (second, second_button) = (second.cloned(), second_button.clone());
+        let second = second.clone();
         Callback::from(move |event: SubmitEvent| {
             event.prevent_default();
             let Some(input) = input.cast::<HtmlInputElement>() else { return };
@@ -90,11 +70,9 @@ pub(super) fn CommandBox(Props { ui, control, scale, is_on_fork }: &Props) -> Ht
             if let Some(live) = control.live.as_ref().filter(|live| live.is_setting) {
                 return ui.ask(adjust(&live.setting, input.value(), true));
             }
-            let is_second = event.submitter() == second_button.cast();
-            let command = match second.as_ref().filter(|_| is_second).or(control.argument.as_ref()) {
-                Some(Argument { before, after, .. }) => format!("{before}{}{after}", input.value().trim()),
-                None => input.value(),
-            };
+            let is_second = event.submitter().is_some_and(|button| Some(button) == second.cast());
+            let Some(button) = control.buttons.get(usize::from(is_second)) else { return };
+            let command = button.command(&input.value());
             ui.play(Command::Act(Intervention::Command { client: control.client, command }));
         })
     };
@@ -105,32 +83,14 @@ pub(super) fn CommandBox(Props { ui, control, scale, is_on_fork }: &Props) -> Ht
             input.cast::<HtmlInputElement>().iter().for_each(HtmlInputElement::select)
         })
     });
-    let (lang, argument) = (ui.lang, control.argument.as_ref());
-    let label = argument.map_or(word!(lang, "Your command", "你的命令"), |it| &it.label).to_owned();
-    // The browser explains a wrong argument, because the protocol's hint would be about whole commands.
-    let (pattern, hint, keyboard) = match argument.map(|it| it.is_number) {
-        Some(true) => {
-            (Some(r"\s*\d{1,9}\s*"), Some(word!(lang, "A whole number", "一个整数")), Some("numeric"))
-        }
-        Some(false) if control.live.is_none() => {
-            (Some(r"\s*\S+\s*"), Some(word!(lang, "One word", "一个词，不含空格")), None)
-        }
-        _ => (None, None, None),
-    };
+    let format = control.format.as_ref();
     html! {
-        <form class="command-box" ref={form} {onsubmit}>
-            <input ref={input} type="text" name="command" aria-label={label} {oninput} {onfocus} {pattern} title={hint} inputmode={keyboard}
-                placeholder={control.live.as_ref().map(|live| live.placeholder.clone())} required={argument.is_some()} autocomplete="off" autocapitalize="off" spellcheck="false" enterkeyhint="send" />
-            if let Some(argument) = argument {
-                <button ref={button} type="submit" class="has-word">{ argument.button.clone() }</button>
-                if let Some(second) = second {
-                    <button ref={second_button} type="submit" class="has-word">{ second.button.clone() }</button>
-                }
-            } else {
-                <button type="submit" aria-label={word!(lang, "Send", "发送")} title={word!(lang, "Send (Enter)", "发送（Enter）")}>
-                    <span aria-hidden="true">{ "↵" }</span>
-                </button>
-            }
+        <form class={classes!("command-box", control.is_stacked.then_some("is-stacked"))} ref={form} {onsubmit}>
+            <input ref={input} type="text" name="command" aria-label={control.label.clone()} {oninput} {onfocus}
+                required={format.is_some()} pattern={format.map(|it| it.pattern)} title={format.map(|it| it.hint)} inputmode={format.map(|it| it.keyboard)}
+                placeholder={control.live.as_ref().map(|live| live.placeholder.clone())} autocomplete="off" autocapitalize="off" spellcheck="false" enterkeyhint="send" />
+            if let Some(button) = control.buttons.first() { <button type="submit">{ button.label.clone() }</button> }
+            if let Some(button) = control.buttons.get(1) { <button ref={second} type="submit">{ button.label.clone() }</button> }
         </form>
     }
 }

@@ -2,11 +2,11 @@
 
 use super::rect::{Extent, Rect};
 use super::sheet::{BOLD, LINE, Sheet, TEXT, line};
-use crate::kit::control::Control;
-use crate::kit::picture::CommandBox;
+use crate::kit::control::{Control, Format, Submit};
+use crate::kit::picture::{Argument, CommandBox};
 use crate::list::{Anchor, Font};
 use crate::palette::Paint;
-use crate::say;
+use crate::{Lang, say, word};
 
 pub(super) const BOX_HEIGHT: f64 = 44.0;
 const RESPONSE: Font = Font::bold(16.0);
@@ -46,14 +46,35 @@ pub(super) fn extent(part: &CommandBox, width: f64) -> Extent {
 
 /// Has the host lay its native box there.
 pub(super) fn place(sheet: &mut Sheet<'_>, part: &CommandBox, rect: Rect) {
+    let (lang, argument) = (sheet.view.lang, part.argument.as_ref());
+    let submit = |Argument { button, before, after, .. }: &Argument| Submit {
+        label: button.clone(),
+        before: before.clone(),
+        after: after.clone(),
+    };
+    let send = || Submit { label: say!(lang, "Send", "发送"), before: String::new(), after: String::new() };
+    let second = part.live.as_ref().and_then(|live| live.second.as_ref());
     sheet.controls.push(Control {
         at: (rect.x, rect.y),
         size: (rect.width, rect.height),
         client: part.client,
         suggestion: part.suggestion.clone(),
-        argument: part.argument.clone(),
+        label: argument.map_or(word!(lang, "Your command", "你的命令"), |it| &it.label).to_owned(),
+        format: argument.map(|argument| format(argument, part.live.is_some(), lang)),
+        buttons: [argument.map_or_else(send, submit)].into_iter().chain(second.map(submit)).collect(),
+        is_stacked: rect.height > BOX_HEIGHT,
         live: part.live.clone(),
     });
+}
+
+fn format(argument: &Argument, is_live: bool, lang: Lang) -> Format {
+    let (pattern, hint, keyboard) = match (argument.is_number, is_live) {
+        (true, _) => (r"\s*\d{1,9}\s*", word!(lang, "A whole number", "一个整数"), "numeric"),
+        (false, false) => (r"\s*\S+\s*", word!(lang, "One word", "一个词，不含空格"), "text"),
+        // The picture follows any text, and says itself what is wrong with it.
+        (false, true) => (".*", "", "text"),
+    };
+    Format { pattern, hint, keyboard }
 }
 
 pub(super) fn draw(sheet: &mut Sheet<'_>, part: &CommandBox, mut rect: Rect) {

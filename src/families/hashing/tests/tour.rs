@@ -170,8 +170,7 @@ fn one_button_reads_a_key_and_the_other_replaces_its_value() {
     let mut player = TOUR.player_at(FIRST_READ);
     let mut press = |is_second: bool| {
         let control = drawn(&player, PHONE, Lang::En).controls.remove(0);
-        let button = if is_second { control.live.unwrap().second } else { control.argument }.unwrap();
-        make(&mut player, send(&format!("{}{}{}", button.before, control.suggestion, button.after))).text()
+        make(&mut player, send(&control.buttons[usize::from(is_second)].command(&control.suggestion))).text()
     };
     assert_eq!(press(true), "Your write is stored, because “melon” belongs to n3, which has it on disk.");
     assert_eq!(press(false), "Your read returns “2”, because “melon” belongs to n3, which has it on disk.");
