@@ -51,7 +51,7 @@ async function type(box) {
  */
 async function measureRing(page, url) {
   // At this stop, the ring has 1,000 keys.
-  await page.goto(`${url}?tour=${RING}&stop=14`);
+  await page.goto(`${url}?tour=${RING}&rev=2&stop=15`);
   const typedMs = await page.locator(".command-box input").evaluate(type);
   const slider = await page.locator("input.picture-input").evaluate(drag, DRAG_MS);
   const track = await page.locator(".tour-track input").evaluate(drag, DRAG_MS);

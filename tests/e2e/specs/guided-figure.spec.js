@@ -160,10 +160,10 @@ test("a figure plays a whole tour: its chapters, its later runs and its strip", 
   await placeOf(figure);
   const { height } = await figure.boundingBox();
   const caption = page.locator(".captions > :last-child");
-  await expect(caption.locator("strong")).toContainText("without two-phase commit");
+  await expect(caption.locator("strong")).toContainText("Press Pay");
   const track = figure.getByRole("slider", { name: "Position in the run" });
-  await expect(track).toHaveAttribute("aria-valuetext", /^The problem 1 of/);
-  await dragSlider(track, 0.6, "mouse");
+  await expect(track).toHaveAttribute("aria-valuetext", /^Pay 1 of/);
+  await dragSlider(track, 0.4, "mouse");
   await expect(figure.locator("[part=stage]")).toContainText("Phase 2");
 
   const strip = figure.getByRole("slider", { name: "What if the coordinator crashes here?" });
@@ -183,7 +183,7 @@ test("a figure plays a whole tour: its chapters, its later runs and its strip", 
   await expect(strip).toHaveAttribute("aria-valuetext", "No fault yet");
   await expect(button(page, "Next")).toBeFocused();
   await track.press("Home");
-  await expect(caption).toContainText("without two-phase commit");
+  await expect(caption).toContainText("Press Pay");
   await expect(figure.locator("[part=stage]")).not.toContainText("Phase 2");
 });
 
