@@ -11,6 +11,7 @@ export type Press =
   | "back"
   | "play"
   | "undo"
+  | "bring_back"
   | { stop: number }
   | { seek: number }
   | { why: boolean }

@@ -157,6 +157,13 @@ pub trait Portray: Presets {
         None
     }
 
+    /// A command or an operation on the reader's track, in two or three words of their language. Without it, the track
+    /// quotes what they could have typed.
+    #[doc(hidden)]
+    fn move_label(_action: &crate::sim::InterventionOf<Self>, _names: &dyn Names) -> Option<String> {
+        None
+    }
+
     /// The sentence of a request or a response, in place of one that quotes it.
     #[doc(hidden)]
     fn client_cue(

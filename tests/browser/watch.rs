@@ -103,8 +103,10 @@ async fn play_pauses_when_a_run_only_repeats_itself() {
     let (run, crashes) = BLOCKED_RUNS[0];
     let page = watch(run, Playback::Fast).await;
     page.block(crashes).await;
-    page.until("a pause", || !page.run.is_moving()).await;
+    page.until_caption_has("are blocked, because").await;
+    page.click("Play").await;
     page.until_caption_has(REPEATS).await;
+    page.until("a pause", || !page.run.is_moving()).await;
     let paused_at = page.run.state().cursor;
     assert!(paused_at < 100);
 
@@ -126,8 +128,11 @@ async fn a_crash_is_told_and_can_be_undone_while_a_response_is_in_flight() {
 #[wasm_bindgen_test]
 async fn a_crashed_node_is_not_said_to_respond() {
     let page = watch("raft/calm?step=70", Playback::Still).await;
-    page.block(&["n1"]).await;
-    page.click("Step through the messages").await;
+    for node in ["n1", "n2"] {
+        page.choose(node, "Crash").await;
+        page.click("Step through the messages").await;
+        page.until("the crash", || page.caption() == format!("{node} crashes.")).await;
+    }
     page.next().await;
     page.until_caption_has("Earlier, n1 sent").await;
 }

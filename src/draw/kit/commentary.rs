@@ -82,6 +82,8 @@ pub enum Press {
     /// Returns to the move, so that Next plays one round of messages at a time.
     StepThrough,
     Undo,
+    /// Undoes the last move, and shows the moves that it has replaced.
+    BringBack,
     /// Opens or closes the explanation of the caption.
     Why(bool),
     /// Plays the same run with the explained rule broken.

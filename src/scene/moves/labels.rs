@@ -16,6 +16,9 @@ fn label<P: Portray>(action: &InterventionOf<P>, names: &dyn Names) -> String {
     use Intervention as I;
     let lang = names.lang();
     let on = |verb: &str, node| [as_name(verb), word!(lang, " ", "").to_owned(), names.of(node)].concat();
+    if let Some(label) = P::move_label(action, names) {
+        return label;
+    }
     match action {
         I::Command { command, .. } => narration::command::<P>(command, names),
         I::Operation { node, operation } => {

@@ -147,6 +147,10 @@ impl Player {
             1 => say!(lang, "This ends the wait:", "这样做可以结束等待："),
             _ => say!(lang, "Any one of these ends the wait:", "任选一项即可结束等待："),
         };
+        if own.tour.is_at_end() && self.has_replaced_moves() {
+            let label = word!(lang, "Bring back the replaced moves", "找回被替换的操作");
+            offers.push(Button::new(label, Press::BringBack));
+        }
         // A figure without stops has its own buttons for single steps.
         if stop.step > stop.judged.steps.end + 1 && (self.tour.is_some() || self.figure.is_none()) {
             offers.push(Button::new(

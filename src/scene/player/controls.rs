@@ -47,6 +47,7 @@ impl Player {
             },
             Press::StepThrough => self.step_through(),
             Press::Undo => self.undo_move()?,
+            Press::BringBack => self.bring_back()?,
             Press::Why(is_open) => self.ask_why(is_open),
             Press::WithoutRule => {
                 self.take_demonstration().map(|it| self.demonstrate(it)).unwrap_or_default()
@@ -99,10 +100,9 @@ impl Player {
             .own_run()
             .filter(|own| own.tour.is_at_end() && own.tour.last_step() == self.bench.cursor())?;
         let has_next_stop = self.tour.as_ref()?.last() > own.origin;
-        let is_open = own
-            .stops()
-            .last()
-            .is_none_or(|stop| stop.judged.verdict.goes_on || stop.judged.verdict.state == State::Undecided);
+        let is_open = own.stops().last().map(|stop| &stop.judged.verdict).is_none_or(|verdict| {
+            verdict.goes_on || matches!(verdict.state, State::Undecided | State::Harmed)
+        });
         // A fault is an experiment of the reader's own, but a command may only be their answer to an invitation.
         Some(match own.stops().iter().all(|stop| stop.judged.is_request) {
             true if has_next_stop => Onward::Tour,

@@ -224,6 +224,26 @@ impl Player {
         Ok(change)
     }
 
+    /// Whether the last move has taken the place of earlier ones: those after a rewind, or a whole run.
+    pub(super) fn has_replaced_moves(&self) -> bool {
+        let Some(before) = self.undo.last().filter(|_| !self.is_demonstrating()) else { return false };
+        // The stop of a new setup has no steps.
+        let steps = |own: &OwnRun| own.stops().last().map(|stop| stop.judged.steps.clone());
+        let is_new_run =
+            before.shown != Shown::Own || self.own_run().and_then(steps).is_some_and(|it| it.is_empty());
+        let last = before.own.as_ref().and_then(steps).filter(|it| !it.is_empty());
+        last.is_some_and(|last| is_new_run || before.bench.cursor() < last.end)
+    }
+
+    /// Undoes the last move, and shows the run that it replaced at its last verdict.
+    pub(super) fn bring_back(&mut self) -> Result<Change, Refusal> {
+        let mut change = self.undo_move()?;
+        change.merge(self.show_own_run().unwrap_or_default());
+        self.go_by_beats(false);
+        change.merge(self.jump_to_stop(usize::MAX));
+        Ok(change)
+    }
+
     /// Changes a setting of the picture. If that takes a new run, the run is the reader's own.
     ///
     /// # Errors

@@ -8,6 +8,12 @@ use crate::playback::{Advance, Goal, Pace, Tour};
 impl Player {
     /// Shows a stop of the script. The reader's own run is kept for later.
     pub(super) fn show_stop(&mut self, stop: usize) -> Change {
+        // A move that is still playing will show its verdict when the reader returns.
+        let playing =
+            self.touring().filter(|tour| self.shown == Shown::Own && self.is_moving() && tour.is_ahead());
+        if let Some(verdict) = playing.map(Tour::index) {
+            self.jump_to_stop(verdict);
+        }
         let Some(tour) = &mut self.tour else { return Change::default() };
         tour.unmark();
         tour.select(stop, false);

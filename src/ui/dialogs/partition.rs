@@ -10,6 +10,7 @@ use crate::scene::Command;
 use crate::scene::model::{Party, Stage, Tone};
 use crate::sim::Intervention;
 use crate::ui::ask::Ui;
+use crate::ui::dom;
 use crate::{say, word};
 
 /// How many groups there can be.
@@ -32,7 +33,7 @@ pub(crate) fn PartitionDialog(props: &PartitionProps) -> Html {
     let (ui, lang) = (&props.ui, props.ui.lang);
     let nodes: Vec<(NodeId, &Party)> =
         props.stage.parties.iter().filter_map(|party| Some((party.address.node()?, party))).collect();
-    let leader = nodes.iter().position(|(_, party)| party.tone == Tone::Leader);
+    let leader = nodes.iter().enumerate().find(|(_, (_, party))| party.tone == Tone::Leader);
     let halves = |count: usize| (0..count).map(|at| u8::from(at >= count / 2)).collect::<Vec<u8>>();
     let groups = use_state(|| halves(nodes.len()));
     let onsubmit = {
@@ -46,7 +47,7 @@ pub(crate) fn PartitionDialog(props: &PartitionProps) -> Html {
             ui.play(Command::Act(Intervention::Partition { groups }));
         })
     };
-    let preset = |label: &'static str, choice: Vec<u8>| {
+    let preset = |label: String, choice: Vec<u8>| {
         let groups = groups.clone();
         let onclick = Callback::from(move |_: MouseEvent| groups.set(choice.clone()));
         html! { <button type="button" class="boxed" {onclick}>{ label }</button> }
@@ -77,21 +78,24 @@ pub(crate) fn PartitionDialog(props: &PartitionProps) -> Html {
         };
         html! {
             <li>
-                <span class="group-name"><strong>{ party.name.clone() }</strong>{ " " }<span>{ party.role.clone() }</span></span>
+                <span class="group-name"><strong>{ party.name.clone() }</strong>{ " " }if party.role != party.name { <span>{ party.role.clone() }</span> }</span>
                 <span class="choice">{ for (0..GROUPS).map(option) }</span>
             </li>
         }
     };
     html! {
         <DialogFrame ui={ui.clone()} title={word!(lang, "Partition the network", "网络分区")}>
-            <p>{ word!(lang,
-                "Nodes in different groups cannot communicate. Clients can still reach every node. With a mouse, you can also drag a line across the stage.",
-                "不同组的节点无法通信，客户端仍可访问所有节点。也可以用鼠标在集群图上拖出一条线来分区。") }</p>
+            <p>
+                { word!(lang, "Nodes in different groups cannot communicate. Clients can still reach every node.", "不同组的节点无法通信，客户端仍可访问所有节点。") }
+                if dom::matches_media("(pointer: fine)") {
+                    { word!(lang, " With a mouse, you can also drag a line across the stage.", "也可以用鼠标在集群图上拖出一条线来分区。") }
+                }
+            </p>
             <div class="button-row is-start">
-                { preset(word!(lang, "Halves", "对半分"), halves(count)) }
-                if let Some(leader) = leader {
-                    { preset(word!(lang, "Leader alone", "隔离领导者"), alone(leader)) }
-                    if count > 3 { { preset(word!(lang, "Leader and one node", "领导者加一个节点"), pair(leader)) } }
+                { preset(say!(lang, "Halves", "对半分"), halves(count)) }
+                if let Some((leader, (_, Party { name, .. }))) = leader {
+                    { preset(say!(lang, "Only {name}", "只隔离 {name}"), alone(leader)) }
+                    if count > 3 { { preset(say!(lang, "{name} and one node", "{name} 加一个节点"), pair(leader)) } }
                 }
             </div>
             <form {onsubmit}>

@@ -281,7 +281,7 @@ test("Inspect's panels and the partition presets respond to the mouse", async ({
   expect(await stepAfter(button(page, "Back to where you were"))).toBe(300);
 
   await button(page, "Partition").click();
-  for (const [preset, size] of [["Leader alone", 1], ["Leader and one node", 2], ["Leader alone", 1], ["Halves", 2]]) {
+  for (const [preset, size] of [["Only n1", 1], ["n1 and one node", 2], ["Only n1", 1], ["Halves", 2]]) {
     await button(page, preset).click();
     await expect(page.locator(".group-0[aria-pressed=true]")).toHaveCount(size);
   }

@@ -37,7 +37,8 @@ test("a stuck run offers repairs, and the reader's run survives scrubbing, the t
   await page.mouse.move(x, y + height / 2, { steps: 8 });
   await page.mouse.up();
   await expect(party(page, "n1")).not.toHaveClass(/is-down/);
-  await track.getByRole("slider").press("End");
+  await choose(page, "n5", "Crash");
+  await button(page, "Bring back the replaced moves").click();
   await expect(caption(page)).toHaveText(verdict);
 
   await button(page, "Back to the tour").click();

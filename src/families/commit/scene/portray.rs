@@ -16,7 +16,7 @@ use lamplight_scene::property::Property;
 use lamplight_scene::story::Hints;
 use lamplight_scene::{Lang, Topic, say, word};
 use lamplight_sim::step::Body;
-use lamplight_sim::{Cluster, ClusterSetup};
+use lamplight_sim::{Cluster, ClusterSetup, Intervention, InterventionOf};
 use serde_json::Value;
 
 use super::facts::{self, FactsOf};
@@ -82,6 +82,13 @@ macro_rules! shared_items {
 
         fn picture(moment: &Moment<'_, Self>) -> Option<Picture> {
             Some(picture::picture(moment))
+        }
+
+        fn move_label(action: &InterventionOf<Self>, names: &dyn Names) -> Option<String> {
+            let Intervention::Command { command: Command::Transfer { amount, .. }, .. } = action else {
+                return None;
+            };
+            Some(say!(names.lang(), "pay {amount}", "转账 {amount}"))
         }
 
         fn conclusion(made: &Move<'_, Self>, now: &Moment<'_, Self>) -> Option<Conclusion> {

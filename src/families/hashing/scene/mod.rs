@@ -49,7 +49,7 @@ use lamplight_scene::scenario::json::value_of;
 use lamplight_scene::story::Hints;
 use lamplight_scene::{Topic, meaning, say, word};
 use lamplight_sim::step::Body;
-use lamplight_sim::{Address, Cluster, ClusterSetup};
+use lamplight_sim::{Address, Cluster, ClusterSetup, Intervention, InterventionOf};
 use serde_json::{Value, json};
 
 use self::compat::SceneOptions;
@@ -167,6 +167,26 @@ impl<O: SceneOptions> Portray for Store<O> {
 
     fn picture(moment: &Moment<'_, Self>) -> Option<Picture> {
         O::picture(moment)
+    }
+
+    fn move_label(action: &InterventionOf<Self>, names: &dyn Names) -> Option<String> {
+        let lang = names.lang();
+        Some(match action {
+            Intervention::Command { command: Command::Get { key }, .. } => {
+                say!(lang, "read {key}", "读取 {key}")
+            }
+            Intervention::Command { command: Command::Put { key, .. }, .. } => {
+                say!(lang, "write {key}", "写入 {key}")
+            }
+            Intervention::Operation { node, operation: Operation::Join } => {
+                say!(lang, "add {}", "添加 {}", names.of(*node))
+            }
+            Intervention::Operation { node, operation: Operation::Leave }
+            | Intervention::Operation { operation: Operation::Remove { node }, .. } => {
+                say!(lang, "remove {}", "移除 {}", names.of(*node))
+            }
+            _ => return None,
+        })
     }
 
     fn conclusion(made: &Move<'_, Self>, now: &Moment<'_, Self>) -> Option<Conclusion> {

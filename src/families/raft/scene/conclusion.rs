@@ -139,7 +139,19 @@ impl<'a> Case<'a> {
             .leader
             .filter(is_new)
             .map(|leader| say!(lang, "{} now leads.", "现在由 {} 领导。", self.name(leader.id())));
-        let served = served.note(note.unwrap_or_default());
+        let asked = self.made.before.clients().get(request.client.index()).map(|client| client.target);
+        let was_silent = |node: &NodeId| {
+            *node != server.id() && self.made.before.node(*node).is_none_or(Server::is_leader)
+        };
+        let retry = asked.filter(was_silent).map(|node| {
+            let (first, second) = (self.name(node), self.name(server.id()));
+            say!(
+                lang,
+                "Your client gave up on {first}, and found {second}.",
+                "你的客户端放弃了 {first}，找到了 {second}。"
+            )
+        });
+        let served = served.note(retry.or(note).unwrap_or_default());
         match (request.command, outcome) {
             (_, Outcome::Stale) => served,
             (Command::Get { key }, Outcome::Value(value)) => self.read(served, server, key, value.as_deref()),
@@ -389,6 +401,34 @@ impl<'a> Case<'a> {
             && followers.all(|node| node.term() == leader.term() && node.commit_index() >= wanted)
     }
 
+    /// A replaced leader has learned of this one.
+    fn stepped_down(&self, leader: &Server) -> Option<Conclusion> {
+        let lang = self.lang;
+        let before = |node: &Server| {
+            self.made.before.node(node.id()).filter(|it| it.is_leader() && it.cluster() == leader.cluster())
+        };
+        let (node, former) =
+            self.running().find_map(|node| Some((node, before(node)?)).filter(|_| !node.is_leader()))?;
+        let (name, id, last) = (self.name(node.id()), self.name(leader.id()), former.log().last_index());
+        let note = match holds(node, last, former.log().last_term()) {
+            true => self.reassurance(),
+            false => {
+                say!(lang, "Its uncommitted entry {last} is replaced.", "它未提交的条目 {last} 被替换了。")
+            }
+        };
+        let outcome = say!(lang, "{name} steps down", "{name} 退位了");
+        let conclusion = Conclusion::new(State::Done, say!(lang, "{name} steps down", "{name} 退位"), outcome)
+            .because(say!(lang, "{id} leads a newer term", "{id} 领导着更新的任期"))
+            .note(note)
+            .about([node.id()])
+            .explained(say!(
+                lang,
+                "A higher term proves that an election has happened since. A server that sees one becomes a follower, and where the two logs differ, the new leader's wins.",
+                "更高的任期证明此后又进行过选举。服务器一见到它就成为跟随者；两份日志不一致的地方，以新领导者的为准。"
+            ));
+        Some(conclusion)
+    }
+
     fn with_leader(&self, leader: &'a Server) -> Conclusion {
         let (lang, id) = (self.lang, self.name(leader.id()));
         if let Some((text, _)) = verdict::stalled_change(&self.now, leader) {
@@ -454,12 +494,14 @@ impl<'a> Case<'a> {
                 ));
         }
         if former.is_none_or(|former| former.id() != leader.id()) {
-            let deposed =
-                self.running().find(|node| self.now.is_deposed(node)).map(|node| self.name(node.id()));
-            let note = deposed.map(|old| {
+            let nodes = self.now.moment.cluster.nodes().iter().flatten();
+            let deposed = Vec::from_iter(nodes.filter(|node| self.now.is_deposed(node)).map(Server::id));
+            let (old, acts) =
+                (self.made.listed(deposed.iter().copied()), if deposed.len() == 1 { "acts" } else { "act" });
+            let note = (!deposed.is_empty()).then(|| {
                 say!(
                     lang,
-                    "{old} still acts as leader, but can commit nothing.",
+                    "{old} still {acts} as leader, but can commit nothing.",
                     "{old} 仍以领导者自居，但什么也提交不了。"
                 )
             });
@@ -475,7 +517,7 @@ impl<'a> Case<'a> {
         }
         if let Some((_, Operation::TransferLeadership { to })) = self.made.operation()
             && let Some(obstacle) = self.now.obstacle(leader.id(), *to)
-            && !self.running().any(|node| node.id() == *to && node.is_leader())
+            && leader.id() != *to
         {
             let name = self.name(*to);
             return Conclusion::new(
@@ -486,6 +528,9 @@ impl<'a> Case<'a> {
             .because(say!(lang, "{name} ({obstacle}) cannot take over", "{name}（{obstacle}）无法接任"))
             .note(say!(lang, "{id} still leads.", "{id} 仍是领导者。"))
             .about([*to]);
+        }
+        if let Some(conclusion) = self.stepped_down(leader) {
+            return conclusion;
         }
         if let Some(node) = self.running().find(has_returned) {
             let name = self.name(node.id());

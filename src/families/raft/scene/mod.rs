@@ -46,7 +46,7 @@ use lamplight_scene::telling::leading_effect;
 use lamplight_scene::{Lang, Topic, key_value};
 use lamplight_scene::{meaning, say, word};
 use lamplight_sim::step::Body;
-use lamplight_sim::{Cluster, ClusterSetup};
+use lamplight_sim::{Cluster, ClusterSetup, Intervention, InterventionOf};
 use serde_json::Value;
 
 use self::headline::ServerHeadline;
@@ -245,6 +245,19 @@ impl Portray for Server {
 
     fn headline_text(headline: &ServerHeadline, lang: Lang) -> String {
         headline::text(headline, lang)
+    }
+
+    fn move_label(action: &InterventionOf<Self>, names: &dyn Names) -> Option<String> {
+        let (lang, Intervention::Operation { node, operation }) = (names.lang(), action) else { return None };
+        Some(match operation {
+            Operation::TransferLeadership { to } => say!(lang, "transfer to {}", "移交给 {}", names.of(*to)),
+            Operation::Readmit => say!(lang, "readmit {}", "重新接纳 {}", names.of(*node)),
+            Operation::AddLearner { node } | Operation::AddVoter { node } => {
+                say!(lang, "add {}", "添加 {}", names.of(*node))
+            }
+            Operation::RemoveServer { node } => say!(lang, "remove {}", "移除 {}", names.of(*node)),
+            _ => return None,
+        })
     }
 
     fn conclusion(made: &Move<'_, Self>, now: &Moment<'_, Self>) -> Option<Conclusion> {

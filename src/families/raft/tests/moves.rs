@@ -102,6 +102,10 @@ const CLAIMS: &[Claim] = &[
     ("{} still acts as leader, but can commit nothing", |seen, texts| {
         seen.holds(&format!("{0} leads and {0}.term < leader.term", texts[0]))
     }),
+    ("{} still act as leader, but can commit nothing", |seen, texts| {
+        let mut nodes = texts[0].split([',', ' ']).filter(|word| !["", "and"].contains(word));
+        nodes.all(|node| seen.holds(&format!("{node} leads and {node}.term < leader.term")))
+    }),
     ("{} still leads", |seen, texts| {
         seen.holds(&format!("{} leads", texts[0])) && seen.held(&format!("{} leads", texts[0]))
     }),
@@ -133,6 +137,16 @@ const CLAIMS: &[Claim] = &[
         seen.count("{0} leads and not {0} is paused".replace("{0}", "{}").as_str()) == 0
             && never_commits(seen, &[])
     }),
+    ("{} steps down", |seen, texts| {
+        seen.held(&format!("{} leads", texts[0])) && !seen.holds(&format!("{} leads", texts[0]))
+    }),
+    ("{} leads a newer term", |seen, texts| {
+        seen.holds(&format!("{0} leads and {0}.term = leader.term", texts[0]))
+    }),
+    ("Its uncommitted entry {} is replaced", |seen, texts| {
+        seen.held(&format!("any node.last_log_index = {0} and any node.commit_index < {0}", texts[0]))
+    }),
+    ("Your client gave up on {}, and found {}", |seen, texts| seen.is_answered() && texts[0] != texts[1]),
     ("Nothing can commit", never_commits),
     ("only {} ever campaigns, and its log is too old to win", |seen, texts| {
         seen.count("{} is a candidate or {} is a pre-candidate") == 1
@@ -154,7 +168,7 @@ const CLAIMS: &[Claim] = &[
     ("only {} of {} servers is running, and an election needs {}", has_few_running),
     ("only {} of {} servers run with intact data, and an election needs {}", has_few_running),
     ("only {} of {} servers runs with intact data, and an election needs {}", has_few_running),
-    ("The transfer to {} has failed", |seen, texts| !seen.holds(&format!("{} leads", texts[0]))),
+    ("The transfer to {} has failed", |seen, texts| !seen.holds(&format!("{0} leads and {0}.term = leader.term", texts[0]))),
     ("{} ({}) cannot take over", |seen, texts| {
         seen.holds(&format!("{0} is down or {0}.paused or {0}.kept_out", texts[0]))
             || !seen.now.stage(Lang::En).cuts.is_empty()

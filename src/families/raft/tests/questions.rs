@@ -37,7 +37,7 @@ fn task_of(text: &str) -> Option<Task> {
         "At the second stop, crash n2 and restart n1. n1 cannot win, so the committed no-op stays and n1's entry 3 is still overwritten." =>
         {
             let condition = "n3 leads and n1.last_log_term > 2";
-            (Some(2), vec![(vec![crash(2), restart(1)], "n3 now leads", condition)])
+            (Some(2), vec![(vec![crash(2), restart(1)], "and found n3", condition)])
         }
         "At the last stop, send `get x` a few times: no log grows. Then crash n3 and read again: no leader can answer." =>
         {

@@ -183,6 +183,45 @@ fn the_readers_run_survives_the_tour_a_reload_and_undo() {
 }
 
 #[test]
+fn moves_that_a_new_one_has_replaced_can_be_brought_back() {
+    let offers = |verdict: &Commentary| verdict.offers.iter().any(|it| it.press == Some(Press::BringBack));
+    for away in [Press::Back, Press::Stop(FIRST_TURN)] {
+        let mut player = player_at(FIRST_TURN);
+        assert!(!offers(&crash(&mut player, 0)));
+        let verdict = crash(&mut player, 1);
+        assert!(!offers(&verdict));
+        let made = moves(&player);
+        press(&mut player, away);
+        assert!(offers(&crash(&mut player, 3)));
+        press(&mut player, Press::BringBack);
+        assert_eq!((moves(&player), player.commentary(Lang::En)), (made, Some(verdict)));
+    }
+}
+
+#[test]
+fn a_move_that_the_reader_leaves_has_its_verdict_when_they_return() {
+    let mut player = player_at(FIRST_TURN);
+    player.apply(Command::Act(lamplight_testkit::questions::crash(3)), Lang::En).unwrap();
+    press(&mut player, Press::Stop(FIRST_TURN));
+    press(&mut player, Press::OwnRun);
+    assert!(player.commentary(Lang::En).unwrap().text().contains("now leads"));
+}
+
+#[test]
+fn a_verdict_tells_the_retry_the_failed_transfer_and_the_step_down() {
+    let mut player = player_at(FIRST_TURN);
+    let old = NodeId(2);
+    ask(&mut player, "get y");
+    make(&mut player, Intervention::Partition { groups: vec![vec![old]] });
+    assert!(ask(&mut player, "put y 1").text().contains("Your client gave up on n3"));
+    let (node, prompt) = player.bench().operations_on(old, Lang::En).remove(0);
+    let transfer = make(&mut player, Intervention::Operation { node, operation: prompt.example }).text();
+    assert!(transfer.starts_with("The transfer to n3 has failed"), "{transfer}");
+    let healed = make(&mut player, Intervention::Heal).text();
+    assert!(healed.starts_with("n3 steps down") && healed.ends_with("entry 2 is replaced."), "{healed}");
+}
+
+#[test]
 fn many_moves_after_rewinding_never_run_out_of_branches() {
     let mut player = player_at(FIRST_TURN + 4);
     crash(&mut player, 0);

@@ -32,7 +32,7 @@ use lamplight_scene::story::Hints;
 use lamplight_scene::trace;
 use lamplight_scene::{Topic, meaning, say, word};
 use lamplight_sim::step::Body;
-use lamplight_sim::{Cluster, ClusterSetup};
+use lamplight_sim::{Cluster, ClusterSetup, Intervention, InterventionOf};
 use serde_json::{Value, json};
 
 use self::headline::Headline;
@@ -153,6 +153,11 @@ impl Portray for Synod {
 
     fn picture(moment: &Moment<'_, Self>) -> Option<Picture> {
         Some(picture::picture(moment))
+    }
+
+    fn move_label(action: &InterventionOf<Self>, names: &dyn Names) -> Option<String> {
+        let Intervention::Command { command: Command::Propose { value }, .. } = action else { return None };
+        Some(say!(names.lang(), "propose {value}", "提议 {value}"))
     }
 
     fn conclusion(made: &Move<'_, Self>, now: &Moment<'_, Self>) -> Option<Conclusion> {
