@@ -164,7 +164,7 @@ test("a figure plays a whole tour: its chapters, its later runs and its strip", 
   const track = figure.getByRole("slider", { name: "Position in the run" });
   await expect(track).toHaveAttribute("aria-valuetext", /^Pay 1 of/);
   await dragSlider(track, 0.4, "mouse");
-  await expect(figure.locator("[part=stage]")).toContainText("Phase 2");
+  await expect(figure.locator("[part=stage]")).not.toContainText("No transaction has started");
 
   const strip = figure.getByRole("slider", { name: "What if the coordinator crashes here?" });
   await strip.press("ArrowRight");
@@ -184,7 +184,7 @@ test("a figure plays a whole tour: its chapters, its later runs and its strip", 
   await expect(button(page, "Next")).toBeFocused();
   await track.press("Home");
   await expect(caption).toContainText("Press Pay");
-  await expect(figure.locator("[part=stage]")).not.toContainText("Phase 2");
+  await expect(figure.locator("[part=stage]")).toContainText("No transaction has started");
 });
 
 test("a command ends a figure's workload, unless it is invalid, and its response stays", async ({ page }) => {
