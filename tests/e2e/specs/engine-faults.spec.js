@@ -126,7 +126,7 @@ test("an engine that takes long is waited for aloud, and what is done meanwhile 
   await expect(page.locator("[data-key=n2]")).toHaveClass(/is-down/);
   letGo();
   await expect(page.locator('.scenario option[value^="paxos/"]')).not.toHaveCount(0);
-  await expect(page).toHaveURL(/#paxos/);
+  await addressWritten(page);
   await page.goBack();
   await expect(page.locator('.scenario option[value^="raft/"]')).not.toHaveCount(0);
   await expect(page.locator("[data-key=n2]")).toHaveClass(/is-down/);

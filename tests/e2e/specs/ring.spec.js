@@ -79,7 +79,7 @@ test("the keyboard changes the setup, and a pasted list stays text or is refused
 
   const paste = async (text) => {
     await keyBox(page).fill(text);
-    await expect(button(page, "Keys")).toBeVisible();
+    await expect(button(page, "Use as keys")).toBeVisible();
     await keyBox(page).press("Enter");
     await settled(page);
   };
