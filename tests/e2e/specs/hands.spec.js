@@ -138,8 +138,8 @@ test("a partition is one wall or marked sides on a laptop and a phone, and a sma
     await openScenario(page, run);
     await click(page, "Partition");
     await click(page, "Apply partition");
-    // On the shorter phone, the verdict's repairs take the room that a wall needs.
-    for (const [width, height, fitsWall] of [[375, 667, false], [1366, 650, true], [375, 730, true]]) {
+    // On the shorter phone, the verdict's repairs and the proposer's card take the room that a wall needs.
+    for (const [width, height, fitsWall] of [[375, 667, false], [1366, 650, true], [375, 812, true]]) {
       await page.setViewportSize({ width, height });
       await expect(page.locator(".stage")).toHaveAttribute("width", new RegExp(`^${String(width)[0]}`));
       // One reading, because a redraw between two could replace the bands with a wall.

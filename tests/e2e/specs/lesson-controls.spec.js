@@ -62,6 +62,18 @@ test("a fault in a lesson is told and undone, Explore has a scrubber, and Replay
   await expect(replay).toBeDisabled();
 });
 
+test("Play leads a reader who follows the hint to a challenge's next goal", async ({ page }) => {
+  const figure = await start(page, "raft/1-an-election", 2);
+  await figure.evaluate((one) => one.seek("n1 leads"));
+  for (const name of ["n1", "n2"]) {
+    await nodeOn(figure, name).click();
+    await figure.getByRole("menuitem", { name: `Crash ${name}` }).click();
+    await expect(figure.locator(`[data-key=${name}]`)).toHaveClass(/is-down/);
+  }
+  await button(figure, "Play").click();
+  await expect(figure.locator("[data-key=n3]")).toContainText("term 4");
+});
+
 const LATE_GOALS = [
   ["hashing/1-modulo-and-the-ring", 2, "n5 joins", [{ crash: { node: 0 } }, { crash: { node: 2 } }]],
   ["paxos/3-a-log-of-decisions", 2, 92, ["heal", { partition: { groups: [[0, 2], [1, 3, 4]] } }]],
