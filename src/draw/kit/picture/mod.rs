@@ -54,6 +54,10 @@ pub struct Picture {
     #[serde(default)]
     #[doc(hidden)]
     pub channels: Vec<(Address, Address, Tone)>,
+    /// Spare machines that are neither drawn nor used. Their messages are left out with them.
+    #[serde(default)]
+    #[doc(hidden)]
+    pub idle: Vec<Address>,
     /// Up to two quorums, drawn behind their members. The picture leaves a line of text free below those.
     #[serde(default)]
     #[doc(hidden)]
@@ -107,6 +111,7 @@ impl Picture {
             key: Vec::new(),
             links: Vec::new(),
             channels: Vec::new(),
+            idle: Vec::new(),
             regions: Vec::new(),
             command_row: None,
             faults: Vec::new(),

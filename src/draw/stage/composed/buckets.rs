@@ -20,12 +20,16 @@ const RULE_HEIGHT: f64 = 22.0;
 const CLIENT_HEIGHT: f64 = 28.0;
 const BOX_WIDTH: f64 = 210.0;
 const RADIUS: f64 = 15.0;
+/// What a bucket needs besides its keys: the server, the caption and the margins.
+const RIM_HEIGHT: f64 = 2.0 * RADIUS + LINE + 6.0;
 const BUCKET_WIDTH_MAX: f64 = 190.0;
 /// The heights of a key's row: with its name, with its note below that, and at most.
-const NAMED_MIN: f64 = 17.0;
+const NAMED_MIN: f64 = 16.0;
 const TWO_LINES_MIN: f64 = 30.0;
 const ROW_MAX: f64 = 42.0;
 const NAME_WIDTH_MIN: f64 = 52.0;
+/// A bucket that lacks room for this many names counts the rest. With more, all keys are bricks.
+const EXCESS_MAX: usize = 3;
 
 fn client_height(sheet: &Sheet<'_>, part: &Buckets) -> f64 {
     if part.key_box.is_some() && sheet.view.has_controls { command_box::BOX_HEIGHT } else { CLIENT_HEIGHT }
@@ -38,7 +42,7 @@ fn flexible(part: &Buckets) -> (Extent, Extent) {
 
 pub(super) fn extent(sheet: &Sheet<'_>, part: &Buckets) -> Extent {
     let (gap, keys) = flexible(part);
-    Extent::fixed(RULE_HEIGHT + client_height(sheet, part) + 2.0 * RADIUS + LINE + 4.0) + gap + keys
+    Extent::fixed(RULE_HEIGHT + client_height(sheet, part) + RIM_HEIGHT) + gap + keys
 }
 
 pub(super) fn draw(sheet: &mut Sheet<'_>, part: &Buckets, mut rect: Rect) {
@@ -49,7 +53,6 @@ pub(super) fn draw(sheet: &mut Sheet<'_>, part: &Buckets, mut rect: Rect) {
         line((rule.center().0, rule.y + 8.0), text, RULE, Anchor::Middle).class("value").fill(Paint::Ink),
     );
     client(sheet, part, rect.take_top(client_height(sheet, part)));
-    rect.take_top(flexible(part).0.at(share));
     let count = part.buckets.len().max(1) as f64;
     let pitch = (rect.width / count).min(BUCKET_WIDTH_MAX);
     rect.take_left((rect.width - pitch * count) / 2.0);
@@ -58,12 +61,22 @@ pub(super) fn draw(sheet: &mut Sheet<'_>, part: &Buckets, mut rect: Rect) {
     let flights = || part.buckets.iter().flat_map(|it| &it.keys).filter_map(|key| key.flight);
     let needed = |it: &Bucket| it.keys.len() + flights().filter(|(_, to)| *to == it.node).count();
     let rows = part.buckets.iter().map(needed).fold(part.rows.into(), usize::max);
+    // The names matter more than the length of the client's arrows.
+    let (gap, _) = flexible(part);
+    let spare = rect.height - RIM_HEIGHT - NAMED_MIN * rows as f64 - 1.0;
+    rect.take_top(gap.at(share).min(spare).max(gap.min));
     for bucket in &part.buckets {
         let room = frame(sheet, bucket, rect.take_left(pitch).inset((0.04 * pitch).min(8.0), 0.0));
         grids.push((Grid::new(room, rows), bucket.keys.len()));
     }
     for (index, bucket) in part.buckets.iter().enumerate() {
-        for (at, key) in bucket.keys.iter().enumerate() {
+        let mut keys = Vec::from_iter(&bucket.keys);
+        if let Some((grid, _)) = grids.get(index).filter(|(grid, _)| keys.len() > grid.capacity) {
+            keys.sort_by_key(|key| (!key.is_followed, key.tone != Tone::Bad));
+            let rest = Label::from(format!("+{}", keys.split_off(grid.capacity - 1).len()));
+            sheet.write(grid.cell(keys.len()), &rest, TEXT, Anchor::Middle, Paint::Muted);
+        }
+        for (at, key) in keys.into_iter().enumerate() {
             let Some(cell) = grids.get(index).map(|(grid, _)| grid.cell(at)) else { continue };
             let target = key.flight.and_then(|(_, to)| part.buckets.iter().position(|it| it.node == to));
             let target = target.and_then(|index| grids.get_mut(index)).map(|(grid, used)| {
@@ -119,14 +132,18 @@ fn frame(sheet: &mut Sheet<'_>, bucket: &Bucket, mut rect: Rect) -> Rect {
 /// The places of a bucket's keys. Where their names do not fit, they are bricks.
 struct Grid {
     room: Rect,
+    /// At least 1.
+    capacity: usize,
     columns: usize,
     pitch: f64,
 }
 
 impl Grid {
     fn new(room: Rect, count: usize) -> Grid {
-        let count = count.max(1);
-        let named = count.div_ceil(((room.height / NAMED_MIN) as usize).max(1));
+        let lines = ((room.height / NAMED_MIN) as usize).max(1);
+        let names = lines * ((room.width / NAME_WIDTH_MIN) as usize).max(1);
+        let count = if count <= names + EXCESS_MAX { count.clamp(1, names) } else { count };
+        let named = count.div_ceil(lines);
         let (columns, most) = match named == 1 || room.width / named as f64 >= NAME_WIDTH_MIN {
             true => (named, ROW_MAX),
             false => {
@@ -134,10 +151,16 @@ impl Grid {
             }
         };
         let columns = columns.max(1);
-        Grid { room, columns, pitch: (room.height / count.div_ceil(columns) as f64).min(most) }
+        Grid {
+            room,
+            capacity: count,
+            columns,
+            pitch: (room.height / count.div_ceil(columns) as f64).min(most),
+        }
     }
 
     fn cell(&self, at: usize) -> Rect {
+        let at = at.min(self.capacity - 1);
         let width = self.room.width / self.columns as f64;
         let (column, row) = ((at % self.columns) as f64, (at / self.columns) as f64);
         Rect::new(self.room.x + width * column, self.room.y + self.pitch * row, width, self.pitch)

@@ -190,6 +190,8 @@ fn client(sheet: &mut Sheet<'_>, ring: &KeyRing, geometry: Geometry) -> Vec<Area
     let has_two_buttons = key_box.and_then(|it| it.live.as_ref()).is_some_and(|live| live.second.is_some());
     let is_stacked = has_two_buttons && !geometry.fits_two_buttons();
     let rect = match key_box {
+        // A list needs the whole width, and its two uses are one above the other.
+        Some(_) if ring.button.is_some() => Rect::around((x, y - LINE), width, STACKED_BOX.1),
         Some(_) if is_stacked => Rect::around((x, y - 2.0), STACKED_BOX.0, STACKED_BOX.1),
         Some(_) => Rect::around((x, y - LINE / 2.0), width, command_box::BOX_HEIGHT),
         None => Rect::around((x, y - LINE / 2.0), 0.66 * width.min(190.0), 28.0),

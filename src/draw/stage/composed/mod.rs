@@ -161,7 +161,7 @@ impl Composed {
         (width, height): Point,
         previous: Option<Composed>,
     ) -> Composed {
-        let traffic = &frame.annotations.traffic;
+        let traffic = &*frame.annotations.traffic.without(&picture.idle);
         let view = &View {
             acting: traffic
                 .shot
