@@ -183,7 +183,7 @@ fn is_settled(cluster: &Cluster<Server>) -> bool {
         && !cluster.nodes().iter().flatten().any(Server::is_recovering)
 }
 
-/// What the slider has changed: which keys have another primary, and how even the load is.
+/// What the slider has changed: how many copies have another server, and how even the load is.
 fn compare(
     old: &ServerOptions,
     setup: &ClusterSetup<Server>,
@@ -208,7 +208,9 @@ fn compare(
         lamplight_scene::lang::plural(count),
         SERVER.one(names)
     );
-    if let ([old], [new], Some(key)) = (&before[..], &after[..], keys.iter().find(|key| is_quotable(key))) {
+    if let ([old], [new], Some(key)) = (&before[..], &after[..], keys.iter().find(|key| is_quotable(key)))
+        && new.len() == 1
+    {
         let (from, to) = (names.of(*old.first()?), names.of(*new.first()?));
         return Some(match from == to {
             true => say!(
@@ -231,13 +233,27 @@ fn compare(
             members.len(),
         )
     });
-    let (moved, all) =
-        (before.iter().zip(&after).filter(|(old, new)| old.first() != new.first()).count(), keys.len());
-    (all > 0).then(|| say!(
-        lang,
-        "{lead}, the fullest has {is} times the mean, where it had {was}. The new positions move {moved} of {all} keys.",
-        "{lead}，最满的一台是平均值的 {is} 倍，此前是 {was} 倍。位置变了，{all} 个键中有 {moved} 个随之迁移。"
-    ))
+    let gained = |(old, new): (&Vec<NodeId>, &Vec<NodeId>)| new.iter().filter(|it| !old.contains(it)).count();
+    let moved: usize = before.iter().zip(&after).map(gained).sum();
+    let all: usize = after.iter().map(Vec::len).sum();
+    let (server, copies) = (SERVER.one(names), usize::from(new.replicas));
+    (all > 0).then(|| match copies {
+        _ if copies >= members.len() => say!(
+            lang,
+            "{lead}, nothing moves, because every {server} has every key.",
+            "{lead}，没有数据需要迁移，因为每台{server}都存有全部的键。"
+        ),
+        1 => say!(
+            lang,
+            "{lead}, the fullest has {is} times the mean, where it had {was}. The new positions move {moved} of {all} keys.",
+            "{lead}，最满的一台是平均值的 {is} 倍，此前是 {was} 倍。位置变了，{all} 个键中有 {moved} 个随之迁移。"
+        ),
+        _ => say!(
+            lang,
+            "{lead}, the fullest has {is} times the mean, where it had {was}. The new positions move {moved} of {all} copies.",
+            "{lead}，最满的一台是平均值的 {is} 倍，此前是 {was} 倍。位置变了，{all} 个副本中有 {moved} 个随之迁移。"
+        ),
+    })
 }
 
 fn explain(adjustment: &Adjustment, names: &dyn Names) -> Option<String> {

@@ -24,6 +24,7 @@ mod released_gossip;
 mod routing;
 mod story;
 mod tables;
+mod without_ranges;
 
 use lamplight_check::replay::{RunChecker, findings};
 use lamplight_protocol::key_value::TEXT_BYTES_MAX;
@@ -83,7 +84,7 @@ fn context_text(context: &VersionVector) -> String {
 fn role_text(entry: Entry, lang: Lang) -> &'static str {
     match entry.status {
         _ if entry.refilling => word!(lang, "refilling", "恢复中"),
-        Status::Outside => word!(lang, "outside", "环外"),
+        Status::Outside => word!(lang, "outside", "非成员"),
         Status::Joining => word!(lang, "joining", "加入中"),
         Status::Member => word!(lang, "member", "成员"),
         Status::Leaving => word!(lang, "leaving", "离开中"),
@@ -322,6 +323,10 @@ impl<O: SceneOptions> Portray for Store<O> {
         let lang = names.lang();
         broken_reasons::text(why, node, names.broken_rules(), lang)
             .unwrap_or_else(|| reasons::text(why, node, lang))
+    }
+
+    fn reason_in_step(why: &Reason, step: &Detail<Self>, names: &dyn Names) -> Option<String> {
+        without_ranges::text(why, step, names)
     }
 
     fn step_text(detail: &Detail<Self>, names: &dyn Names) -> Option<String> {
@@ -592,9 +597,21 @@ impl<O: SceneOptions> Portray for Store<O> {
     }
 
     fn operations_on(cluster: &Cluster<Self>, node: NodeId, lang: Lang) -> Vec<(NodeId, Prompt)> {
+        let [join, leave, remove] = match circle::has_ranges(cluster.setup().options.base().algorithm) {
+            true => [
+                word!(lang, "Join the ring", "加入哈希环"),
+                word!(lang, "Leave the ring", "离开哈希环"),
+                word!(lang, "Remove from the ring", "移出哈希环"),
+            ],
+            false => [
+                word!(lang, "Join the cluster", "加入集群"),
+                word!(lang, "Leave the cluster", "离开集群"),
+                word!(lang, "Remove from the cluster", "移出集群"),
+            ],
+        };
         let (receiver, label, operation) = match cluster.node(node).map(|server| server.entry().status) {
-            Some(Status::Outside) => (node, word!(lang, "Join the ring", "加入哈希环"), Operation::Join),
-            Some(Status::Member) => (node, word!(lang, "Leave the ring", "离开哈希环"), Operation::Leave),
+            Some(Status::Outside) => (node, join, Operation::Join),
+            Some(Status::Member) => (node, leave, Operation::Leave),
             Some(Status::Joining | Status::Leaving) => return Vec::new(),
             // A crashed node cannot leave, so another member removes it.
             None => {
@@ -602,7 +619,7 @@ impl<O: SceneOptions> Portray for Store<O> {
                 let can_remove =
                     |server: &&Store<O>| server.entry().owns() && server.membership().get(node).owns();
                 let Some(member) = servers.find(can_remove) else { return Vec::new() };
-                (member.id(), word!(lang, "Remove from the ring", "移出哈希环"), Operation::Remove { node })
+                (member.id(), remove, Operation::Remove { node })
             }
         };
         vec![(receiver, Prompt { label: label.to_owned(), example: Self::operation_text(&operation) })]

@@ -79,7 +79,7 @@ fn transfer_wait<O>(node: &Store<O>, lang: Lang) -> Option<String> {
     let goal = match node.entry().status {
         Status::Joining => word!(lang, "finish joining", "完成加入"),
         _ if node.entry().refilling => word!(lang, "finish refilling its disk", "补齐磁盘上的数据"),
-        _ => word!(lang, "serve its new ranges", "为新区间提供服务"),
+        _ => word!(lang, "serve its new keys", "为新分到的键提供服务"),
     };
     Some(match node.transfer()?.awaited().as_slice() {
         [] => say!(
@@ -102,7 +102,7 @@ fn leave_wait<O>(node: &Store<O>, lang: Lang) -> Option<String> {
         LeaveObstacle::Starting => say!(lang, "it has finished starting", "它完成启动"),
         LeaveObstacle::Fetching => say!(lang, "it has fetched the keys that it lacks", "它拉取到缺少的键"),
         LeaveObstacle::NoSuccessor => {
-            say!(lang, "some member stays in the ring to take its keys", "有成员留在环中接管它的键")
+            say!(lang, "some member stays to take its keys", "有成员留下来接管它的键")
         }
         LeaveObstacle::Handoff(nodes) => {
             say!(lang, "its keys are acknowledged by {}", "它的键得到 {} 的确认", list(&nodes, lang))

@@ -164,17 +164,34 @@ fn have_moved(seen: &mut Seen, texts: &[&str]) -> bool {
     let (gained, copies) = lists.fold((0, 0), |(gained, copies), [old, new]| {
         (gained + new.iter().filter(|node| !old.contains(node)).count(), copies + new.len())
     });
-    let event = texts[0];
+    has_happened(seen, texts[0]) && is(gained, moved) && is(copies, all)
+}
+
+/// Checks a change of the members, such as `n4 has left`.
+fn has_happened(seen: &Seen, event: &str) -> bool {
+    let (before, now) = (members(seen.before.as_ref()), members(seen.now.as_ref()));
     let is_named = nodes(event).iter().all(|node| {
         now.contains(node) == event.ends_with("has joined") && before.contains(node) != now.contains(node)
     });
-    before != now && is_named && is(gained, moved) && is(copies, all)
+    before != now && is_named
 }
 
 fn is_blocked(seen: &mut Seen, node: &str, status: &str) -> bool {
     let goes_on = format!("{node} is up and not {node} {status}");
     (seen.holds(&format!("{node} is down or {node} {status}")))
         && (seen.has_timed_actions() || !seen.comes_true(&goes_on))
+}
+
+fn cannot(seen: &mut Seen, texts: &[&str]) -> bool {
+    match texts[1] {
+        "finish joining" => is_blocked(seen, texts[0], "joins"),
+        "finish leaving" => is_blocked(seen, texts[0], "leaves"),
+        "refill its disk" => is_blocked(seen, texts[0], "refills"),
+        "take over its new keys" => {
+            seen.holds(&format!("{0} is a member and {0}.ring_version > 0", texts[0]))
+        }
+        _ => false,
+    }
 }
 
 fn was_wiped(seen: &Seen) -> bool {
@@ -265,12 +282,7 @@ const CLAIMS: &[Claim] = &[
         let has_grown = members(seen.now.as_ref()).len() > members(seen.before.as_ref()).len();
         has_grown == (texts[0] == "new") && seen.now.json().contains("\"algorithm\": \"ring\"")
     }),
-    ("{} cannot finish joining", |seen, texts| is_blocked(seen, texts[0], "joins")),
-    ("{} cannot finish leaving", |seen, texts| is_blocked(seen, texts[0], "leaves")),
-    ("{} cannot refill its disk", |seen, texts| is_blocked(seen, texts[0], "refills")),
-    ("{} cannot take over its new ranges", |seen, texts| {
-        seen.holds(&format!("{0} is a member and {0}.ring_version > 0", texts[0]))
-    }),
+    ("Your {} still waits, but nothing is lost", |seen, _| seen.is_waiting() && lost_writes(seen) == 0),
     ("it waits for {}, which {}", ends_with_out),
     ("it is down", |seen, _| seen.count("{} is down") > 0),
     ("it is paused", |seen, _| seen.count("{}.paused") > 0),
@@ -289,6 +301,10 @@ const CLAIMS: &[Claim] = &[
     }),
     ("other servers had copies of its keys", |seen, _| was_wiped(seen)),
     ("Nothing is lost", |seen, _| lost_writes(seen) == 0),
+    ("{}, but {} cannot {}", |seen, texts| has_happened(seen, texts[0]) && cannot(seen, &texts[1..])),
+    ("{} cannot finish {}", |seen, texts| cannot(seen, &[texts[0], &format!("finish {}", texts[1])])),
+    ("{} cannot refill its disk", |seen, texts| cannot(seen, &[texts[0], "refill its disk"])),
+    ("{} cannot take over its new keys", |seen, texts| cannot(seen, &[texts[0], "take over its new keys"])),
     ("1 key is lost", has_lost),
     ("1 key remains lost", has_lost),
     ("{} keys are lost", has_lost),

@@ -43,14 +43,14 @@ fn each_wait_names_what_is_missing() {
     for (commands, sentence) in [
         ("crash n2\nn4 join", "n4 cannot finish joining yet: it still waits for keys from n2,"),
         ("crash n2\nn1 leave", "n1 cannot leave until its keys are acknowledged by n2."),
-        ("n1 leave\nn2 leave\nn3 leave", "cannot leave until some member stays in the ring"),
+        ("n1 leave\nn2 leave\nn3 leave", "cannot leave until some member stays to take its keys"),
         (
             "crash n2\ncrash n1\nwipe n1\nrestart n1",
             "n1 cannot finish refilling its disk yet: it still waits for keys from n2,",
         ),
         (
             "n4 join\nwait 1s\ncrash n2\ncrash n3\nwait 2s\nn1 remove n2",
-            "n1 cannot serve its new ranges yet: it still waits for keys from n3,",
+            "n1 cannot serve its new keys yet: it still waits for keys from n3,",
         ),
     ] {
         narrates(&format!("{STORE}\n{commands}\nwait 2s"), sentence);

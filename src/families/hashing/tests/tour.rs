@@ -16,13 +16,16 @@ use lamplight_testkit::pictures::defects;
 use lamplight_testkit::questions::{crash, restart, send};
 use lamplight_testkit::tours::{Script, place, play_out, said};
 
-static TOUR: Script = Script { protocols: PROTOCOLS, text: include_str!("../tours/consistent-hashing.lamp") };
+pub(crate) static TOUR: Script =
+    Script { protocols: PROTOCOLS, text: include_str!("../tours/consistent-hashing.lamp") };
 /// The stops that invite the first join, the first read and the slider, counted from 0.
-const FIRST_JOIN: usize = 1;
-const FIRST_READ: usize = 5;
+pub(crate) const FIRST_JOIN: usize = 1;
+pub(crate) const FIRST_READ: usize = 5;
 const SLIDER: usize = 14;
+/// The first stop with three replicas.
+const REPLICAS: usize = 17;
 
-fn operate(node: u16, operation: &str) -> Action {
+pub(crate) fn operate(node: u16, operation: &str) -> Action {
     Action::Operation { node: NodeId(node), operation: operation.to_owned() }
 }
 
@@ -33,20 +36,20 @@ pub(crate) fn drag(player: &mut Player, count: u32) -> String {
     play_to_verdict(player, "the slider").text()
 }
 
-fn picture(player: &Player) -> String {
+pub(crate) fn picture(player: &Player) -> String {
     format!("{:?}", player.frame(Layouts::Picture, Lang::En).annotations.picture)
 }
 
-fn drawn(player: &Player, (width, height): (f64, f64), lang: Lang) -> DisplayList {
+pub(crate) fn drawn(player: &Player, (width, height): (f64, f64), lang: Lang) -> DisplayList {
     let mut view = View::new(width, height, lang);
     (view.composed, view.has_controls) = (true, true);
     StageLayout::default().redraw(&player.frame(Layouts::Picture, lang), None, &view)
 }
 
-const LAPTOP: (f64, f64) = (1_352.0, 395.0);
-const PHONE: (f64, f64) = (371.0, 378.0);
+pub(crate) const LAPTOP: (f64, f64) = (1_352.0, 395.0);
+pub(crate) const PHONE: (f64, f64) = (371.0, 378.0);
 
-fn buckets(player: &Player) -> Buckets {
+pub(crate) fn buckets(player: &Player) -> Buckets {
     fn find(block: &Block) -> Option<Buckets> {
         match &block.part {
             Part::Column(blocks) => blocks.iter().find_map(find),
@@ -266,4 +269,29 @@ fn each_goal_can_be_reached() {
         vec![crash(2), crash(3), send("get melon"), restart(3)],
         vec![Action::LoseDisk { node: NodeId(0) }, restart(1)],
     ]);
+}
+
+#[test]
+fn the_slider_counts_only_copies_that_change_servers() {
+    let mut player = TOUR.player_at(REPLICAS);
+    let verdict = drag(&mut player, 200);
+    assert!(verdict.ends_with(" of 36 copies."), "{verdict}");
+    make(&mut player, operate(2, "leave"));
+    assert_eq!(
+        drag(&mut player, 10),
+        "With 10 virtual nodes per server, nothing moves, because every server has every key."
+    );
+}
+
+#[test]
+fn a_pasted_list_has_the_whole_box_and_enter_says_what_it_does() {
+    let mut player = TOUR.player_at(FIRST_READ);
+    assert!(!picture(&player).contains("paste servers"));
+    let value = Value::Text("cache-a, cache-b".to_owned());
+    player.adjust(Adjustment { setting: "key".to_owned(), value, is_final: false }, Lang::En).unwrap();
+    for stage in [PHONE, LAPTOP] {
+        let list = drawn(&player, stage, Lang::En);
+        assert!(list.controls[0].is_stacked && list.controls[0].buttons[0].label == "Use as keys");
+        assert_eq!(defects(&list), [""; 0]);
+    }
 }

@@ -33,12 +33,18 @@ impl Case<'_> {
         if running().any(is_starting) {
             return Progress::Running;
         }
-        let changes = Vec::from_iter(running().filter(|node| {
+        let mut changes = Vec::from_iter(running().filter(|node| {
             node.transfer().is_some() || !node.knows_the_ring() || node.entry().status == Status::Leaving
         }));
+        changes.sort_by_key(|node| self.made.operation().is_none_or(|(own, _)| own != node.id()));
         // One server may wait for another that is blocked, so a block anywhere decides.
         match changes.iter().find_map(|node| self.blocked(node)).or_else(|| self.interrupted()) {
-            Some(stuck) => Progress::Blocked(stuck.note(self.loss_note())),
+            Some(mut stuck) => {
+                if let Some(event) = self.event() {
+                    stuck.outcome = say!(self.lang, "{event}, but {}", "{event}，但 {}", stuck.outcome);
+                }
+                Progress::Blocked(stuck.note(self.loss_note()))
+            }
             None if !changes.is_empty() => Progress::Running,
             None => Progress::Settled,
         }
@@ -50,12 +56,12 @@ impl Case<'_> {
             Status::Joining => say!(lang, "{id} cannot finish joining", "{id} 无法完成加入"),
             Status::Leaving => say!(lang, "{id} cannot finish leaving", "{id} 无法完成离开"),
             _ if is_refilling => say!(lang, "{id} cannot refill its disk", "{id} 无法补齐磁盘上的数据"),
-            _ => say!(lang, "{id} cannot take over its new ranges", "{id} 无法接管新的区间"),
+            _ => say!(lang, "{id} cannot take over its new keys", "{id} 无法接管新分到的键"),
         };
         Conclusion::new(State::Stuck, word!(lang, "blocked", "受阻"), outcome).about([node]).explained(say!(
             lang,
-            "A server serves a range only once it has that range's keys on disk. Until then the old servers keep them, so a change that is blocked loses nothing.",
-            "服务器只有把某个区间的键存到磁盘之后，才为它提供服务。在此之前原来的服务器会保留这些键，所以变更受阻不会丢失数据。"
+            "A server answers for its new keys only once it has them on disk. Until then the old servers keep them, so a change that is blocked loses nothing.",
+            "服务器只有把新分到的键存到磁盘之后，才为它们提供服务。在此之前原来的服务器会保留这些键，所以变更受阻不会丢失数据。"
         ))
     }
 
@@ -104,33 +110,42 @@ impl Case<'_> {
         Some(self.cannot_finish(id, entry.status, false).because(say!(self.lang, "it {state}", "它{state}")))
     }
 
+    /// Who has joined or left since the move.
+    fn event(&self) -> Option<String> {
+        let (lang, known) = (self.lang, latest(self.moment.cluster)?);
+        let (before, after) = (members(latest(self.made.before)?.ring()), members(known.ring()));
+        let changed = before.without(after).union(after.without(before));
+        let node = changed.first()?;
+        let id = self.name(node);
+        Some(match (changed.len(), after.contains(node)) {
+            (2.., _) => say!(lang, "The members have changed", "成员已变更"),
+            (_, true) => say!(lang, "{id} has joined", "{id} 已加入"),
+            _ if known.membership().get(node).is_removed => say!(lang, "{id} is removed", "{id} 已被移除"),
+            _ => say!(lang, "{id} has left", "{id} 已离开"),
+        })
+    }
+
     /// `None` if the members are those from before the move.
     pub(super) fn changed_members(&self) -> Option<Conclusion> {
         let (lang, options, cluster) = (self.lang, self.moment.options(), self.moment.cluster);
         let (old, known) = (latest(self.made.before)?.ring(), latest(cluster)?);
         let (before, after) = (members(old), members(known.ring()));
         let changed = before.without(after).union(after.without(before));
-        let node = changed.first()?;
+        let (node, event) = (changed.first()?, self.event()?);
         let (mut moved, mut all) = (0, 0);
         for (place, holders) in self.health.holders().iter() {
             let [from, to] = [old, known.ring()].map(|ring| NodeSet::from_iter(ring.owners(place, options)));
-            let can_arrive = |holder: NodeId| {
-                let missing = to.without(*holders);
-                self.health.running.contains(holder)
-                    && missing.without(self.health.reached_by(holder)) != missing
+            // A key has moved once its new servers have it, and its old ones have deleted it.
+            let is_moving = |holder: NodeId| {
+                let (missing, reached) = (to.without(*holders), self.health.reached_by(holder));
+                let can_delete = from.contains(holder) && to.without(reached).is_empty();
+                self.health.running.contains(holder) && (missing.without(reached) != missing || can_delete)
             };
-            if holders.without(to).iter().any(can_arrive) {
+            if holders.without(to).iter().any(is_moving) {
                 return Some(Conclusion::undecided());
             }
             (moved, all) = (moved + usize::from(to.without(from).len()), all + usize::from(to.len()));
         }
-        let id = self.name(node);
-        let event = match (changed.len(), after.contains(node)) {
-            (2.., _) => say!(lang, "The members have changed", "成员已变更"),
-            (_, true) => say!(lang, "{id} has joined", "{id} 已加入"),
-            _ if known.membership().get(node).is_removed => say!(lang, "{id} is removed", "{id} 已被移除"),
-            _ => say!(lang, "{id} has left", "{id} 已离开"),
-        };
         let outcome = match options.replicas {
             1 => say!(
                 lang,
@@ -182,8 +197,8 @@ impl Case<'_> {
         };
         let refill = say!(
             lang,
-            "A server that lost its disk keeps its ranges. It fetches their keys from the other servers, and answers no reads until it has them.",
-            "丢失磁盘的服务器仍保留它的区间。它从其他服务器拉取这些区间的键，拉取完成之前不响应读请求。"
+            "A server that lost its disk keeps its place. It fetches its keys from the other servers, and answers no reads until it has them.",
+            "丢失磁盘的服务器仍保留原来的位置。它从其他服务器拉取自己的键，拉取完成之前不响应读请求。"
         );
         Some(match (was_wiped, node.data().len()) {
             (false, _) => back(say!(lang, "{id} serves its keys again", "{id} 重新为它的键提供服务"))

@@ -62,7 +62,7 @@ pub(super) struct Outage {
     pub are_replicas: bool,
 }
 
-pub(super) struct Health<'a> {
+pub(in crate::scene) struct Health<'a> {
     moment: &'a Moment<'a, Server>,
     pub running: NodeSet,
     sides: Vec<Side<'a>>,
@@ -79,7 +79,7 @@ fn are_linked(cluster: &Cluster<Server>, one: Address, other: Address) -> bool {
 }
 
 impl<'a> Health<'a> {
-    pub(super) fn of(moment: &'a Moment<'a, Server>, client: Option<ClientId>) -> Health<'a> {
+    pub(in crate::scene) fn of(moment: &'a Moment<'a, Server>, client: Option<ClientId>) -> Health<'a> {
         let cluster = moment.cluster;
         let runs =
             |id: &NodeId| cluster.node(*id).is_some() && cluster.host(*id).is_some_and(|it| !it.paused);
@@ -119,10 +119,20 @@ impl<'a> Health<'a> {
     }
 
     /// Whether every member runs, and reaches all the others.
-    pub(super) fn is_whole(&self) -> bool {
+    pub(in crate::scene) fn is_whole(&self) -> bool {
         let Some(ring) = latest(self.moment.cluster).map(Server::ring) else { return false };
         let members: NodeSet = ring.members().iter().copied().collect();
         members.iter().all(|node| members.without(self.reached_by(node)).is_empty())
+    }
+
+    /// Whether the network separates two of these servers that both run.
+    pub(in crate::scene) fn is_split(&self, nodes: NodeSet) -> bool {
+        let running = nodes.without(nodes.without(self.running));
+        running.iter().any(|node| !running.without(self.reached_by(node)).is_empty())
+    }
+
+    pub(in crate::scene) fn is_readable(&self, place: &Place) -> bool {
+        self.shortfall(place, true).is_none()
     }
 
     /// `None` if some server that the client can ask would get a quorum (Dynamo §4.5, §4.6).

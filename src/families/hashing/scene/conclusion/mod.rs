@@ -1,11 +1,11 @@
 //! The verdict on a reader's move: what became of their request, which keys have moved, and which are unavailable or lost.
 
 mod changes;
-mod health;
+pub(super) mod health;
 mod requests;
 
 use lamplight_protocol::{NodeId, NodeSet};
-use lamplight_scene::conclusion::{Conclusion, Move, State};
+use lamplight_scene::conclusion::{Conclusion, Move, Request, State};
 use lamplight_scene::lang::plural;
 use lamplight_scene::moment::Moment;
 use lamplight_scene::{Lang, say, word};
@@ -37,8 +37,8 @@ pub(super) fn of<'a>(made: &'a Move<'a, Server>, moment: &'a Moment<'a, Server>)
     }
     match (case.progress(), &made.request) {
         (Progress::Running, _) => Conclusion::undecided(),
+        (progress, Some(request)) => case.while_waiting(progress, request),
         (Progress::Blocked(stuck), None) => stuck,
-        (_, Some(request)) => case.unanswered(request),
         (Progress::Settled, None) => case.settled(),
     }
 }
@@ -77,6 +77,38 @@ impl Case<'_> {
             "Hashing only decides where a key belongs. A key survives the loss of a disk only if another server has a copy, which is what replicas are for.",
             "哈希只决定键放在哪里。只有别的服务器也存有副本，键才能在磁盘丢失后幸存，这正是多副本的用途。"
         )))
+    }
+
+    /// A join or a leave gets its own verdict, even if an earlier request has no response.
+    fn while_waiting(&self, progress: Progress, request: &Request<'_, Server>) -> Conclusion {
+        let (lang, unanswered) = (self.lang, self.unanswered(request));
+        if self.made.operation().is_none() || self.made.sends_command() || unanswered.state != State::Stuck {
+            return unanswered;
+        }
+        let mut change = match (progress, self.changed_members()) {
+            (Progress::Blocked(stuck), _) => stuck,
+            (_, None) => return unanswered,
+            (_, Some(changed)) if changed.state == State::Undecided => return changed,
+            (_, Some(mut changed)) => {
+                // The client's card shows this label too.
+                changed.label = unanswered.label;
+                changed
+            }
+        };
+        change.state = State::Stuck;
+        let request = if request.command.is_read() {
+            word!(lang, "read", "读取")
+        } else {
+            word!(lang, "write", "写入")
+        };
+        change.note(match self.lost {
+            0 => say!(
+                lang,
+                "Your {request} still waits, but nothing is lost.",
+                "你的{request}仍在等待，但没有丢失数据。"
+            ),
+            _ => self.loss_note(),
+        })
     }
 
     /// No request waits, and no server is joining, leaving or refilling its disk.

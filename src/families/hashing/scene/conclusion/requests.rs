@@ -104,8 +104,8 @@ impl Case<'_> {
                 lost.state = State::Refused;
                 lost.about(self.replicas(place)).explained(say!(
                     lang,
-                    "A server that lost its disk keeps its ranges, and fetches what other servers have of them. It cannot get back what only it had.",
-                    "丢失磁盘的服务器仍保留它的区间，并从其他服务器拉取这些区间的数据。只有它自己才有的数据是找不回来的。"
+                    "A server that lost its disk keeps its place, and fetches its keys from the other servers. It cannot get back what only it had.",
+                    "丢失磁盘的服务器仍保留原来的位置，并从其他服务器拉取自己的键。只有它自己才有的数据是找不回来的。"
                 ))
             }
             _ if values.len() > 1 => found

@@ -8,7 +8,7 @@ use lamplight_scene::picture::key_ring::{Bucket, BucketKey, Buckets};
 use lamplight_scene::picture::{Fill, Label};
 use lamplight_scene::{say, word};
 use lamplight_sim::step::{Body, Event};
-use lamplight_sim::{Address, EventId};
+use lamplight_sim::{Address, EventId, Intervention};
 
 use super::spread::{Focus, Spread};
 use super::{inputs, ring};
@@ -33,12 +33,23 @@ fn short_hash(key: &str) -> u64 {
     key_hash(key.as_bytes()) % SHORT_HASHES
 }
 
+/// The first spare has a bucket even if no script adds it, so that the buckets stay in place when the reader takes over.
+pub(super) fn servers(spread: &Spread<'_>) -> NodeSet {
+    let moment = spread.moment;
+    let spare = moment.node_ids().find(|node| !moment.options().is_initial_member(*node));
+    spread.involved.union(spare.filter(|_| moment.shows("controls")).into_iter().collect())
+}
+
 pub(super) fn of(spread: &Spread<'_>) -> Buckets {
     let (moment, lang, change) = (spread.moment, spread.moment.lang, spread.own.change);
     let (has_controls, shows_rule) = (moment.shows("controls"), moment.shows("buckets"));
+    let last_key = moment.past_actions().rev().find_map(|action| match action {
+        Intervention::Command { command, .. } => Some(&**command.key()),
+        _ => None,
+    });
     let followed = match spread.focus {
         Focus::Key { name, .. } => name,
-        _ => inputs::example_key(spread),
+        _ => last_key.unwrap_or_else(|| inputs::example_key(spread)),
     };
     let bucket = |node: NodeId| {
         let remainder = change.after.iter().position(|it| it == node);
@@ -47,13 +58,16 @@ pub(super) fn of(spread: &Spread<'_>) -> Buckets {
                 Label::of_forms(vec![say!(lang, "remainder {number}", "余数 {number}"), number.to_string()])
             }
             Some(_) => Label::default(),
+            None if spread.placed.members.now.contains(&node) => {
+                Label::or(word!(lang, "leaving", "离开中"), "")
+            }
             None => Label::or(word!(lang, "not a member", "不是成员"), ""),
         };
         let is_spare = remainder.is_none() && !spread.placed.members.now.contains(&node);
         let button = inputs::membership(spread, node).filter(|_| has_controls && is_spare);
         Bucket { node, is_member: remainder.is_some(), caption, button, keys: Vec::new() }
     };
-    let mut buckets = Vec::from_iter(spread.involved.iter().map(bucket));
+    let mut buckets = Vec::from_iter(servers(spread).iter().map(bucket));
     let mut keys = Vec::from_iter((0..spread.placed.keys.len()).flat_map(|index| copies(spread, index)));
     keys.sort_by_key(|(_, stage, _)| *stage);
     for (node, _, key) in keys {
@@ -86,6 +100,17 @@ fn rule(spread: &Spread<'_>, key: &str) -> Label {
     let (lang, hash, members) = (spread.moment.lang, short_hash(key), spread.own.change.after.len());
     let division = format!("{hash} mod {members} = {}", hash % u64::from(members.max(1)));
     let name = if is_quotable(key) { key } else { word!(lang, "your key", "你的键") };
+    // Until a change is complete, requests follow the old divisor.
+    let old = spread.placed.members.now.len() as u64;
+    if old > 0 && old != u64::from(members) {
+        let (was, will_be) = (hash % old, hash % u64::from(members.max(1)));
+        let both = say!(
+            lang,
+            "{hash} mod {old} = {was}, soon mod {members} = {will_be}",
+            "{hash} mod {old} = {was}，即将改为 mod {members} = {will_be}"
+        );
+        return Label::or(format!("{name} → {both}"), both);
+    }
     Label::of_forms(vec![
         say!(lang, "{name} → hash {hash} → {division}", "{name} → 哈希 {hash} → {division}"),
         format!("{name} → {division}"),
@@ -101,7 +126,8 @@ enum Stage {
     Arrived,
 }
 
-/// Each copy of a key, with its bucket. One that moves is in the old bucket until the new server has it.
+/// Each copy of a key, with its bucket. One that moves is in the old bucket until the new server has it, and then
+/// only in the new one, although the old server deletes it a little later.
 fn copies(spread: &Spread<'_>, index: usize) -> Vec<(NodeId, Stage, BucketKey)> {
     let (moment, lang) = (spread.moment, spread.moment.lang);
     let Some((key, replicas)) = spread.placed.keys.get(index).zip(spread.own.keys.get(index)) else {
@@ -119,38 +145,50 @@ fn copies(spread: &Spread<'_>, index: usize) -> Vec<(NodeId, Stage, BucketKey)> 
         is_evidence: spread.is_evidence(index),
         flight: None,
     };
-    let mut copies = Vec::new();
-    let mut sources = replicas.before.without(replicas.after).iter();
-    let mut staying = holders.without(replicas.new_ones());
-    for to in replicas.new_ones().iter() {
-        let from = sources.next().unwrap_or(replicas.old_primary);
-        staying = staying.without(NodeSet::of(from).without(replicas.after));
-        if holders.contains(to) {
-            let note = moment.label(|names| {
-                Label::or(say!(lang, "from {}", "来自 {}", names.of(from)), format!("←{}", names.of(from)))
-            });
-            copies.push((to, Stage::Arrived, tile(note, Fill::Filled, Tone::Leader)));
-        } else if holders.contains(from) && !replicas.after.contains(from) {
-            let note = moment.label(|names| {
-                Label::or(say!(lang, "to {}", "迁往 {}", names.of(to)), format!("→{}", names.of(to)))
-            });
-            let flight = carrier(moment, &place, to).map(|id| (id, to));
-            copies.push((
-                from,
-                Stage::Leaves,
-                BucketKey { flight, ..tile(note, Fill::Outlined, Tone::Leader) },
-            ));
-        }
-    }
     let hash = short_hash(&key.name);
-    let note = match spread.focus {
+    let resting = match spread.focus {
         Focus::Change => word!(lang, "stays", "不动").into(),
         _ if moment.shows("buckets") => Label::or(say!(lang, "hash {hash}", "哈希 {hash}"), hash.to_string()),
         _ => Label::default(),
     };
-    copies.extend(
-        staying.iter().map(|node| (node, Stage::Stays, tile(note.clone(), Fill::Filled, Tone::Plain))),
-    );
+    let mut copies = Vec::new();
+    let mut sources = replicas.before.without(replicas.after).iter();
+    let mut misplaced = holders.without(replicas.after);
+    for to in replicas.after.iter() {
+        let source = replicas.new_ones().contains(to).then(|| sources.next().unwrap_or(replicas.old_primary));
+        let sender = source.filter(|it| misplaced.contains(*it)).or(misplaced.first());
+        // What a crashed server still has from earlier has not arrived there in this change.
+        let is_stalled = source.is_some()
+            && !spread.running.contains(to)
+            && sender.is_some_and(|it| spread.running.contains(it));
+        match (holders.contains(to) && !is_stalled, source, sender) {
+            (true, None, _) => {
+                copies.push((to, Stage::Stays, tile(resting.clone(), Fill::Filled, Tone::Plain)))
+            }
+            (true, Some(from), _) => {
+                let note = moment.label(|names| {
+                    Label::or(
+                        say!(lang, "from {}", "来自 {}", names.of(from)),
+                        format!("←{}", names.of(from)),
+                    )
+                });
+                copies.push((to, Stage::Arrived, tile(note, Fill::Filled, Tone::Leader)));
+            }
+            (false, _, Some(from)) => {
+                let note = moment.label(|names| {
+                    Label::or(say!(lang, "to {}", "迁往 {}", names.of(to)), format!("→{}", names.of(to)))
+                });
+                let flight = carrier(moment, &place, to).map(|id| (id, to));
+                copies.push((
+                    from,
+                    Stage::Leaves,
+                    BucketKey { flight, ..tile(note, Fill::Outlined, Tone::Leader) },
+                ));
+                misplaced.remove(from);
+            }
+            (false, _, None) => {}
+        }
+    }
     copies
 }
 

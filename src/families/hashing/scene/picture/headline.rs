@@ -43,6 +43,10 @@ pub(super) fn of_spread(spread: &Spread<'_>, other: Option<&Assignment>) -> (Str
         .or_else(|| moves(spread, other))
         .unwrap_or_else(|| match spread.focus {
             Focus::Key { name, .. } => (replicas(spread, name), Tone::Plain),
+            _ if spread.is_split => (
+                say!(spread.moment.lang, "A partition separates the servers.", "网络分区隔开了服务器。"),
+                Tone::Plain,
+            ),
             _ => (balance(spread), Tone::Plain),
         })
 }
@@ -52,11 +56,19 @@ fn missing_keys(spread: &Spread<'_>) -> Option<String> {
     let running = || moment.cluster.nodes().iter().flatten();
     let keys = own.keys.len();
     let lost = (0..keys).filter(|key| spread.is_unavailable(*key)).count();
-    if lost > 0 {
+    let is_all_down = lost == (0..keys).filter(|key| spread.has_no_live_copy(*key)).count();
+    if lost > 0 && is_all_down {
         return Some(say!(
             lang,
             "Every copy is down for {lost} of the {keys} keys.",
             "{keys} 个键中有 {lost} 个没有可用副本。"
+        ));
+    }
+    if lost > 0 {
+        return Some(say!(
+            lang,
+            "Reads fail for {lost} of the {keys} keys.",
+            "{keys} 个键中有 {lost} 个无法读取。"
         ));
     }
     if let Some(id) = running().find(|node| node.entry().refilling).map(Server::id) {
@@ -154,6 +166,9 @@ fn replicas(spread: &Spread<'_>, key: &str) -> String {
     let nodes = own.placement.preference_list(key.as_bytes(), own.options.replicas.into());
     let nodes = listed(&Vec::from_iter(nodes.iter().map(|node| spread.moment.names().of(*node))), lang);
     match is_quotable(key) {
+        true if spread.placed.members.now != spread.placed.members.then => {
+            say!(lang, "“{key}” will belong to {nodes}.", "“{key}”将属于 {nodes}。")
+        }
         true => say!(lang, "“{key}” belongs to {nodes}.", "“{key}”属于 {nodes}。"),
         false => say!(lang, "This key belongs to {nodes}.", "这个键属于 {nodes}。"),
     }

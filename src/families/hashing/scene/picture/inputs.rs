@@ -55,7 +55,7 @@ pub(super) fn key_box(spread: &Spread<'_>) -> Option<CommandBox> {
         is_number: false,
     };
     let (argument, second) = if words.len() > 1 {
-        (button("", String::new(), word!(lang, "Keys", "作为键")), None)
+        (button("", String::new(), word!(lang, "Use as keys", "用作键")), None)
     } else {
         // Unlike `put`, an update replaces the stored value.
         let value = format!(" {}", next_value(spread, words.first().copied().unwrap_or(offered)));

@@ -4,7 +4,7 @@ use lamplight_protocol::{NodeId, NodeSet};
 use lamplight_scene::model::Tone;
 use lamplight_scene::picture::Label;
 use lamplight_scene::picture::key_ring::{KeyRing, KeyState, RingKey, RingServer, RingWalk, Turn};
-use lamplight_scene::{Lang, say};
+use lamplight_scene::{Lang, say, word};
 use lamplight_sim::Address;
 
 use super::assignment::{Assignment, turn};
@@ -73,12 +73,8 @@ pub(super) fn of_spread(spread: &Spread<'_>) -> KeyRing {
     let key_box = moment.shows("controls").then(|| inputs::key_box(spread)).flatten();
     let is_modulo = moment.shows("buckets") && own.options.algorithm == Algorithm::Modulo;
     let rule = say!(moment.lang, "hash mod {}", "哈希 mod {}", own.change.after.len());
-    let noun = crate::scenario::SERVER.many(moment.names());
-    let hint = Label::of_forms(vec![
-        say!(moment.lang, "or paste keys or {noun}", "或粘贴一组键或{noun}"),
-        say!(moment.lang, "or paste {noun}", "或粘贴{noun}名"),
-        String::new(),
-    ]);
+    // Only the buttons that a list brings up say what it can be used as, because Enter takes it as keys.
+    let hint = Label::or(word!(moment.lang, "or paste a list", "或粘贴列表"), "");
     KeyRing {
         keys: keys(spread),
         clients: moment.cluster.clients().iter().map(|client| Address::Client(client.id)).collect(),

@@ -13,12 +13,16 @@ use lamplight_sim::Intervention;
 
 use super::assignment::{Assignment, Change, Replicas};
 use super::{bars, buckets, groups, halves, headline, inputs, ring};
-use crate::protocol::store::{Operation, Server, ServerOptions};
+use crate::protocol::store::{Operation, Place, Server, ServerOptions};
 use crate::scene::adjusting::{self, COMPARISON, KEY, VIRTUAL_NODES};
+use crate::scene::conclusion::health::Health;
 
 /// A ring with more nodes than this, and with more idle spares, draws only the next spare.
 const NODES_MAX: u16 = 5;
 const SPARES_MAX: u16 = 2;
+/// In a larger store, trying a read of each key at each step would be slow.
+const TRIED_KEYS_MAX: usize = 1_000;
+const TRIED_NODES_MAX: u16 = 24;
 
 /// What the picture answers.
 #[derive(Clone, Copy, PartialEq)]
@@ -44,6 +48,10 @@ pub(super) struct Spread<'a> {
     /// For each key, the nodes that have it on disk. In a preview, these are its replicas.
     pub holders: Vec<NodeSet>,
     pub running: NodeSet,
+    /// For each key, whether a fault keeps its only replica from answering a read. It is empty if no key was tried.
+    unreadable: Vec<bool>,
+    /// Whether the network separates two members.
+    pub is_split: bool,
     /// All nodes but the idle spares that the run never mentions.
     pub involved: NodeSet,
     /// Whether *Why?* is open.
@@ -81,6 +89,11 @@ pub(super) fn picture(moment: &Moment<'_, Server>) -> Picture {
         false => column([groups(moment), keys]),
     };
     let mut picture = Picture::new(root);
+    // Spares gossip too, but only a client that asks them would make them matter.
+    if moment.options().clients_ask_members {
+        let drawn = if has_buckets { buckets::servers(&spread) } else { spread.drawn() };
+        picture.idle = moment.node_ids().filter(|node| !drawn.contains(*node)).map(Into::into).collect();
+    }
     if has_panels && (moment.shows("moves") || spread.focus == Focus::Change) {
         picture = picture
             .explain(Symbol::Tile(Fill::Solid, Tone::Leader), word!(lang, "moves", "迁移"))
@@ -114,9 +127,23 @@ impl<'a> Spread<'a> {
         }
         let change = Change { before: if focus == Focus::Change { before } else { members }, after: members };
         let own = Assignment::of(placed, moment.cluster.setup().nodes, &options, change)?;
-        let holders = match options == *moment.options() {
-            true => holders(moment, placed),
-            false => own.keys.iter().map(|key| key.after).collect(),
+        let is_preview = options != *moment.options();
+        let holders = match is_preview {
+            false => holders(moment, placed),
+            true => own.keys.iter().map(|key| key.after).collect(),
+        };
+        let health = (moment.cluster.setup().nodes <= TRIED_NODES_MAX && !is_preview)
+            .then(|| Health::of(moment, moment.reader()))
+            .filter(|health| !health.is_whole());
+        let is_split = health.as_ref().is_some_and(|health| health.is_split(members));
+        let unreadable = match health.filter(|_| options.replicas == 1 && placed.keys.len() <= TRIED_KEYS_MAX)
+        {
+            Some(health) => {
+                let places =
+                    placed.keys.iter().map(|key| Place { position: key.position, key: key.name.clone() });
+                places.map(|place| !health.is_readable(&place)).collect()
+            }
+            None => Vec::new(),
         };
         let running: NodeSet =
             moment.node_ids().filter(|node| moment.cluster.node(*node).is_some()).collect();
@@ -129,7 +156,19 @@ impl<'a> Spread<'a> {
         });
         let involved = mentioned.collect::<NodeSet>().union(initial).union(members);
         let is_explained = moment.explained().is_some();
-        Some(Spread { moment, placed, focus, sent, own, holders, running, involved, is_explained })
+        Some(Spread {
+            moment,
+            placed,
+            focus,
+            sent,
+            own,
+            holders,
+            running,
+            unreadable,
+            is_split,
+            involved,
+            is_explained,
+        })
     }
 
     /// The servers on the ring.
@@ -175,8 +214,13 @@ impl<'a> Spread<'a> {
             && self.own.keys.iter().zip(&self.holders).all(is_there)
     }
 
-    /// Whether only crashed nodes have a key.
+    /// A copy that an old server has yet to delete does not make a key available.
     pub(super) fn is_unavailable(&self, key: usize) -> bool {
+        self.unreadable.get(key) == Some(&true) || self.has_no_live_copy(key)
+    }
+
+    /// Whether only crashed nodes have a key.
+    pub(super) fn has_no_live_copy(&self, key: usize) -> bool {
         let owners = self.own.keys.get(key).map(|key| key.before.union(key.after)).unwrap_or_default();
         let has_none_running = |nodes: NodeSet| nodes.without(self.running) == nodes;
         !owners.without(self.running).is_empty()
@@ -209,7 +253,15 @@ fn latest_action<'a>(
             Intervention::Command { command, .. } => {
                 latest.0 = Focus::Key { name: command.key(), is_sent: true };
             }
-            Intervention::Crash { .. } if latest.0 == Focus::Change => latest.0 = Focus::Balance,
+            Intervention::Crash { .. }
+            | Intervention::Pause { .. }
+            | Intervention::LoseDisk { .. }
+            | Intervention::Partition { .. }
+            | Intervention::Cut { .. }
+                if latest.0 == Focus::Change =>
+            {
+                latest.0 = Focus::Balance
+            }
             _ => {}
         }
         if before != expected && expected == members {
