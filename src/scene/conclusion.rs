@@ -77,13 +77,15 @@ pub struct Conclusion {
     pub explanation: String,
     /// The machines that the picture highlights.
     pub parties: Vec<Address>,
+    /// Whether this harm may soon lead to a worse one. The engine then looks beyond the violation, and tells that one.
+    pub may_worsen: bool,
 }
 
 impl Conclusion {
     pub fn new(state: State, label: impl Into<String>, outcome: impl Into<String>) -> Conclusion {
         let (label, outcome) = (label.into(), outcome.into());
         let (cause, note, explanation) = Default::default();
-        Conclusion { state, label, outcome, cause, note, explanation, parties: Vec::new() }
+        Conclusion { state, label, outcome, cause, note, explanation, parties: Vec::new(), may_worsen: false }
     }
 
     /// The cluster is still at work, so the engine looks further ahead.

@@ -65,6 +65,7 @@ impl<P: Portray> Judge<'_, P> {
         let (step, conclusion, is_generic) = match (timed.into_iter().find_map(decided), self.ahead.violation)
         {
             (None, Some(step)) => match self.conclusion(step).filter(|it| it.state == State::Harmed) {
+                Some(own) if own.may_worsen => self.worse_harm().unwrap_or((step, own, false)),
                 Some(own) => (step, own, false),
                 None => (step, self.violation(), false),
             },
@@ -81,6 +82,14 @@ impl<P: Portray> Judge<'_, P> {
             },
         };
         self.worded(step, conclusion, is_generic)
+    }
+
+    /// The harm that a violation soon leads to, with its step. It is never generic.
+    fn worse_harm(&mut self) -> Option<(u32, Conclusion, bool)> {
+        let end = self.ahead.run_beyond_violation(STRIDE_STEPS);
+        let own = self.conclusion(end).filter(|it| it.state == State::Harmed && !it.may_worsen)?;
+        let step = self.first_step(end, own.state, &|now| self.conclusion_of(now).as_ref() == Some(&own));
+        Some((step, own, false))
     }
 
     /// The node's reason, if the move ends with an operation that it has refused.
@@ -211,7 +220,7 @@ impl<P: Portray> Judge<'_, P> {
     }
 
     fn worded(&self, step: u32, conclusion: Conclusion, is_generic: bool) -> Verdict {
-        let Conclusion { state, label, outcome, cause, mut note, explanation, parties } = conclusion;
+        let Conclusion { state, label, outcome, cause, mut note, explanation, parties, .. } = conclusion;
         let (names, lang) = (self.names, self.names.lang());
         // A family's reassurance assumes that its invariants hold.
         if let Some((_, violation)) = self.ahead.trial.violations().next().filter(|_| self.ahead.was_violated)

@@ -123,6 +123,15 @@ impl<P: Portray> LookAhead<P> {
         }
     }
 
+    /// Runs on after a violation, and returns the cursor position at which the run is quiet or the scenario acts again.
+    pub(super) fn run_beyond_violation(&mut self, steps: u32) -> u32 {
+        let (end, timed) = ((self.trial.steps() + steps).min(self.start + STEPS_MAX), self.timed.len());
+        while self.trial.steps() < end && !self.is_quiet() && self.timed.len() == timed {
+            self.step();
+        }
+        self.timed.get(timed).copied().unwrap_or(self.trial.steps())
+    }
+
     fn step(&mut self) {
         let index = self.trial.steps();
         let Some(info) = self.trial.record().ok().and_then(|()| self.trial.info(index)) else {
