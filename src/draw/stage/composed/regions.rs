@@ -102,13 +102,13 @@ fn label(
     Some(place)
 }
 
-/// The tag is left out where it would cover a label.
+/// The tag moves above the card where it would cover a label.
 fn mark_shared(sheet: &mut Sheet<'_>, card: Area, labels: &[Rect]) {
     let text = word!(sheet.view.lang, "in both", "重叠");
     let (card, width) = (Rect::of(card), BOLD.width(text) + 10.0);
     let corner = (card.width >= 2.0 * width).then(|| (card.right() - width / 2.0 - 8.0, card.y - 2.0));
     let is_free = |place: &Rect| labels.iter().all(|label| label.area(0.0).gap(place.area(0.0)) >= 0.0);
-    let centers = corner.into_iter().chain([(card.center().0, card.bottom() + 3.0)]);
+    let centers = corner.into_iter().chain([card.bottom() + 3.0, card.y - 2.0].map(|y| (card.center().0, y)));
     let Some(place) = centers.map(|center| Rect::around(center, width, 15.0)).find(is_free) else { return };
     let words = line(place.center(), text, BOLD, Anchor::Middle).fill(Paint::Paper);
     sheet.push(Item::group(vec![place.item(7.5).fill(Paint::Ink), words]).class("shared"));
