@@ -2,9 +2,14 @@
 
 use lamplight_protocol::{ClientId, NodeId, NodeSet, Participant};
 use lamplight_scene::conclusion::{Conclusion, Move, State};
+use lamplight_scene::names::as_name;
 use lamplight_scene::{Lang, Portray, say, word};
 use lamplight_sim::{Address, Cluster, Intervention};
 
+use super::picture::few;
+
+/// The most nodes that a verdict lists by name.
+pub(super) const NAMES_MAX: u16 = 3;
 /// Proposers that have used up this many rounds since a move, and still compete, are in a livelock.
 pub(super) const DUEL_ROUNDS: u32 = 3;
 
@@ -41,6 +46,15 @@ pub(super) fn damaged<P: Portray>(made: &Move<'_, P>) -> Option<NodeId> {
 
 pub(super) fn accepted_by(count: u16, acceptors: u16, lang: Lang) -> String {
     say!(lang, "{count} of {acceptors} acceptors accepted it", "{acceptors} 个接受者中有 {count} 个接受了它")
+}
+
+pub(super) fn listed<P: Portray>(nodes: NodeSet, made: &Move<'_, P>) -> String {
+    if nodes.len() <= NAMES_MAX { made.listed(nodes.iter()) } else { as_name(&few(nodes, made.names)) }
+}
+
+/// A pronoun that is spaced like a name.
+pub(super) fn it(lang: Lang) -> String {
+    as_name(word!(lang, "it", "它"))
 }
 
 /// Compares the acceptors that a proposer reaches with those that it needs.
@@ -80,8 +94,8 @@ pub(super) fn no_proposer(outcome: String, lang: Lang) -> Conclusion {
 pub(super) fn client_cut_off(outcome: String, lang: Lang) -> Conclusion {
     Conclusion::new(State::Stuck, word!(lang, "cut off", "连不上"), outcome).because(say!(
         lang,
-        "the client cannot reach a node that could answer",
-        "客户端连不上能够答复的节点"
+        "the request cannot reach a node that could answer",
+        "请求到不了能够答复的节点"
     ))
 }
 

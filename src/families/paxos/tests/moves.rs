@@ -56,15 +56,17 @@ fn available(seen: &Seen, name: &str) -> Vec<String> {
     role(seen, name).into_iter().filter(is_available).collect()
 }
 
-/// How many acceptors a node reaches.
-fn reach(seen: &Seen, node: &str) -> usize {
+/// The acceptors that a node reaches.
+fn reached(seen: &Seen, node: &str) -> Vec<String> {
     let (own, cuts) = (address(seen, node), seen.now.stage(Lang::En).cuts);
     let mut ends = Vec::from_iter(cuts.iter().map(|cut| [cut.from.to_string(), cut.to.to_string()]));
     ends.retain(|ends| ends.contains(&own));
-    available(seen, "acceptors")
-        .iter()
-        .filter(|other| **other == own || ends.iter().all(|it| !it.contains(other)))
-        .count()
+    let is_linked = |other: &String| *other == own || ends.iter().all(|it| !it.contains(other));
+    available(seen, "acceptors").into_iter().filter(is_linked).collect()
+}
+
+fn reach(seen: &Seen, node: &str) -> usize {
+    reached(seen, node).len()
 }
 
 /// The leader with the highest ballot. `cluster.leader` compares only their rounds.
@@ -85,6 +87,28 @@ fn reaches(seen: &mut Seen, texts: &[&str]) -> bool {
         && [quorum(seen, 1), quorum(seen, 2)].contains(&number(texts[3]))
 }
 
+/// Whether a condition holds for each node of a list, or for as many as it counts.
+fn holds_for(seen: &mut Seen, list: &str, condition: &str) -> bool {
+    match list.strip_suffix(" nodes") {
+        Some(count) => seen.count(condition) >= number(count),
+        None => {
+            list.replace(" and ", ", ").split(", ").all(|name| seen.holds(&condition.replace("{}", name)))
+        }
+    }
+}
+
+fn are_kept_out(seen: &mut Seen, list: &str) -> bool {
+    holds_for(seen, list, "{}.kept_out and {} is up")
+}
+
+/// Evaluates a check on the run before the move.
+fn earlier<T>(seen: &mut Seen, check: impl Fn(&mut Seen) -> T) -> T {
+    std::mem::swap(&mut seen.before, &mut seen.now);
+    let result = check(seen);
+    std::mem::swap(&mut seen.before, &mut seen.now);
+    result
+}
+
 fn has_lost_disk(seen: &mut Seen, _: &[&str]) -> bool {
     seen.now.json().contains("lose_disk")
 }
@@ -103,7 +127,7 @@ const SHARED: &[Claim] = &[
         reaches(seen, texts) && number(texts[1]) < number(texts[3])
     }),
     ("no proposer is available", |seen, _| available(seen, "proposers").is_empty()),
-    ("the client cannot reach a node that could answer", |seen, _| {
+    ("the request cannot reach a node that could answer", |seen, _| {
         seen.now.stage(Lang::En).cuts.iter().any(|cut| cut.from.node().and(cut.to.node()).is_none())
     }),
     ("{} keep preempting each other", |seen, texts| {
@@ -114,6 +138,7 @@ const SHARED: &[Claim] = &[
     ("{} stays out of every ballot", |seen, texts| {
         seen.holds(&format!("{0}.kept_out or {0} is down", texts[0]))
     }),
+    ("{} may not vote after losing data", |seen, texts| are_kept_out(seen, texts[0])),
     ("it has lost data on its disk", has_lost_disk),
     ("every node that stored it has lost its data", has_lost_disk),
 ];
@@ -140,7 +165,65 @@ fn holders(seen: &mut Seen) -> (usize, usize) {
     (count("accepted_value", &chosen), count("up", "no"))
 }
 
+fn is_stuck(seen: &mut Seen, texts: &[&str]) -> bool {
+    seen.holds(&format!("{}.role != idle", texts[0]))
+        && (seen.has_timed_actions() || !seen.comes_true(&format!("{}.chosen != none", texts[0])))
+}
+
+fn cannot_finish(seen: &mut Seen, texts: &[&str]) -> bool {
+    reach(seen, texts[0]) < quorum(seen, 1).max(quorum(seen, 2))
+}
+
+/// Checks "Ada and Ben, Quinn": the proposer reaches these acceptors on one side of the move only.
+fn has_changed(seen: &mut Seen, text: &str, is_gain: bool, check: fn(&mut Seen, &[&str]) -> bool) -> bool {
+    let (list, proposer) = text.rsplit_once(", ").unwrap();
+    let (before, now) = (earlier(seen, |seen| reached(seen, proposer)), reached(seen, proposer));
+    let (mut changed, others) = if is_gain { (now, before) } else { (before, now) };
+    changed.retain(|node| !others.contains(node));
+    let is_listed = match list.strip_suffix(" nodes") {
+        Some(count) => changed.len() >= number(count),
+        None => list.replace(" and ", ", ").split(", ").all(|name| changed.contains(&address(seen, name))),
+    };
+    is_listed && check(seen, &[proposer])
+}
+
+const HAS_ACCEPTED: &str = "{}.accepted_value = cluster.chosen or {} is down or {}.kept_out or violated";
+
+/// Checks "majority" or "majority (Ada, Ben and Cal)".
+fn quorum_accepted(seen: &mut Seen, texts: &[&str]) -> bool {
+    let list = texts[0].split_once(" (").map(|(_, list)| list.trim_end_matches(')'));
+    seen.count(HAS_ACCEPTED) >= quorum(seen, 2) && list.is_none_or(|list| holds_for(seen, list, HAS_ACCEPTED))
+}
+
+fn stopped_message(seen: &Seen) -> bool {
+    matches!(seen.actions[..], [Action::Drop { .. } | Action::Hold { .. }])
+}
+
 const PAXOS: &[Claim] = &[
+    ("Without {} is stuck", |seen, texts| has_changed(seen, texts[0], false, is_stuck)),
+    ("Without {} cannot finish a ballot", |seen, texts| has_changed(seen, texts[0], false, cannot_finish)),
+    ("Even with {} is stuck", |seen, texts| has_changed(seen, texts[0], true, is_stuck)),
+    ("Even with {} cannot finish a ballot", |seen, texts| has_changed(seen, texts[0], true, cannot_finish)),
+    ("{} is still stuck", |seen, texts| {
+        is_stuck(seen, texts) && earlier(seen, |seen| cannot_finish(seen, texts))
+    }),
+    ("{} still cannot finish a ballot", |seen, texts| {
+        cannot_finish(seen, texts) && earlier(seen, |seen| cannot_finish(seen, texts))
+    }),
+    ("it needs {} acceptors, and reaches only {} besides {}, whose data is lost", |seen, texts| {
+        let acceptors = role(seen, "acceptors").len().to_string();
+        reaches(seen, &["it", texts[1], &acceptors, texts[0]]) && are_kept_out(seen, texts[2])
+    }),
+    ("{} is back but may not vote", |seen, texts| are_kept_out(seen, texts[0])),
+    ("{} timed out and resent its {} to {}", |seen, texts| {
+        let resend_us = option(seen, "resend_us").as_u64().unwrap_or(100_000);
+        stopped_message(seen)
+            && seen.now.now_us() >= resend_us
+            && seen.held(&format!("{}.role != idle", texts[0]))
+    }),
+    ("{} did not need that message", |seen, texts| {
+        stopped_message(seen) && seen.holds(&format!("{}.chosen != none", texts[0]))
+    }),
     ("Both “{}” and “{}” are chosen", |seen, texts| {
         let was_asked = |value: &&str| seen.now.json().contains(&format!("\"{value}\""));
         texts[0] != texts[1]
@@ -169,27 +252,23 @@ const PAXOS: &[Claim] = &[
     ("it had accepted that value itself", |seen, _| {
         seen.count("{}.chosen != none and {}.accepted_value = {}.chosen") > 0
     }),
-    ("{} had accepted it", |seen, texts| {
-        seen.holds(&format!(
-            "{0}.accepted_value = cluster.chosen or {0} is down or {0}.kept_out or violated",
-            texts[0]
-        ))
-    }),
-    ("{} of {} acceptors accepted it", |seen, texts| {
-        let (running, crashed) = holders(seen);
-        is_quorum_of_all(seen, texts)
-            && (number(texts[0]) <= running + crashed || seen.holds("violated or any node.kept_out"))
-    }),
+    ("{} had accepted it", |seen, texts| holds_for(seen, texts[0], HAS_ACCEPTED)),
+    ("a {} had already accepted it", |seen, texts| earlier(seen, |seen| quorum_accepted(seen, texts))),
+    ("a {} accepted it", quorum_accepted),
     ("it is on the disks of {} of {} acceptors", |seen, texts| {
         let (running, crashed) = holders(seen);
         (running..=running + crashed).contains(&number(texts[0]))
             && role(seen, "acceptors").len() == number(texts[1])
     }),
     ("“{}” is on no disk any more", |seen, texts| is_chosen(seen, texts) && holders(seen).0 == 0),
-    ("{} gave no result, so the client asked {}", |seen, texts| {
+    ("{} gave no result, so the request went to {} automatically", |seen, texts| {
         seen.is_answered() && texts[0] != texts[1] && seen.holds(&format!("{}.chosen != none", texts[1]))
     }),
-    ("The client asked {} instead, and got “{}”", |seen, texts| {
+    ("The request went to {}, which answered the last one", |seen, texts| {
+        let client = seen.client().unwrap();
+        seen.held(&format!("{client}.answered > 0")) && seen.holds(&format!("{}.chosen != none", texts[0]))
+    }),
+    ("The request timed out and went to {}, which answered “{}”", |seen, texts| {
         result_is(seen, texts[1]) && seen.holds(&format!("{} learned {}", texts[0], texts[1]))
     }),
     ("Nothing is chosen yet", |seen, _| seen.holds("cluster.chosen = none")),
@@ -203,11 +282,8 @@ const PAXOS: &[Claim] = &[
     ("The proposal gets no answer", |seen, _| {
         seen.holds("any client waits") && (seen.has_timed_actions() || !seen.comes_true("no client waits"))
     }),
-    ("{} is stuck", |seen, texts| {
-        seen.holds(&format!("{}.role != idle", texts[0]))
-            && (seen.has_timed_actions() || !seen.comes_true(&format!("{}.chosen != none", texts[0])))
-    }),
-    ("{} cannot finish a ballot", |seen, texts| reach(seen, texts[0]) < quorum(seen, 1).max(quorum(seen, 2))),
+    ("{} is stuck", is_stuck),
+    ("{} cannot finish a ballot", cannot_finish),
 ];
 
 fn result_is(seen: &mut Seen, result: &str) -> bool {
@@ -296,6 +372,18 @@ fn a_repair_follows_the_readers_command_and_not_the_last_one_of_a_workload() {
     make(&mut player, Action::Command { client: ClientId(1), command: "get unused".to_owned() });
     let verdict = make(&mut player, restart(3)).text();
     assert!(verdict.starts_with("Your read finds no value"), "{verdict}");
+}
+
+#[test]
+fn a_log_that_is_stuck_names_the_acceptor_that_runs_without_its_disk() {
+    let script =
+        Script { protocols: PROTOCOLS, text: include_str!("../tours/multi-paxos/leader-crash.lamp") };
+    let mut player = script.player_at(0);
+    make(&mut player, crash(4));
+    make(&mut player, crash(3));
+    make(&mut player, Action::LoseDisk { node: lamplight_protocol::NodeId(1) });
+    let verdict = make(&mut player, restart(2)).text();
+    assert!(verdict.ends_with("n2 may not vote after losing data."), "{verdict}");
 }
 
 #[test]

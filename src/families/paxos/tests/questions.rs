@@ -12,7 +12,7 @@ fn task_of(text: &str) -> Option<Task> {
             let condition = "Pat learned tea and 3 nodes.accepted_ballot = 2.n1";
             (Some(3), vec![(vec![crash(2)], "“tea” is chosen", condition)])
         }
-        "At the fourth stop, type any value on Quinn's card and press Propose. Quinn still learns tea." => {
+        "At the fourth stop, type any word on Quinn's card and press Propose. Quinn still learns tea." => {
             let proposal = Action::Command { client: ClientId(1), command: "propose cocoa".to_owned() };
             let verdict = "Quinn gave up “cocoa” and proposed “tea”, because Ben had accepted it";
             (Some(4), vec![(vec![proposal], verdict, "Quinn learned tea")])

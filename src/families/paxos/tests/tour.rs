@@ -1,7 +1,7 @@
 //! The tour, with its four runs and its strip.
 
 use lamplight_paxos::PROTOCOLS;
-use lamplight_protocol::ClientId;
+use lamplight_protocol::{ClientId, NodeId};
 use lamplight_scene::commentary::Press;
 use lamplight_scene::draw::{StageLayout, View};
 use lamplight_scene::workbench::Layouts;
@@ -89,7 +89,7 @@ fn the_rivals_value_gets_a_verdict_because_the_story_needs_two() {
     let mut player = TOUR.player_at(RIVAL);
     assert_eq!(
         make(&mut player, propose(QUINN, "tea")).text(),
-        "“tea” is chosen, because 5 of 5 acceptors accepted it."
+        "“tea” stays chosen, because a majority (Ada, Ben and Cal) had already accepted it."
     );
     assert!(place(&player).is_own_run);
 }
@@ -124,7 +124,7 @@ fn why_marks_the_reported_value_and_shows_a_second_value_without_the_rule() {
     press(&mut player, Press::WithoutRule);
     assert_eq!(
         play_to_verdict(&mut player, "").text(),
-        "Quinn proposes “coffee” although “tea” is chosen, because Quinn ignored that Cal had accepted “tea”."
+        "Both “tea” and “coffee” are chosen, because Quinn ignored that Cal had accepted “tea”."
     );
 }
 
@@ -256,8 +256,110 @@ fn the_inspector_has_the_names_for_a_reader_and_the_addresses_for_a_program() {
     let bench = player.bench_mut();
     let step = bench.until(&bench.condition("Pat.accepted_by has Ada").unwrap(), 0, 200).unwrap();
     bench.seek(step);
-    let pat = lamplight_scene::Selection::Party(lamplight_protocol::NodeId(0).into());
+    let pat = lamplight_scene::Selection::Party(NodeId(0).into());
     let voters = [bench.inspect_folded(pat, Lang::En), bench.inspect(pat, Lang::En)]
         .map(|it| it.unwrap().fields.into_iter().find(|field| field.key == "accepted_by").unwrap().value);
     assert_eq!(voters, ["Ada", "n3"]);
+}
+
+/// The texts on a phone's stage.
+fn on_phone(player: &Player) -> Vec<String> {
+    let mut view = View::new(360.0, 350.0, Lang::En);
+    (view.composed, view.has_controls) = (true, true);
+    let frame = player.frame(Layouts::Picture, Lang::En);
+    let drawn = format!("{:?}", StageLayout::default().redraw(&frame, None, &view));
+    drawn.split("text: \"").skip(1).filter_map(|rest| rest.split('"').next()).map(str::to_owned).collect()
+}
+
+fn isolate_pat() -> Action {
+    Action::Partition { groups: vec![[0, 2, 3].map(NodeId).to_vec(), [1, 4, 5, 6].map(NodeId).to_vec()] }
+}
+
+#[test]
+fn each_verdict_on_a_stuck_proposer_says_what_the_move_changed() {
+    let mut player = TOUR.player_at(RIVAL);
+    make(&mut player, crash(5));
+    let moves = [
+        (isolate_pat(), "Without Ada and Ben, Quinn cannot finish a ballot, because it reaches 2 of 5"),
+        (
+            propose(QUINN, "cocoa"),
+            "but needs 3. The request timed out and went to Pat, which answered “tea”.",
+        ),
+        (Action::LoseDisk { node: NodeId(4) }, "Cal stays out of every ballot, because it has lost data"),
+        (
+            restart(5),
+            "Cal is back but may not vote, because it has lost data on its disk. Quinn reaches 2 of 5",
+        ),
+        (
+            crash(3),
+            "Quinn is still stuck, because it needs 3 acceptors, and reaches only 2 besides Cal, whose",
+        ),
+        (propose(QUINN, "beer"), "The request went to Pat, which answered the last one."),
+    ];
+    for (action, expected) in moves {
+        let verdict = make(&mut player, action).text();
+        assert!(verdict.contains(expected), "{verdict}");
+    }
+    let texts = on_phone(&player);
+    assert!(
+        texts.iter().any(|text| text.ends_with("lost") && text != "lost" || text == "lost data"),
+        "{texts:?}"
+    );
+}
+
+#[test]
+fn a_chinese_verdict_has_no_space_after_a_pronoun() {
+    let mut player = TOUR.player_at(RIVAL);
+    make(&mut player, crash(5));
+    make(&mut player, isolate_pat());
+    player.set_beats(Some(Lang::Zh));
+    let verdict = player.commentary(Lang::Zh).unwrap().text();
+    assert!(verdict.starts_with("少了 Ada 和 Ben，Quinn 将无法完成提案，因为它需要 3 个"), "{verdict}");
+}
+
+#[test]
+fn the_verdict_on_a_dropped_accept_tells_of_the_resend_and_names_the_counted_votes() {
+    let mut player = TOUR.player_at(RIVAL - 2);
+    let messages = player.bench().stage(Lang::En).messages;
+    let event = messages.iter().find(|it| it.to == NodeId(4).into()).unwrap().id;
+    assert_eq!(
+        make(&mut player, Action::Drop { event }).text(),
+        "“tea” is chosen, because a majority (Ada, Ben and Cal) accepted it. Pat timed out and resent its Accept to Cal."
+    );
+    let verdict = make(&mut player, propose(QUINN, "pizza")).text();
+    assert!(verdict.contains("because Ada, Ben and Cal had accepted it"), "{verdict}");
+    let picture = picture(&player);
+    assert!(["Ada", "Ben", "Cal"].iter().all(|name| picture.contains(&format!("corner: \"{name}\""))));
+    assert!(picture.contains("Ben: tea") && !picture.contains("Ad: tea"), "{picture}");
+}
+
+#[test]
+fn a_value_that_was_chosen_before_a_crash_is_not_credited_to_later_votes() {
+    let mut player = TOUR.player_at(RIVAL - 1);
+    let pat = player.bench().stage(Lang::En).parties.into_iter().find(|it| it.address == NodeId(0).into());
+    assert_eq!(pat.unwrap().role, "phase 2");
+    assert_eq!(
+        make(&mut player, crash(1)).text(),
+        "“tea” stays chosen, because a majority (Ada, Ben and Cal) had already accepted it. \
+         Pat gave no result, so the request went to Quinn automatically."
+    );
+    assert_eq!(on_phone(&player).iter().filter(|text| *text == "in both").count(), 3);
+}
+
+#[test]
+fn the_broken_run_plays_on_until_two_values_are_chosen() {
+    let mut player = TOUR.player_at(TWO_VALUES - 1);
+    make(&mut player, crash(5));
+    let verdict = make(&mut player, propose(QUINN, "sushi")).text();
+    assert!(verdict.starts_with("Both “tea” and “sushi” are chosen, because Quinn ignored"), "{verdict}");
+    assert!(picture(&player).contains("learned sushi") && !picture(&player).contains("waiting:"));
+}
+
+#[test]
+fn the_first_invitation_asks_for_one_word_and_the_clients_names_need_no_translation() {
+    let player = TOUR.player_at(0);
+    assert!(said(&player).text().ends_with("with any one word."));
+    let naming = player.bench().naming();
+    let names = [0, 1].map(|client| naming.brief(ClientId(client).into(), 7));
+    assert_eq!(names, [Some("App 1"), Some("App 2")]);
 }

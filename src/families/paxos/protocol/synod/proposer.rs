@@ -48,6 +48,8 @@ pub(crate) struct Tally {
     pub promised_by: NodeSet,
     /// The report that decides its value, with the acceptor that sent it.
     pub report: Option<(NodeId, Proposal)>,
+    /// What each counted promise has reported.
+    pub reports: SortedMap<NodeId, Proposal>,
     pub accepted_by: NodeSet,
 }
 
@@ -109,8 +111,13 @@ impl Proposer {
         };
         self.highest = Some(ballot);
         self.phase = Phase::Recording { ballot };
-        self.tally =
-            Some(Tally { ballot, promised_by: NodeSet::EMPTY, report: None, accepted_by: NodeSet::EMPTY });
+        self.tally = Some(Tally {
+            ballot,
+            promised_by: NodeSet::EMPTY,
+            report: None,
+            reports: SortedMap::new(),
+            accepted_by: NodeSet::EMPTY,
+        });
         Some(ballot)
     }
 
@@ -159,6 +166,9 @@ impl Proposer {
         if !promised_by.insert(from) {
             turn.effects.note(Reason::AnswerTooLate { ballot: promised });
             return;
+        }
+        if let (Some(tally), Some(report)) = (&mut self.tally, &accepted) {
+            tally.reports.insert(from, report.clone());
         }
         let is_higher = accepted.as_ref().map(|a| a.ballot) > highest.as_ref().map(|h| h.ballot);
         let differ = accepted.is_some() && highest.is_some() && accepted != *highest;

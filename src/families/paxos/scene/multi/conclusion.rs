@@ -237,7 +237,19 @@ impl<'a> Case<'a> {
                 "没有哪个提议者能联系到 {acceptors} 个接受者中的 {needed} 个"
             ),
         };
-        shared::no_quorum(self.blockage(), cause, lang).note(self.reassurance()).about(stale)
+        // These look available, so the count would seem wrong.
+        let is_out = |id: &NodeId| self.cluster.node(*id).is_some_and(MultiPaxos::is_out);
+        let out: NodeSet = self.acceptors.iter().filter(is_out).collect();
+        let note = match out.is_empty() {
+            true => self.reassurance(),
+            false => say!(
+                lang,
+                "{} may not vote after losing data.",
+                "{} 丢失了数据，不能投票。",
+                shared::listed(out, self.made)
+            ),
+        };
+        shared::no_quorum(self.blockage(), cause, lang).note(note).about(stale)
     }
 
     /// Whether every node that the leader reaches follows it and has applied its slots, and whether every client is served.
@@ -308,7 +320,7 @@ impl<'a> Case<'a> {
         }
         let (count, acceptors) = (self.reached(node), self.acceptors.len());
         done(say!(lang, "{id} still leads", "{id} 仍领导"), say!(lang, "{id} still leads", "{id} 仍是领导者"))
-            .because(shared::reach_clause(word!(lang, "it", "它"), count, acceptors, self.quorums.phase_2, lang))
+            .because(shared::reach_clause(&shared::it(lang), count, acceptors, self.quorums.phase_2, lang))
             .about([node])
             .explained(say!(
                 lang,

@@ -174,9 +174,7 @@ impl Portray for MultiPaxos {
             }
             Role::Follower => (word!(lang, "acceptor", "接受者").to_owned(), Tone::Member),
             Role::Recording { .. } => (word!(lang, "new ballot", "新编号").to_owned(), Tone::Contender),
-            Role::Preparing(Preparing { promised_by, .. }) => {
-                (say!(lang, "phase 1: {}", "阶段一：{}", promised_by.len()), Tone::Contender)
-            }
+            Role::Preparing(_) => (word!(lang, "phase 1", "第一阶段").to_owned(), Tone::Contender),
             Role::Leading(_) => (word!(lang, "leader", "领导者").to_owned(), Tone::Leader),
         };
         let figure = match self.promised() {

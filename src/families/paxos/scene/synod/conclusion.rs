@@ -6,11 +6,11 @@ use lamplight_scene::moment::Moment;
 use lamplight_scene::{Lang, say, word};
 use lamplight_sim::{Address, Cluster};
 
-use super::held_by_quorum;
+use super::{held_by_quorum, resend};
 use crate::protocol::Quorums;
 use crate::protocol::synod::{Answer, Command, Phase, Proposal, Synod};
-use crate::scene::conclusion::{self as shared, DUEL_ROUNDS, are_linked, running};
-use crate::scene::picture::cited;
+use crate::scene::conclusion::{self as shared, DUEL_ROUNDS, NAMES_MAX, are_linked, running};
+use crate::scene::picture::{cited, quorum_word};
 
 struct Case<'a> {
     made: &'a Move<'a, Synod>,
@@ -19,8 +19,6 @@ struct Case<'a> {
     lang: Lang,
     acceptors: NodeSet,
     quorums: Quorums,
-    /// The nodes that run with an intact disk.
-    available: NodeSet,
     chosen: Option<&'a Proposal>,
 }
 
@@ -33,15 +31,21 @@ pub(super) fn of<'a>(made: &'a Move<'a, Synod>, moment: &'a Moment<'a, Synod>) -
         lang: moment.lang,
         acceptors: moment.options().acceptors(nodes),
         quorums: moment.options().quorums(nodes),
-        available: running(cluster).filter(|(_, node)| !node.is_out()).map(|(id, _)| id).collect(),
         chosen: held_by_quorum(cluster),
     };
-    case.new_harm().unwrap_or_else(|| match &made.request {
+    let conclusion = case.new_harm().unwrap_or_else(|| match &made.request {
         Some(request @ Request { response: Some(Answer::Chosen { value }), .. }) => {
             case.answered(request, value)
         }
         _ => case.unfinished().unwrap_or_else(|| case.settled()),
-    })
+    });
+    match matches!(conclusion.state, State::Done | State::Refused)
+        .then(|| resend::note(made, moment))
+        .flatten()
+    {
+        Some(note) => conclusion.note(note),
+        None => conclusion,
+    }
 }
 
 /// The first two values that quorums have accepted.
@@ -70,12 +74,15 @@ impl<'a> Case<'a> {
             .filter(move |(id, node)| proposers.contains(*id) && !node.is_out() && node.chosen().is_none())
     }
 
+    /// The running acceptors that are linked to a node, and are quarantined or not.
+    fn linked(&self, cluster: &Cluster<Synod>, from: NodeId, is_out: bool) -> NodeSet {
+        let among =
+            running(cluster).filter(|(id, node)| self.acceptors.contains(*id) && node.is_out() == is_out);
+        shared::reached(cluster, from, among.map(|(id, _)| id).collect())
+    }
+
     fn reached(&self, from: NodeId) -> NodeSet {
-        shared::reached(
-            self.cluster,
-            from,
-            self.available.iter().filter(|id| self.acceptors.contains(*id)).collect(),
-        )
+        self.linked(self.cluster, from, false)
     }
 
     /// Responses that it has counted stay valid when their senders fail.
@@ -114,12 +121,34 @@ impl<'a> Case<'a> {
         self.acceptors.iter().filter(|id| self.moment.state(*id).is_some_and(holds)).collect()
     }
 
-    fn reach_clause(&self, id: NodeId, subject: &str) -> String {
-        let (count, Quorums { phase_1, phase_2 }) = (self.reached(id).len(), self.quorums);
+    fn needed(&self, id: NodeId) -> u16 {
+        let Quorums { phase_1, phase_2 } = self.quorums;
         let is_proposing =
             self.cluster.node(id).is_some_and(|it| matches!(it.proposer().phase, Phase::Proposing { .. }));
-        let needed = if is_proposing { phase_2 } else { phase_1.max(phase_2) };
-        shared::reach_clause(subject, count, self.acceptors.len(), needed, self.lang)
+        if is_proposing { phase_2 } else { phase_1.max(phase_2) }
+    }
+
+    fn reach_clause(&self, id: NodeId, subject: &str) -> String {
+        shared::reach_clause(
+            subject,
+            self.reached(id).len(),
+            self.acceptors.len(),
+            self.needed(id),
+            self.lang,
+        )
+    }
+
+    /// The node that the move has wiped or restarted, if it is quarantined.
+    fn quarantined(&self) -> Option<Conclusion> {
+        let mut touched = shared::damaged(self.made).into_iter().chain(self.made.revived());
+        let id = touched.find(|id| self.moment.state(*id).is_some_and(Synod::is_out))?;
+        let (name, lang) = (self.name(id), self.lang);
+        let mut conclusion = shared::quarantined(id, &name, lang);
+        if self.made.revived().any(|other| other == id) && self.acceptors.contains(id) {
+            conclusion.outcome =
+                say!(lang, "{name} is back but may not vote", "{name} 已恢复运行，却不能投票");
+        }
+        Some(conclusion)
     }
 
     fn new_harm(&self) -> Option<Conclusion> {
@@ -139,7 +168,9 @@ impl<'a> Case<'a> {
                 "{id} proposes {own} although {value} is chosen",
                 "{value}已被选定，{id} 却提议了{own}"
             );
-            return Some(self.harmed(word!(lang, "second value", "第二个值"), outcome, [chosen, other]));
+            let mut harm = self.harmed(word!(lang, "second value", "第二个值"), outcome, [chosen, other]);
+            harm.may_worsen = true;
+            return Some(harm);
         }
         (shared::damaged(self.made).is_some() && self.holders(&chosen.value).is_empty()).then(|| {
             shared::lost(say!(lang, "{value} is on no disk any more", "已经没有磁盘存着{value}了"), lang)
@@ -190,8 +221,8 @@ impl<'a> Case<'a> {
         if self.blocked().any(|(other, node)| other == first && node.proposer().is_busy()) {
             let note = say!(
                 lang,
-                "The client asked {id} instead, and got {result}.",
-                "客户端改问了 {id}，得到{result}。"
+                "The request timed out and went to {id}, which answered {result}.",
+                "请求超时后自动转给了 {id}，得到{result}。"
             );
             return self.stuck(first).note(note);
         }
@@ -209,42 +240,62 @@ impl<'a> Case<'a> {
         if self.made.sends_command() && **wish != *value {
             conclusion.state = State::Refused;
         }
-        if first == server {
-            return conclusion;
+        if first != server {
+            let first = self.name(first);
+            return conclusion.note(say!(
+                lang,
+                "{first} gave no result, so the request went to {id} automatically.",
+                "{first} 没有给出结果，请求便自动转给了 {id}。"
+            ));
         }
-        let first = self.name(first);
-        conclusion.note(say!(
-            lang,
-            "{first} gave no result, so the client asked {id}.",
-            "{first} 没有给出结果，客户端便改问了 {id}。"
-        ))
+        // A client stays with the node that answered it, although its box is on another node's card.
+        let sender = self.made.before.clients().get(request.client.index());
+        if server.0 != request.client.0 && sender.is_some_and(|it| it.done > 0 && it.outstanding.is_none()) {
+            return conclusion.note(say!(
+                lang,
+                "The request went to {id}, which answered the last one.",
+                "上次是 {id} 答复的，所以请求直接发给了它。"
+            ));
+        }
+        conclusion
     }
 
     /// Why a node has learned this value, whether it had asked for that one or not.
     fn learned(&self, node: NodeId, wish: Option<&str>, value: &str) -> Conclusion {
         let (lang, id, result) = (self.lang, self.name(node), cited(value));
         let Some(wish) = wish.filter(|wish| *wish != value).map(cited) else {
-            return self.choice(say!(lang, "{result} is chosen", "{result}被选定了"), value).about([node]);
+            let outcome = match self.earlier_choice(value) {
+                Some(_) => say!(lang, "{result} stays chosen", "选定的仍是{result}"),
+                None => say!(lang, "{result} is chosen", "{result}被选定了"),
+            };
+            return self.choice(outcome, value).about([node]);
         };
         let tally = self.cluster.node(node).and_then(|node| node.proposer().tally.as_ref());
         let has_proposed =
             |ballot| self.cluster.monitor().votes().any(|(it, _)| it.ballot == ballot && *it.value == *value);
-        let report = tally.filter(|tally| has_proposed(tally.ballot)).and_then(|tally| tally.report.as_ref());
-        let Some((reporter, _)) = report.filter(|(_, report)| *report.value == *value) else {
+        let reports = tally
+            .filter(|tally| has_proposed(tally.ballot))
+            .into_iter()
+            .flat_map(|tally| tally.reports.iter());
+        let reporters: NodeSet =
+            reports.filter(|(_, report)| *report.value == *value).map(|(id, _)| *id).collect();
+        if reporters.is_empty() {
             let outcome =
                 say!(lang, "{result} is chosen instead of {wish}", "选定的是{result}，而不是{wish}");
             return self.choice(outcome, value).about([node]);
-        };
+        }
         let outcome =
             say!(lang, "{id} gave up {wish} and proposed {result}", "{id} 放弃{wish}，改为提议{result}");
-        let cause = match *reporter == node {
+        let cause = match reporters == NodeSet::of(node) {
             true => say!(lang, "it had accepted that value itself", "它自己已经接受过这个值"),
-            false => say!(lang, "{} had accepted it", "{} 已经接受过它", self.name(*reporter)),
+            false => {
+                say!(lang, "{} had accepted it", "{} 已经接受过它", shared::listed(reporters, self.made))
+            }
         };
         Conclusion::new(State::Done, say!(lang, "{result} wins", "{result}胜出"), outcome)
             .because(cause)
             .note(say!(lang, "{result} is chosen.", "选定的是{result}。"))
-            .about([node, *reporter])
+            .about([node].into_iter().chain(reporters.without(NodeSet::of(node)).iter()))
             .explained(say!(
                 lang,
                 "A value that an acceptor reports in phase 1 may have been chosen already. So the proposer gives up its own, and proposes the reported value with the highest ballot.",
@@ -252,13 +303,41 @@ impl<'a> Case<'a> {
             ))
     }
 
-    /// The cause is the largest vote for the value. A broken rule may let a node learn it without a quorum.
+    /// The acceptors that had announced their votes, if the value was chosen before the move.
+    fn earlier_choice(&self, value: &str) -> Option<NodeSet> {
+        let chosen = held_by_quorum(self.made.before).filter(|chosen| *chosen.value == *value)?;
+        self.made.before.monitor().votes().find(|(it, _)| *it == chosen).map(|(_, by)| by)
+    }
+
+    /// The votes that chose a value, as its proposer's card shows them. A broken rule may let a node learn it without any.
+    fn deciding_votes(&self, value: &str) -> Option<NodeSet> {
+        let is_quorum = |by: &NodeSet| by.len() >= self.quorums.phase_2;
+        let (proposal, by) =
+            self.cluster.monitor().votes().find(|(it, by)| *it.value == *value && is_quorum(by))?;
+        let tally = self.cluster.node(proposal.ballot.node).and_then(|node| node.proposer().tally.as_ref());
+        let counted = tally.filter(|tally| tally.ballot == proposal.ballot).map(|tally| tally.accepted_by);
+        Some(counted.filter(|counted| is_quorum(counted) && counted.without(by).is_empty()).unwrap_or(by))
+    }
+
+    /// The cause is the quorum that chose the value. Later votes add nothing to that.
     fn choice(&self, outcome: String, value: &str) -> Conclusion {
-        let (lang, votes) = (self.lang, self.cluster.monitor().votes());
-        let count = votes.filter(|(proposal, _)| *proposal.value == *value).map(|(_, by)| by.len()).max();
-        let cause = count.filter(|count| *count >= self.quorums.phase_2);
-        let cause = cause.map(|count| shared::accepted_by(count, self.acceptors.len(), lang));
-        Conclusion::new(State::Done, say!(lang, "{} wins", "{}胜出", cited(value)), outcome)
+        let (lang, needed, result) = (self.lang, self.quorums.phase_2, cited(value));
+        let quorum = quorum_word(needed, self.acceptors.len(), lang);
+        let voters = |by: NodeSet| match by.len() == needed && needed <= NAMES_MAX {
+            true => say!(lang, "a {quorum} ({})", "{quorum}（{}）", self.made.listed(by.iter())),
+            false => say!(lang, "a {quorum}", "{quorum}"),
+        };
+        let (label, cause) = match self.earlier_choice(value).map(voters) {
+            Some(voters) => (
+                say!(lang, "still {result}", "仍是{result}"),
+                Some(say!(lang, "{voters} had already accepted it", "{voters}此前已经接受了它")),
+            ),
+            None => (
+                say!(lang, "{result} wins", "{result}胜出"),
+                self.deciding_votes(value).map(|by| say!(lang, "{} accepted it", "{}接受了它", voters(by))),
+            ),
+        };
+        Conclusion::new(State::Done, label, outcome)
             .because(cause.unwrap_or_default())
             .explained(say!(
                 lang,
@@ -297,7 +376,7 @@ impl<'a> Case<'a> {
         let asked = self.made.before.clients().get(client.index()).map(|client| client.target);
         let stuck = match self.proposers().min_by_key(|(id, _)| Some(*id) != asked) {
             _ if !servers.is_empty() => shared::client_cut_off(unanswered, lang),
-            Some((id, _)) => self.stuck(id),
+            Some((id, _)) => return Some(self.stuck(id)),
             None => shared::no_proposer(unanswered, lang),
         };
         Some(stuck.note(self.standing()))
@@ -319,14 +398,49 @@ impl<'a> Case<'a> {
         (is_lasting && rivals.len() > 1).then(|| shared::livelock(outcome, rivals, self.made))
     }
 
+    /// It starts with what the move has changed for the proposer.
     fn stuck(&self, proposer: NodeId) -> Conclusion {
-        let (lang, id) = (self.lang, self.name(proposer));
-        let outcome = match self.cluster.node(proposer).is_some_and(|node| node.proposer().is_busy()) {
-            true => say!(lang, "{id} is stuck", "{id} 卡住了"),
-            false => say!(lang, "{id} cannot finish a ballot", "{id} 将无法完成提案"),
+        let (lang, id, needed) = (self.lang, self.name(proposer), self.needed(proposer));
+        let (count, out) = (self.reached(proposer).len(), self.linked(self.cluster, proposer, true));
+        let cause = match out.is_empty() {
+            true => self.reach_clause(proposer, &shared::it(lang)),
+            false => say!(
+                lang,
+                "it needs {needed} acceptors, and reaches only {count} besides {}, whose data is lost",
+                "它需要 {needed} 个接受者，而除去丢失数据的 {}，只能联系到 {count} 个",
+                shared::listed(out, self.made)
+            ),
         };
-        shared::no_quorum(outcome, self.reach_clause(proposer, word!(lang, "it", "它")), lang)
-            .about([proposer])
+        let stuck = shared::no_quorum(self.blockage(proposer), cause, lang).about([proposer]);
+        match self.quarantined() {
+            Some(mut own) => {
+                (own.state, own.label) = (stuck.state, stuck.label);
+                own.note(self.reach_clause(proposer, &id))
+            }
+            None => stuck.note(self.standing()),
+        }
+    }
+
+    fn blockage(&self, proposer: NodeId) -> String {
+        let (lang, id, before) = (self.lang, self.name(proposer), self.made.before);
+        let is_busy = |cluster: &Cluster<Synod>| cluster.node(proposer).map(|node| node.proposer().is_busy());
+        let (earlier, now) = (self.linked(before, proposer, false), self.reached(proposer));
+        let (lost, gained) = (earlier.without(now), now.without(earlier).without(NodeSet::of(proposer)));
+        let is_unchanged =
+            earlier == now && is_busy(before) == is_busy(self.cluster) && !self.made.sends_command();
+        let state = match (is_busy(self.cluster) == Some(true), is_unchanged) {
+            (true, false) => say!(lang, "{id} is stuck", "{id} 卡住了"),
+            (true, true) => say!(lang, "{id} is still stuck", "{id} 仍然卡着"),
+            (false, false) => say!(lang, "{id} cannot finish a ballot", "{id} 将无法完成提案"),
+            (false, true) => say!(lang, "{id} still cannot finish a ballot", "{id} 仍然无法完成提案"),
+        };
+        if !lost.is_empty() {
+            say!(lang, "Without {}, {state}", "少了 {}，{state}", shared::listed(lost, self.made))
+        } else if !gained.is_empty() {
+            say!(lang, "Even with {}, {state}", "即使加上 {}，{state}", shared::listed(gained, self.made))
+        } else {
+            state
+        }
     }
 
     /// No client waits, and no proposer makes progress.
@@ -344,14 +458,13 @@ impl<'a> Case<'a> {
             return self.choice(say!(lang, "{value} is chosen", "{value}被选定了"), &chosen.value);
         }
         if let Some((id, _)) = self.blocked().min_by_key(|(_, node)| !node.proposer().is_busy()) {
-            return self.stuck(id).note(self.standing());
+            return self.stuck(id);
         }
         if self.chosen.is_none() && self.proposers().next().is_none() {
             return shared::no_proposer(say!(lang, "Nothing is chosen", "没有值能被选定"), lang);
         }
-        let mut touched = shared::damaged(self.made).into_iter().chain(self.made.revived());
-        if let Some(id) = touched.find(|id| self.moment.state(*id).is_some_and(Synod::is_out)) {
-            return shared::quarantined(id, &self.name(id), lang).note(self.standing());
+        if let Some(quarantined) = self.quarantined() {
+            return quarantined.note(self.standing());
         }
         self.disagreement()
             .unwrap_or_else(|| self.chosen.map_or_else(|| self.open(), |chosen| self.kept(chosen)))

@@ -10,6 +10,7 @@ mod messages;
 mod option_labels;
 mod picture;
 mod reasons;
+mod resend;
 mod story;
 mod tables;
 
@@ -99,12 +100,8 @@ fn phase_text(node: &Synod, lang: Lang) -> String {
     match &node.proposer().phase {
         Phase::Idle => word!(lang, "idle", "空闲").to_owned(),
         Phase::Recording { .. } => word!(lang, "new ballot", "新编号").to_owned(),
-        Phase::Preparing { promised_by, .. } => {
-            say!(lang, "phase 1: {}", "阶段一：{}", promised_by.len())
-        }
-        Phase::Proposing { accepted_by, .. } => {
-            say!(lang, "phase 2: {}", "阶段二：{}", accepted_by.len())
-        }
+        Phase::Preparing { .. } => word!(lang, "phase 1", "第一阶段").to_owned(),
+        Phase::Proposing { .. } => word!(lang, "phase 2", "第二阶段").to_owned(),
         Phase::BackingOff => word!(lang, "backoff", "退避").to_owned(),
     }
 }

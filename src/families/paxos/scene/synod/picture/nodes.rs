@@ -31,7 +31,8 @@ pub(super) fn card(decree: &Decree, id: NodeId, form: Form) -> Block {
     let (moment, lang) = (decree.moment, decree.lang);
     let mut card = Card::new([Address::Node(id)], id.to_string());
     let learners = moment.options().learners(moment.cluster.setup().nodes);
-    if decree.proposers.union(learners).contains(id) || moment.is_chosen("roles") {
+    let is_out = moment.cluster.node(id).is_some_and(Synod::is_out);
+    if is_out || decree.proposers.union(learners).contains(id) || moment.is_chosen("roles") {
         let (status, tone) =
             moment.cluster.node(id).map_or((Label::default(), Tone::Plain), |node| status(decree, id, node));
         card = card.status(status, tone);
@@ -100,7 +101,11 @@ fn status(decree: &Decree, id: NodeId, node: &Synod) -> (Label, Tone) {
     let with_value = |verb: &str, value: &str| Label::or(format!("{verb} {}", clipped(value)), verb);
     let names_role = decree.moment.is_chosen("roles");
     let wish = node.proposer().wish.as_deref();
-    let wait = proposer::client(decree, id).and_then(|client| decree.moment.wait_of(client));
+    // A verdict about a second value names the harm, and no reason to wait.
+    let is_contrary = matches!((&node.proposer().phase, decree.chosen), (Phase::Proposing { proposal, .. }, Some(chosen)) if proposal.ballot > chosen.ballot && proposal.value != chosen.value);
+    let wait = proposer::client(decree, id)
+        .filter(|_| !is_contrary)
+        .and_then(|client| decree.moment.wait_of(client));
     match (&node.proposer().phase, node.chosen()) {
         _ if node.is_out() => (word!(lang, "lost data", "数据丢失").into(), Tone::Bad),
         _ if let Some(why) = wait => {
@@ -161,7 +166,14 @@ fn promised(decree: &Decree, id: NodeId) -> Option<Tile> {
 }
 
 fn accepted(decree: &Decree, id: NodeId) -> Option<Tile> {
-    let held = decree.moment.state(id)?.acceptor().accepted.as_ref()?;
+    let (lang, node) = (decree.lang, decree.moment.state(id)?);
+    if node.is_out() {
+        let text = Label::or(word!(lang, "data lost", "数据丢失"), word!(lang, "lost", "丢失"));
+        let hint =
+            say!(lang, "has lost data on its disk, so it may not vote", "丢失了磁盘上的数据，不能再投票");
+        return Some(Tile::new(text, Fill::Filled, Tone::Bad).hint(hint));
+    }
+    let held = node.acceptor().accepted.as_ref()?;
     let is = |chosen: Option<&Proposal>| chosen.is_some_and(|chosen| chosen.value == held.value);
     let (fill, tone) = match (is(decree.chosen), is(decree.also_chosen)) {
         (true, _) => (Fill::Solid, decree.value_tone(held)),

@@ -1,8 +1,10 @@
 //! What a proposer has counted in each phase, by name, and the reader's box that fires it.
 
+use std::cmp::Reverse;
+
 use lamplight_protocol::{ClientId, NodeId, NodeSet};
 use lamplight_scene::model::Tone;
-use lamplight_scene::picture::{Argument, Block, CommandBox, Content, Fill, Part, Slots, Tile};
+use lamplight_scene::picture::{Argument, Block, CommandBox, Content, Fill, Label, Part, Slots, Tile};
 use lamplight_scene::{say, word};
 use lamplight_sim::{Intervention, InterventionOf};
 
@@ -25,22 +27,23 @@ pub(super) fn tallies(decree: &Decree, id: NodeId, is_wide: bool, has_room: bool
         .map(Synod::proposer)
         .filter(|it| it.phase != Phase::BackingOff)
         .and_then(|it| it.tally.as_ref());
-    let row = |part, title: &str, needed: u16, tiles: Vec<Tile>| {
+    let row = |part, title: &str, needed: u16, tiles: Vec<Tile>, is_tall| {
         let count = decree.acceptors.len();
         let boxes = if is_wide && count <= BOXES_MAX { count } else { needed };
         let mut tiles = tiles.into_iter();
         let slots = Slots::new(VOTE_WIDTH, (0..boxes).map(|_| Content::from(tiles.next()).into()));
         let threshold = Some((needed, quorum_word(needed, count, lang).into()));
-        let block = Slots { threshold, ..slots }.titled(title).block();
+        let block = Slots { threshold, is_tall, ..slots }.titled(title).block();
         // A crashed node's card shows its disk, which has no tally.
         decree.moment.part(part, Block { is_blank: running.is_none(), ..block })
     };
-    let promises = counted.map(|tally| promises(decree, tally)).unwrap_or_default();
+    let promises = counted.map(|tally| promises(decree, tally, is_wide)).unwrap_or_default();
     let votes = counted.map(|tally| votes(decree, tally)).unwrap_or_default();
     // The winning promises stay until there is more to count than the proposer's own vote.
     let has_votes = votes.len() >= usize::from(decree.quorums.phase_2.min(2));
-    let promises = row("promises", word!(lang, "promises", "收到的承诺"), decree.quorums.phase_1, promises);
-    let votes = row("votes", word!(lang, "votes", "收到的投票"), decree.quorums.phase_2, votes);
+    let promises =
+        row("promises", word!(lang, "promises", "收到的承诺"), decree.quorums.phase_1, promises, is_wide);
+    let votes = row("votes", word!(lang, "votes", "收到的投票"), decree.quorums.phase_2, votes, false);
     match has_room {
         true => vec![promises, votes],
         false => vec![if has_votes { votes } else { promises }],
@@ -56,17 +59,23 @@ fn votes(decree: &Decree, tally: &Tally) -> Vec<Tile> {
     names(decree, tally.accepted_by, tone)
 }
 
-/// The promise with the highest report comes first, in the color of the value that it reports.
-fn promises(decree: &Decree, tally: &Tally) -> Vec<Tile> {
-    let tone = ballot_tone(tally.ballot);
-    let Some((reporter, report)) = &tally.report else { return names(decree, tally.promised_by, tone) };
-    let value = clipped(&report.value);
-    let text =
-        decree.moment.label(|names| say!(decree.lang, "{}: {value}", "{}：{value}", names.of(*reporter)));
-    let is_evidence = decree.evidence == Some(Evidence::Votes(report.ballot));
-    let first =
-        Tile { is_evidence, ..Tile::new(text.or_else(&value), Fill::Filled, decree.value_tone(report)) };
-    [vec![first], names(decree, tally.promised_by.without(NodeSet::of(*reporter)), tone)].concat()
+/// Promises with a report come first, from the highest ballot down, each in the color of its value.
+fn promises(decree: &Decree, tally: &Tally, is_tall: bool) -> Vec<Tile> {
+    let mut reports = Vec::from_iter(tally.reports.iter());
+    reports.sort_by_key(|(_, report)| Reverse(report.ballot));
+    let reporters: NodeSet = reports.iter().map(|(id, _)| **id).collect();
+    let tiles = reports.into_iter().map(|(id, report)| {
+        let (name, value) = (decree.moment.name(*id).text, clipped(&report.value));
+        let both = say!(decree.lang, "{name}: {value}", "{name}：{value}");
+        let (text, corner) =
+            if is_tall { (value.into(), name) } else { (Label::or(&both, value), String::new()) };
+        let is_evidence = decree.evidence == Some(Evidence::Votes(report.ballot));
+        Tile {
+            is_evidence,
+            ..Tile::new(text, Fill::Filled, decree.value_tone(report)).corner(corner).hint(both)
+        }
+    });
+    tiles.chain(names(decree, tally.promised_by.without(reporters), ballot_tone(tally.ballot))).collect()
 }
 
 /// The client that asks this proposer first, unless a workload keeps it busy.
