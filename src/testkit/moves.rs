@@ -353,7 +353,7 @@ fn pick<'a, T>(stream: &mut Stream, items: &'a [T]) -> Option<&'a T> {
 }
 
 /// The texts for which a pattern has `{}`.
-fn captures<'a>(pattern: &str, text: &'a str) -> Option<Vec<&'a str>> {
+pub fn captures<'a>(pattern: &str, text: &'a str) -> Option<Vec<&'a str>> {
     let mut pieces = pattern.split("{}");
     let mut rest = text.strip_prefix(pieces.next()?)?;
     let mut texts = Vec::new();

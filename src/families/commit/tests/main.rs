@@ -26,6 +26,7 @@ mod heuristics;
 mod moves;
 mod narration;
 mod paxos_commit;
+mod payments;
 mod pictures;
 mod questions;
 mod refusals;

@@ -1,10 +1,10 @@
 //! Every move of a reader ends in a true verdict.
 
 use lamplight_commit::PROTOCOLS;
-use lamplight_protocol::ClientId;
+use lamplight_protocol::{ClientId, NodeId};
 use lamplight_scene::{Action, Lang, Player, registry};
 use lamplight_sim::random::Stream;
-use lamplight_testkit::moves::{Claim, Monkey, Seen, make};
+use lamplight_testkit::moves::{Claim, Monkey, Seen, captures, make};
 use lamplight_testkit::questions::{crash, restart, send};
 use lamplight_testkit::tours::Script;
 
@@ -181,8 +181,37 @@ fn are_all_running(seen: &mut Seen, _: &[&str]) -> bool {
     banks.into_iter().all(is_ready) && seen.holds("n1 is up and not n1 is paused and not n1.kept_out")
 }
 
+/// The bank is down, and is in doubt when it restarts.
+fn must_commit_again(seen: &mut Seen, name: &str) -> bool {
+    let mut run = seen.now.copy().unwrap();
+    let node = NodeId(address(seen, name)[1..].parse::<u16>().unwrap() - 1);
+    let in_doubt = run.condition(&format!("{node} is in doubt")).unwrap();
+    run.act(Action::Restart { node }, Lang::En).is_ok() && run.until(&in_doubt, run.cursor(), 200).is_some()
+}
+
+/// The opening sentence is about a response other than the subject's, and the rest is a true claim.
+fn has_settled_others(seen: &mut Seen, texts: &[&str]) -> bool {
+    let answered = |seen: &mut Seen, client| {
+        let now: u64 = seen.fact(&format!("c{client}"), "answered").parse().unwrap();
+        (0..now).rev().take_while(|count| seen.held(&format!("c{client}.answered <= {count}"))).count()
+    };
+    let responses: usize = (1..=seen.now.clients()).map(|client| answered(seen, client)).sum();
+    let own = usize::from(seen.client().is_some() && !seen.is_waiting());
+    let rest = CLAIMS.iter().find_map(|(pattern, check)| Some((captures(pattern, texts[1])?, check)));
+    let (captured, check) = rest.unwrap_or_else(|| panic!("no claim matches “{}”", texts[1]));
+    responses > own && check(seen, &captured)
+}
+
 const CLAIMS: &[Claim] = &[
+    ("Your {}. {}", has_settled_others),
     // The reader's request.
+    ("Your {} is queued behind {}", |seen, _| {
+        seen.is_waiting() && seen.client().is_some_and(|client| seen.held(&format!("{client}.waiting")))
+    }),
+    ("Your {} is still pending", |seen, _| seen.is_waiting()),
+    ("Your {} committed, but {} must apply it again", |seen, texts| {
+        is_committed(seen) && must_commit_again(seen, texts[1])
+    }),
     ("Your {} committed, but you get no answer", |seen, _| {
         seen.is_waiting() && has_held(seen, "any node committed")
     }),
@@ -203,6 +232,13 @@ const CLAIMS: &[Claim] = &[
     ("an amount cannot be negative", |seen, _| seen.now.json().contains("\"amount\": -")),
     ("{} is not a participant", |seen, texts| texts[0][1..].parse::<u16>().unwrap() > seen.now.nodes()),
     // Another transaction.
+    ("Transaction {} committed, but {} must apply it again", |seen, texts| {
+        is_decided(seen, texts[0], "commit") && must_commit_again(seen, texts[1])
+    }),
+    ("the crash lost its unsynced commit record", |seen, _| {
+        let Action::Crash { node, .. } = seen.actions[0] else { return seen.has_timed_actions() };
+        seen.held(&format!("{node}.log_durable < {node}.log_length"))
+    }),
     ("Transaction {} committed, but {} has not applied it", |seen, texts| {
         cannot_commit(seen, &texts[1..]) && is_decided(seen, texts[0], "commit")
     }),
@@ -361,9 +397,13 @@ fn a_repair_tells_the_fate_of_a_payment_whose_client_the_scenario_also_uses() {
     let mut player = Player::new(bench.ok().unwrap());
     player.set_beats(Some(Lang::En));
     make(&mut player, crash(1));
-    assert!(make(&mut player, send("transfer 9 from alice to bob")).text().contains("gets no answer"));
+    assert!(
+        make(&mut player, send("transfer 9 from alice to bob"))
+            .text()
+            .contains("because the coordinator is down")
+    );
     let verdict = make(&mut player, restart(1)).text();
-    assert!(verdict.starts_with("Your payment committed"), "{verdict}");
+    assert!(verdict.contains("payment committed"), "{verdict}");
 }
 
 #[test]
@@ -375,5 +415,5 @@ fn a_repair_tells_the_fate_of_the_readers_latest_payment() {
     let command = "transfer -1 from bob to alice".to_owned();
     make(&mut player, Action::Command { client: ClientId(1), command });
     let verdict = make(&mut player, restart(1)).text();
-    assert!(verdict.starts_with("Your payment is rejected"), "{verdict}");
+    assert!(verdict.contains(" is rejected, because an amount"), "{verdict}");
 }

@@ -197,7 +197,11 @@ fn each_goal_can_be_reached() {
         Action::Command { client: ClientId(1), command: "transfer 10 from bob to alice".to_owned() };
     let mut player = TOUR.player_at(usize::MAX);
     let verdict = make(&mut player, repayment.clone()).text();
-    assert!(verdict.starts_with("Your payment aborted, because it deadlocked"), "{verdict}");
+    assert!(
+        verdict
+            .starts_with("Your payment of 30 committed. Your payment of 10 aborted, because it deadlocked"),
+        "{verdict}"
+    );
     assert!(picture(&player).contains("✓ committed") && !picture(&player).contains("waiting…"));
     assert_eq!(said(&player).goals.iter().filter(|goal| goal.is_reached).count(), 1);
     for stop in [

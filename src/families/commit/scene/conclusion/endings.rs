@@ -31,7 +31,8 @@ impl<P: Drawn> Case<'_, P> {
         match response {
             Answer::Committed { transaction, readings } => {
                 self.unfinished(Some((*transaction, &yours))).or_else(|| {
-                    let note = self.balances(*transaction, readings).unwrap_or_else(|| self.losses());
+                    let balances = self.balances(*transaction, readings).filter(|_| !self.is_superseded());
+                    let note = balances.unwrap_or_else(|| self.losses());
                     Some(self.with_aftermath(self.committed(*transaction, &yours), note))
                 })
             }
@@ -68,7 +69,8 @@ impl<P: Drawn> Case<'_, P> {
         let conclusion = match (was_decided.then(|| self.now.learner(focus.t)).flatten(), outcome) {
             (Some((learner, source)), _) => {
                 let (name, from, ended) = (self.name(learner), self.name(source), ended_text(outcome, lang));
-                Conclusion::new(State::Done, ended, say!(lang, "{name} has {ended} {t}", "{name}{ended}{t}"))
+                let state = if outcome == Outcome::Commit { State::Done } else { State::Refused };
+                Conclusion::new(state, ended, say!(lang, "{name} has {ended} {t}", "{name}{ended}{t}"))
                     .because(say!(lang, "it learned the decision from {from}", "它从{from}得知了决定"))
                     .about([learner, source])
                     .explained(say!(
@@ -180,7 +182,7 @@ impl<P: Drawn> Case<'_, P> {
         };
         // After a deadlock, the picture goes on to show the other transaction, which does move money.
         let note = match why {
-            Some(AbortCause::Deadlock) => say!(
+            Some(AbortCause::Deadlock) if !self.has_settled_others() => say!(
                 lang,
                 "It moved no {money}, and made way for the other.",
                 "它没有转走任何{money}，并给对方让了路。"
@@ -222,7 +224,7 @@ impl<P: Drawn> Case<'_, P> {
             .filter_map(|bank| self.now.obstacle(COORDINATOR, *bank))
             .min_by_key(|it| it.fault != Fault::DiskLost);
         if obstacle.is_some_and(|it| it.fault != Fault::DiskLost) {
-            aborted.state = State::Stuck;
+            (aborted.state, aborted.label) = (State::Stuck, say!(lang, "timed out", "已超时"));
         }
         let cause = obstacle.map_or_else(
             || say!(lang, "not every {bank} was ready in time", "有{bank}没有按时就绪"),

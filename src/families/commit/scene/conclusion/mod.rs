@@ -2,24 +2,26 @@
 
 mod endings;
 mod harm;
+mod requests;
 mod situation;
 mod waits;
 
 use lamplight_protocol::NodeId;
 use lamplight_scene::conclusion::{Conclusion, Move, Request, State};
 use lamplight_scene::moment::Moment;
-use lamplight_scene::names::as_name;
-use lamplight_scene::{Lang, say, word};
+use lamplight_scene::{Lang, say};
 
+use self::requests::Settled;
 use self::situation::{Fault, Obstacle, Situation};
 use super::heuristic::is_damaged;
 use super::view::Drawn;
-use crate::protocol::{COORDINATOR, Command};
+use crate::protocol::COORDINATOR;
 use crate::scenario::{ACCOUNT, BANK, MONEY};
 
 struct Case<'a, P: Drawn> {
     made: &'a Move<'a, P>,
     now: Situation<'a, P>,
+    settled: Vec<Settled>,
     lang: Lang,
     /// The nouns, which a script can replace.
     bank: String,
@@ -30,8 +32,9 @@ struct Case<'a, P: Drawn> {
 pub(super) fn of<'a, P: Drawn>(made: &'a Move<'a, P>, moment: &'a Moment<'a, P>) -> Conclusion {
     let (now, names) = (Situation { moment, before: made.before }, made.names);
     let (bank, money, accounts) = (BANK.one(names), MONEY.one(names), ACCOUNT.many(names));
-    let case = Case { made, now, lang: moment.lang, bank, money, accounts };
-    case.harm().or_else(|| case.result()).unwrap_or_else(Conclusion::undecided)
+    let settled = requests::settled(made, moment);
+    let case = Case { made, now, settled, lang: moment.lang, bank, money, accounts };
+    case.harm().or_else(|| Some(case.with_others(case.result()?))).unwrap_or_else(Conclusion::undecided)
 }
 
 impl<P: Drawn> Case<'_, P> {
@@ -58,13 +61,6 @@ impl<P: Drawn> Case<'_, P> {
 
     fn name(&self, node: NodeId) -> String {
         self.made.names.of(node)
-    }
-
-    fn yours(&self, command: &Command) -> String {
-        as_name(match command {
-            Command::Transfer { .. } => word!(self.lang, "your payment", "你的转账"),
-            Command::Transaction { .. } => word!(self.lang, "your transaction", "你的事务"),
-        })
     }
 
     fn obstacle_text(&self, Obstacle { node, fault }: Obstacle) -> String {
@@ -103,7 +99,8 @@ impl<P: Drawn> Case<'_, P> {
     /// Adds the most important thing that is still wrong after a transaction has ended, or else this note.
     fn with_aftermath(&self, mut conclusion: Conclusion, note: String) -> Conclusion {
         if let Some(blocked) = self.now.blocked() {
-            conclusion.state = State::Stuck;
+            // The label takes the color of the state, so it names what is stuck.
+            (conclusion.state, conclusion.label) = (State::Stuck, say!(self.lang, "blocked", "被阻塞"));
             return conclusion.note(self.blocked_text(&blocked));
         }
         let absence = self.now.absence(COORDINATOR).map(|obstacle| self.obstacle_text(obstacle));

@@ -8,8 +8,10 @@ use lamplight_sim::{Address, Cluster};
 
 use crate::protocol::node::Settings;
 use crate::protocol::site::HeuristicState;
-use crate::protocol::{Answer, Branch, COORDINATOR, Coordination, Duty, Phase, Reason, Site, TransactionId};
-use crate::scene::picture::focus::{Focus, books};
+use crate::protocol::{
+    Answer, Branch, COORDINATOR, Command, Coordination, Duty, Ended, Phase, Reason, Site, TransactionId,
+};
+use crate::scene::picture::focus::{Focus, books, branches, is_open, is_undecided};
 use crate::scene::view::Drawn;
 
 /// How many milestones after a move are searched for the source of a decision.
@@ -41,29 +43,6 @@ pub(super) struct Situation<'a, P: Drawn> {
     pub moment: &'a Moment<'a, P>,
     /// The cluster before the move.
     pub before: &'a Cluster<P>,
-}
-
-fn branches<P: Drawn>(cluster: &Cluster<P>) -> impl Iterator<Item = (TransactionId, &Branch)> {
-    cluster.nodes().iter().flatten().filter_map(P::site).flat_map(Site::branches)
-}
-
-fn is_undecided(book: &Coordination) -> bool {
-    !matches!(book.phase, Phase::Completing(_))
-}
-
-/// Whether a node has yet to decide or to apply a transaction. A crashed bank has nothing to apply after an abort.
-fn is_open<P: Drawn>(cluster: &Cluster<P>, t: TransactionId) -> bool {
-    let is_owed = |focus: Focus<'_>| {
-        let owes = |bank: &NodeId| {
-            cluster.node(*bank).is_none()
-                && focus.agreed(*bank) == Some(true)
-                && !focus.committed.contains(*bank)
-        };
-        focus.aborted.is_empty() && focus.account.participants.iter().any(owes)
-    };
-    books(cluster).any(|(other, book)| other == t && is_undecided(book))
-        || branches(cluster).any(|(other, _)| other == t)
-        || Focus::about(cluster, t).is_some_and(is_owed)
 }
 
 impl<'a, P: Drawn> Situation<'a, P> {
@@ -149,6 +128,18 @@ impl<'a, P: Drawn> Situation<'a, P> {
             let site = self.moment.state(obstacle.node)?.site()?;
             Some((site.in_doubt().map(|(t, _)| t).find(is_committed)?, obstacle))
         })
+    }
+
+    /// Whether a bank had committed a transaction before the move, and has crashed without that record on its disk.
+    pub(super) fn has_lost_commit(&self, bank: NodeId, t: TransactionId) -> bool {
+        let ended = self.before.node(bank).and_then(|node| node.site()?.ended(t));
+        ended == Some(Ended::Committed) && self.moment.cluster.node(bank).is_none()
+    }
+
+    /// The request that a client must finish before it sends the reader's latest one.
+    pub(super) fn ahead_in_queue(&self, client: ClientId) -> Option<&'a Command> {
+        let client = self.moment.cluster.clients().get(client.index()).filter(|it| !it.waiting.is_empty())?;
+        Some(&client.outstanding.as_ref()?.command)
     }
 
     /// The bank without which the coordinator cannot learn an outcome that it has not decided itself.

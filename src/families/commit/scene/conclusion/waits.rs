@@ -6,6 +6,7 @@ use lamplight_scene::{say, word};
 use lamplight_sim::{Address, Intervention};
 
 use super::Case;
+use super::requests::is_typed;
 use super::situation::{Blocked, Fault, Obstacle};
 use crate::protocol::{COORDINATOR, TransactionId};
 use crate::scene::beats::transaction_name;
@@ -26,8 +27,24 @@ impl<P: Drawn> Case<'_, P> {
             return Some(self.blocking(&blocked, committed.map(|(_, name)| name)));
         }
         let (t, obstacle) = self.now.unapplied().filter(|(t, _)| is_meant(*t))?;
+        let has_lost_commit = self.now.has_lost_commit(obstacle.node, t);
         let t = committed.map_or_else(|| transaction_name(t, lang), |(_, name)| name.to_owned());
         let (late, money) = (self.name(obstacle.node), &self.money);
+        let label = word!(lang, "half applied", "尚未执行完");
+        if has_lost_commit {
+            let outcome = say!(
+                lang,
+                "{t} committed, but {late} must apply it again",
+                "{t}已提交，但{late}需要重新执行"
+            );
+            let cause = say!(lang, "the crash lost its unsynced commit record", "崩溃时它的提交记录还没落盘");
+            let conclusion = Conclusion::new(State::Stuck, label, outcome).because(cause);
+            return Some(conclusion.note(self.losses()).about([obstacle.node]).explained(say!(
+                lang,
+                "A crash erases what is not yet on disk. The prepared record is on disk and holds the change, so the {bank} restarts in doubt, asks for the decision and commits again.",
+                "崩溃会抹掉尚未落盘的内容。“已准备”记录已经落盘，其中保存着改动，所以{bank}重启后处于存疑状态，会询问决定并再次提交。"
+            )));
+        }
         let outcome =
             say!(lang, "{t} committed, but {late} has not applied it", "{t}已提交，但{late}还没有执行");
         let note = say!(
@@ -35,7 +52,7 @@ impl<P: Drawn> Case<'_, P> {
             "Its log keeps the change, so no {money} is lost.",
             "改动保存在它的日志里，{money}不会丢。"
         );
-        let conclusion = Conclusion::new(State::Stuck, word!(lang, "half applied", "尚未执行完"), outcome)
+        let conclusion = Conclusion::new(State::Stuck, label, outcome)
             .because(self.obstacle_text(obstacle))
             .note(self.earlier_loss().unwrap_or(note))
             .about([obstacle.node]);
@@ -88,18 +105,38 @@ impl<P: Drawn> Case<'_, P> {
         }
         let own =
             self.now.ended().filter(|focus| !is_new && self.now.was_requested_by(focus.t, request.client));
+        let ahead = self.now.ahead_in_queue(request.client);
         let outcome = match own.map(|focus| focus.aborted.is_empty()) {
+            _ if let Some(ahead) = ahead => {
+                let own = self.requests_name(&[request.command], false);
+                let ahead = match is_typed(self.now.moment, request.client, ahead) {
+                    true => self.requests_name(&[ahead], false),
+                    false => say!(lang, "an earlier request", "先前的请求"),
+                };
+                say!(lang, "{own} is queued behind {ahead}", "{own}排在{ahead}之后等待")
+            }
             Some(true) => {
                 say!(lang, "{yours} committed, but you get no answer", "{yours}已提交，但你收不到答复")
             }
             Some(false) => {
                 say!(lang, "{yours} was rolled back, but you get no answer", "{yours}已回滚，但你收不到答复")
             }
-            None => say!(lang, "{yours} gets no answer", "{yours}得不到答复"),
+            None if obstacle.fault == Fault::DiskLost => {
+                say!(lang, "{yours} gets no answer", "{yours}得不到答复")
+            }
+            None => say!(lang, "{yours} is still pending", "{yours}仍在等待答复"),
         };
         let (label, explanation) = match obstacle.node {
+            _ if ahead.is_some() => (
+                word!(lang, "queued", "排队中"),
+                say!(
+                    lang,
+                    "Your client sends one request at a time, and retries it until it gets a response. Neither request has failed, so both may still commit.",
+                    "你的客户端一次只发送一个请求，并且一直重试到收到响应为止。两个请求都没有失败，之后都可能提交。"
+                ),
+            ),
             COORDINATOR => (
-                word!(lang, "no coordinator", "协调者不可用"),
+                word!(lang, "pending", "等待中"),
                 say!(
                     lang,
                     "Only the coordinator starts transactions and answers clients, and no other node replaces it in that. Your client retries until the coordinator is back.",

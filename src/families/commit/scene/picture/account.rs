@@ -14,7 +14,7 @@ use crate::scene::beats::{transaction_name, transaction_tag};
 /// Longer account names are cut.
 const KEY_CHARS_MAX: usize = 6;
 /// How many of a bank's locks or accounts are searched for the one to show.
-const KEYS_SEARCHED: usize = 16;
+pub(super) const KEYS_SEARCHED: usize = 16;
 
 pub(crate) struct Account<'a> {
     pub key: &'a Key,

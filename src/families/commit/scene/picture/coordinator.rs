@@ -38,11 +38,27 @@ pub(super) fn card<P: Drawn>(moment: &Moment<'_, P>, focus: Option<&Focus<'_>>, 
             Label::or(word!(lang, "damage reported", "已收到不一致报告"), word!(lang, "damage", "不一致")),
             Tone::Bad,
         ),
-        false => (status.into(), ended.map_or(Tone::Plain, |(_, tone)| tone)),
+        false => (with_numbering(moment, focus, status), ended.map_or(Tone::Plain, |(_, tone)| tone)),
     };
     Card::new([Address::Node(COORDINATOR)], moment.name(COORDINATOR))
         .status(status, tone)
         .with(phases(moment, focus, is_wide))
+}
+
+/// Explains a number such as 2.1 at the node that chose it, where there is room.
+fn with_numbering<P: Drawn>(moment: &Moment<'_, P>, focus: Option<&Focus<'_>>, status: String) -> Label {
+    let Some(start) = focus.map(|focus| focus.t.incarnation).filter(|start| *start > 1) else {
+        return status.into();
+    };
+    Label::of_forms(vec![
+        say!(
+            moment.lang,
+            "{status} · counts from {start}.1 after its restart",
+            "{status} · 重启后从 {start}.1 开始编号"
+        ),
+        say!(moment.lang, "{status} · restarted at {start}.1", "{status} · 重启后从 {start}.1 编号"),
+        status,
+    ])
 }
 
 /// What a wide stage gives to the card.

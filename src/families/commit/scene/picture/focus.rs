@@ -1,11 +1,12 @@
 //! The transaction that the picture is about, and what the nodes have decided on it.
 
 use lamplight_protocol::{NodeId, NodeSet};
+use lamplight_scene::moment::Moment;
 use lamplight_sim::Cluster;
 
 use super::evidence::Evidence;
 use crate::protocol::monitor::{Account, Guess};
-use crate::protocol::{AbortCause, COORDINATOR, Coordination, Outcome, Phase, Site, TransactionId};
+use crate::protocol::{AbortCause, Branch, COORDINATOR, Coordination, Outcome, Phase, Site, TransactionId};
 use crate::scene::view::Drawn;
 
 pub(crate) struct Focus<'a> {
@@ -45,18 +46,85 @@ fn sites<P: Drawn>(cluster: &Cluster<P>) -> impl Iterator<Item = (NodeId, &Site)
     cluster.nodes().iter().flatten().filter_map(|node| Some((node.id(), node.site()?)))
 }
 
+pub(crate) fn branches<P: Drawn>(cluster: &Cluster<P>) -> impl Iterator<Item = (TransactionId, &Branch)> {
+    cluster.nodes().iter().flatten().filter_map(P::site).flat_map(Site::branches)
+}
+
+pub(crate) fn is_undecided(book: &Coordination) -> bool {
+    !matches!(book.phase, Phase::Completing(_))
+}
+
+/// Whether a node has yet to decide or to apply a transaction. A crashed bank has nothing to apply after an abort.
+pub(crate) fn is_open<P: Drawn>(cluster: &Cluster<P>, t: TransactionId) -> bool {
+    let is_owed = |focus: Focus<'_>| {
+        let owes = |bank: &NodeId| {
+            cluster.node(*bank).is_none()
+                && focus.agreed(*bank) == Some(true)
+                && !focus.committed.contains(*bank)
+        };
+        focus.aborted.is_empty() && focus.account.participants.iter().any(owes)
+    };
+    is_deciding(cluster, t)
+        || branches(cluster).any(|(other, _)| other == t)
+        || Focus::about(cluster, t).is_some_and(is_owed)
+}
+
+/// Whether a transaction that the running coordinator has decided waits for a bank that is stopped or cut off.
+fn is_stalled<P: Drawn>(cluster: &Cluster<P>, t: TransactionId) -> bool {
+    let is_absent = |bank: &NodeId| {
+        let (here, there, network) = (COORDINATOR.into(), (*bank).into(), cluster.network());
+        cluster.node(*bank).is_none()
+            || cluster.host(*bank).is_some_and(|host| host.paused)
+            || !(network.is_open(here, there) && network.is_open(there, here))
+    };
+    cluster.node(COORDINATOR).is_some()
+        && !is_deciding(cluster, t)
+        && cluster.monitor().accounts().get(&t).is_some_and(|it| it.participants.iter().any(is_absent))
+}
+
+fn is_deciding<P: Drawn>(cluster: &Cluster<P>, t: TransactionId) -> bool {
+    books(cluster).any(|(other, book)| other == t && is_undecided(book))
+}
+
+/// The cluster before the latest intervention, if there is a choice of transactions and no workload.
+fn before_last_move<P: Drawn>(moment: &Moment<'_, P>) -> Option<Cluster<P>> {
+    let cluster = moment.cluster;
+    let has_choice = cluster.monitor().accounts().len() > 1 && cluster.workload().is_none();
+    let recording = moment.recording.filter(|_| has_choice)?;
+    let (step, _) = recording.interventions().range(..cluster.steps()).next_back()?;
+    Some(recording.at(*step))
+}
+
 impl<'a> Focus<'a> {
     /// A recent transaction with conflicting decisions or a wrong guess, or else the oldest open one, or else the newest.
-    pub(super) fn of<P: Drawn>(cluster: &'a Cluster<P>) -> Option<Focus<'a>> {
+    ///
+    /// After a move, it is the one that the verdict is about. A transaction that the move started or met undecided displaces
+    /// stalled ones. If there is none, the one that the move finished stays.
+    pub(super) fn of<P: Drawn>(moment: &Moment<'a, P>) -> Option<Focus<'a>> {
+        let (cluster, before) = (moment.cluster, before_last_move(moment));
         let accounts = cluster.monitor().accounts();
+        let newest = *accounts.keys().next_back()?;
+        let was_known = |before: &Cluster<P>, t| before.monitor().accounts().contains_key(&t);
+        let is_fresh = |before: &Cluster<P>| !was_known(before, newest) || is_deciding(before, newest);
+        let is_current = |t: &TransactionId| {
+            before.as_ref().is_none_or(|before| {
+                // The coordinator also keeps a finished transaction until every acknowledgment has arrived.
+                let was_over = was_known(before, *t) && !is_open(before, *t) && !is_open(cluster, *t);
+                !(was_over || (is_fresh(before) && is_stalled(cluster, *t)))
+            })
+        };
+        let finished = before.as_ref().filter(|before| !is_fresh(before)).and_then(|before| {
+            accounts.keys().copied().find(|t| is_open(before, *t) && !is_open(cluster, *t))
+        });
         let is_wrong = |(guess, real): &(Guess, Option<Outcome>)| *real == Some(guess.guessed.opposite());
         let candidates = [
             accounts.iter().rev().find(|(_, account)| is_split(account)).map(|(t, _)| *t),
             cluster.monitor().guesses().filter(is_wrong).map(|(guess, _)| guess.transaction).max(),
             sites(cluster).filter_map(|(_, site)| site.heuristics.keys().next().copied()).min(),
-            books(cluster).next().map(|(t, _)| t),
-            sites(cluster).filter_map(|(_, site)| Some(site.in_doubt().next()?.0)).min(),
-            accounts.keys().next_back().copied(),
+            books(cluster).map(|(t, _)| t).find(is_current),
+            sites(cluster).filter_map(|(_, site)| site.in_doubt().map(|(t, _)| t).find(is_current)).min(),
+            finished,
+            Some(newest),
         ];
         candidates.into_iter().flatten().find_map(|t| Focus::about(cluster, t))
     }

@@ -31,6 +31,16 @@ fn kind(record: &Record, shows_ends: bool, lang: Lang) -> Option<&'static str> {
     }
 }
 
+/// An abort needs no record before the vote, nor under presumed abort (Mohan, Lindsay and Obermarck, 1986).
+fn unlogged_abort(lang: Lang) -> Tile {
+    let text = Label::or(word!(lang, "abort, no record", "中止，不写日志"), word!(lang, "abort", "中止"));
+    Tile::new(text, Fill::Outlined, Tone::Plain).hint(word!(
+        lang,
+        "The coordinator has aborted. Its log has no abort record, because nothing commits without a commit record.",
+        "协调者已经中止。日志里没有中止记录，因为没有提交记录就不会提交。"
+    ))
+}
+
 /// A row of `most` tiles. Only records of other transactions than the one in focus name theirs.
 pub(super) fn tail<P: Drawn>(
     moment: &Moment<'_, P>,
@@ -43,6 +53,9 @@ pub(super) fn tail<P: Drawn>(
     // They would displace the decisions, so only a lesson about them asks for them.
     let shows_ends = moment.is_chosen("end-records") && moment.shows("end-records");
     let evidence = focus.and_then(|focus| focus.evidence);
+    let has_aborted =
+        |focus: &Focus<'_>| focus.aborted.contains(id) || focus.abort_cause(moment.cluster).is_some();
+    let is_abort = id == COORDINATOR && moment.cluster.node(id).is_some() && focus.is_some_and(has_aborted);
     let focus = focus.map(|focus| focus.t);
     // An earlier commit record beside an abort would read as that transaction's outcome.
     let oldest = focus.filter(|_| !moment.is_chosen("earlier-records"));
@@ -97,7 +110,12 @@ pub(super) fn tail<P: Drawn>(
             tiles.push(Some(tile.hint(records::hint(&record, entry.write, is_durable, lang))));
         }
     }
-    tiles.resize(most, None);
+    // An empty box would read as "undecided".
+    if is_abort && tiles.is_empty() {
+        tiles.push(Some(unlogged_abort(lang)));
+    } else {
+        tiles.resize(most, None);
+    }
     if id != COORDINATOR && moment.is_chosen("earlier-records") {
         // A narrow card has room for two records only if they are stacked.
         let records = tiles.into_iter().map(|tile| Slots::new(120, [Content::from(tile).into()]).block());

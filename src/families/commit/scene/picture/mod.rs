@@ -36,7 +36,7 @@ const NARROW_CLIENT_WIDTH: u16 = 44;
 
 pub(super) fn picture<P: Drawn>(moment: &Moment<'_, P>) -> Picture {
     let lang = moment.lang;
-    let focus = Focus::of(moment.cluster).map(|focus| Focus { evidence: evidence::of(moment), ..focus });
+    let focus = Focus::of(moment).map(|focus| Focus { evidence: evidence::of(moment), ..focus });
     let focus = focus.as_ref();
     let verdict = Verdict::written(moment.names(), &|names| {
         let Some(focus) = focus else { return Verdict::idle(lang) };
@@ -73,7 +73,8 @@ pub(super) fn picture<P: Drawn>(moment: &Moment<'_, P>) -> Picture {
         parts::bank_cards(moment, &sites, most, &card, &is_in_doubt)
     };
     let coordinator = |is_wide| coordinator::card(moment, focus, is_wide).block();
-    let total = money.map(|money| total::block(moment, money, verdict.tone));
+    let bar = |share_min| money.as_ref().map(|money| total::block(moment, money, verdict.tone, share_min));
+    let total = bar(total::SHARE_MIN);
     let space = || Block::from(Part::Space);
     let wide = |clients: Block, second: Option<Block>| {
         let total =
@@ -113,7 +114,7 @@ pub(super) fn picture<P: Drawn>(moment: &Moment<'_, P>) -> Picture {
         let second = reader::second_card(moment);
         let others = if second.is_some() { Vec::new() } else { moment.other_client_cards(1) };
         let beside = Block::column([reader.clone()].into_iter().chain(others).collect());
-        let total = total.clone().map(|total| total.width(NARROW_TOTAL_WIDTH));
+        let total = bar(total::NARROW_SHARE_MIN).map(|total| total.width(NARROW_TOTAL_WIDTH));
         let first = Block::row([reader].into_iter().chain(second.clone().or(total)).collect()).gaps(8, 0);
         let mut middle = coordinator::card(moment, focus, false);
         // Two boxes side by side need the room of the phases.

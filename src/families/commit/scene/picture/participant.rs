@@ -3,7 +3,7 @@
 use lamplight_protocol::NodeId;
 use lamplight_scene::model::Tone;
 use lamplight_scene::moment::Moment;
-use lamplight_scene::picture::{Card, Label};
+use lamplight_scene::picture::{Card, Content, Label, Slot};
 use lamplight_scene::{Lang, word};
 use lamplight_sim::Address;
 
@@ -12,7 +12,7 @@ use super::evidence::Evidence;
 use super::focus::Focus;
 use super::{log, parts};
 use crate::describe::branch_text;
-use crate::protocol::{Branch, BranchState, Duty, Site, TransactionId};
+use crate::protocol::{Branch, BranchState, Duty, Key, Site, TransactionId};
 use crate::scene::causes::guess_text;
 use crate::scene::view::{Drawn, View};
 
@@ -46,7 +46,11 @@ pub(super) fn card<P: Drawn>(
     if let Some(account) = account.as_mut().filter(|account| account.holder == in_focus) {
         account.is_evidence = focus.is_some_and(|focus| focus.evidence == Some(Evidence::Changes));
     }
-    let slots = account.map_or_else(account::blank, |it| it.slots(moment, id, in_focus, verdict));
+    let idle = account.as_ref().filter(|it| it.holder.is_none());
+    let second = site.zip(idle).and_then(|(site, shown)| second_account(moment, id, site, shown.key));
+    let [balance, change, lock, waiter] =
+        account.map_or_else(account::blank, |it| it.slots(moment, id, in_focus, verdict));
+    let slots = [balance, second.unwrap_or(change), lock, waiter];
     Card::new([Address::Node(id)], moment.name(id))
         .status(status, tone)
         .with(account::block(moment, slots))
@@ -58,6 +62,16 @@ pub(super) fn card<P: Drawn>(
             // An author's page does not introduce it as a lesson does.
             moment.has_named_nodes(),
         ))
+}
+
+/// An account that a command has opened must not displace the one that the setup lists, nor the other way round.
+fn second_account<P: Drawn>(moment: &Moment<'_, P>, id: NodeId, site: &Site, shown: &Key) -> Option<Slot> {
+    let listed = &P::settings(moment.options()).resources.balances;
+    let is_listed = |key: &Key| listed.iter().any(|it| it.at.site == id && it.at.key == *key);
+    let accounts = site.store().iter().take(account::KEYS_SEARCHED);
+    let mut used = accounts.filter(|(key, version)| is_listed(key) || version.written_by.is_some());
+    let (key, version) = used.find(|(key, _)| is_listed(key) != is_listed(shown))?;
+    (!moment.has_workload()).then(|| Content::Number(version.value).under(key.to_string()))
 }
 
 fn status(
@@ -73,7 +87,9 @@ fn status(
         return (Label::or(guess_text(guess.guessed, lang), word!(lang, "by hand", "手动")), tone);
     }
     let in_focus = focus.and_then(|focus| Some((focus.t, node.site?.ended(focus.t)?.outcome())));
-    let (t, (state, tone)) = match (node.duty, branch, in_focus.or(node.last_ended())) {
+    // Beside an abort that never reached this bank, an earlier "committed" would read as a conflict.
+    let earlier = node.last_ended().filter(|_| focus.is_none_or(|focus| focus.aborted.is_empty()));
+    let (t, (state, tone)) = match (node.duty, branch, in_focus.or(earlier)) {
         (Duty::Out(_), ..) => return (parts::quarantined(lang), Tone::Bad),
         (Duty::Starting, ..) => return (word!(lang, "starting", "启动中").into(), Tone::Plain),
         (_, Some((_, branch)), _) if branch.leads() => {

@@ -64,6 +64,8 @@ fn command_box<P: Drawn>(moment: &Moment<'_, P>, client: ClientId, payment: &Pay
     let amount_of = |command| payment.amount_of(command);
     let (next, last) = (moment.next_command(client), moment.last_command(client));
     let mut command_box = moment.command_box(client, |last| last.map(Command::to_string).unwrap_or_default());
+    let state = moment.cluster.clients().get(client.index());
+    let is_queued = state.is_some_and(|it| it.outstanding.is_some() && !it.waiting.is_empty());
     let response = match moment.response(client) {
         Some(Answer::Committed { readings, .. })
             if readings.is_empty() || last.and_then(amount_of).is_some() =>
@@ -73,6 +75,7 @@ fn command_box<P: Drawn>(moment: &Moment<'_, P>, client: ClientId, payment: &Pay
         Some(Answer::Aborted { .. }) => Some((ended_text(Outcome::Abort, lang).to_owned(), Tone::Plain)),
         Some(Answer::Refused { .. }) => Some((say!(lang, "rejected", "被拒绝"), Tone::Plain)),
         Some(_) => None,
+        None if is_queued => Some((say!(lang, "queued", "排队中"), Tone::Plain)),
         // A verdict names one waiting client, but all wait for the same coordinator.
         None => {
             let wait = moment.cluster.clients().iter().find_map(|any| moment.wait_of(any.id));

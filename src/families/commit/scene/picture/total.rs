@@ -7,16 +7,19 @@ use lamplight_scene::{say, word};
 
 use super::focus::Focus;
 use super::verdict::Verdict;
-use crate::protocol::{Balance, Duty, Outcome, TransactionId};
+use crate::protocol::{Balance, Duty, Outcome, Place, TransactionId};
 use crate::scenario::ACCOUNT;
 use crate::scene::view::Drawn;
 
 /// With more accounts, the bar would be too fine to read.
 const ACCOUNTS_MAX: usize = 4;
 /// A share's least width, in percent, so that its label fits.
-const SHARE_MIN: i64 = 24;
+pub(super) const SHARE_MIN: i64 = 24;
+/// The same beside the reader's card on a phone, where a name needs almost half of the bar.
+pub(super) const NARROW_SHARE_MIN: i64 = 75;
 
-/// The listed accounts, as the bar shows them.
+/// The accounts, as the bar shows them.
+#[derive(Clone)]
 pub(super) struct Money {
     opening: i64,
     total: i64,
@@ -25,15 +28,21 @@ pub(super) struct Money {
 
 /// `None` unless the setup lists a few accounts, and only chosen commands change them.
 pub(super) fn count<P: Drawn>(moment: &Moment<'_, P>, focus: Option<&Focus<'_>>) -> Option<Money> {
-    let accounts = &P::settings(moment.options()).resources.balances;
-    if !(2..=ACCOUNTS_MAX).contains(&accounts.len()) || moment.has_workload() {
+    let listed = &P::settings(moment.options()).resources.balances;
+    if !(2..=ACCOUNTS_MAX).contains(&listed.len()) || moment.has_workload() {
         return None;
     }
     let mut shares: Vec<(Label, i64, Fill, Tone)> = Vec::new();
-    let balances: Vec<(i64, i64)> = accounts.iter().map(|account| balance(moment, focus, account)).collect();
+    let accounts = Vec::from_iter(listed.iter().cloned().chain(unlisted(moment, listed)));
+    let mut balances =
+        Vec::from_iter(accounts.iter().map(|it| (name(it, &accounts), balance(moment, focus, it))));
+    if accounts.len() > ACCOUNTS_MAX {
+        let others = balances.drain(listed.len()..).fold((0, 0), |sum, (_, it)| (sum.0 + it.0, sum.1 + it.1));
+        balances.push((Label::or(word!(moment.lang, "others", "其他"), "…"), others));
+    }
     // What is due cancels out until one of the banks has committed.
-    let mut owed: i64 = balances.iter().map(|(_, due)| due).sum();
-    for (account, (now, due)) in accounts.iter().zip(balances) {
+    let mut owed: i64 = balances.iter().map(|(_, (_, due))| due).sum();
+    for (name, (now, due)) in balances {
         if owed != 0 && due.signum() == owed.signum() {
             shares.push((
                 word!(moment.lang, "due", "待结算").into(),
@@ -42,10 +51,29 @@ pub(super) fn count<P: Drawn>(moment: &Moment<'_, P>, focus: Option<&Focus<'_>>)
                 Tone::Good,
             ));
         }
-        shares.push((account.at.key.to_string().into(), now, Fill::Solid, Tone::Plain));
+        shares.push((name, now, Fill::Solid, Tone::Plain));
     }
     let total = shares.iter().map(|(_, amount, ..)| amount).sum();
     Some(Money { opening: accounts.iter().map(|account| account.balance).sum(), total, shares })
+}
+
+/// The accounts that a command has written although the setup does not list them. They open with the default balance.
+fn unlisted<P: Drawn>(moment: &Moment<'_, P>, listed: &[Balance]) -> Vec<Balance> {
+    let balance = P::settings(moment.options()).resources.opening_balance;
+    let sites = moment.node_ids().skip(1).filter_map(|id| Some((id, moment.state(id)?.site()?)));
+    let written = sites.flat_map(|(id, site)| {
+        let versions = site.store().iter().filter(|(_, version)| version.written_by.is_some());
+        versions.map(move |(key, _)| Place { site: id, key: key.clone() })
+    });
+    written.filter(|at| listed.iter().all(|it| it.at != *at)).map(|at| Balance { at, balance }).collect()
+}
+
+/// An account's name, or its initial where that is unique and the name does not fit.
+fn name(account: &Balance, all: &[Balance]) -> Label {
+    let initial = |it: &Balance| it.at.key.chars().next();
+    let is_unique = all.iter().filter(|it| initial(it) == initial(account)).count() == 1;
+    let short = initial(account).filter(|_| is_unique).map(|letter| format!("{letter}."));
+    Label::of_forms([account.at.key.to_string()].into_iter().chain(short).collect())
 }
 
 /// The headline of an author who points at the total, once that has changed.
@@ -61,15 +89,20 @@ pub(super) fn verdict<P: Drawn>(moment: &Moment<'_, P>, money: &Money) -> Option
 }
 
 /// A changed total is harm only if the headline reports some.
-pub(super) fn block<P: Drawn>(moment: &Moment<'_, P>, money: Money, headline: Tone) -> Block {
-    let (Money { opening, total, mut shares }, lang) = (money, moment.lang);
+pub(super) fn block<P: Drawn>(
+    moment: &Moment<'_, P>,
+    money: &Money,
+    headline: Tone,
+    share_min: i64,
+) -> Block {
+    let (Money { opening, total, mut shares }, lang) = (money.clone(), moment.lang);
     let tone = if total != opening && headline == Tone::Bad { Tone::Bad } else { Tone::Plain };
     shares.extend(
         (total < opening)
             .then(|| (word!(lang, "gone", "少了").into(), opening - total, Fill::Outlined, tone)),
     );
     let share = |(name, amount, fill, tone): (Label, i64, Fill, Tone)| {
-        let percent = (amount.saturating_mul(100) / total.max(opening).max(1)).clamp(SHARE_MIN, 100);
+        let percent = (amount.saturating_mul(100) / total.max(opening).max(1)).clamp(share_min, 100);
         let slot = Content::Tile(Tile::new(amount.to_string().replace('-', "−"), fill, tone)).under(name);
         Slots::new(u16::MAX, [slot]).block().weight(percent as u8)
     };

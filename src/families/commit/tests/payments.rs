@@ -1,0 +1,145 @@
+//! The verdict and the picture agree on what became of the reader's payments.
+
+use lamplight_commit::PROTOCOLS;
+use lamplight_protocol::NodeId;
+use lamplight_scene::workbench::Layouts;
+use lamplight_scene::{Action, Lang, Player};
+use lamplight_sim::Unsynced;
+use lamplight_testkit::moves::make;
+use lamplight_testkit::questions::{crash, restart, send};
+use lamplight_testkit::tours::Script;
+
+const BANK_B: NodeId = NodeId(2);
+
+/// The tour's cluster, after Alice has sent 42 to Bob and this condition has come true.
+fn paying_until(condition: &str) -> Player {
+    let text = format!(
+        "scenario two-phase-commit/commit\nformat 2\nset script = []\nwait until every node.log_durable >= 1\n\
+         c1 transfer 42 from alice to bob\nexpect {condition}\nsay \"Go.\""
+    );
+    Script { protocols: PROTOCOLS, text: text.leak() }.player_at(0)
+}
+
+fn pay(player: &mut Player, amount: i64) -> String {
+    make(player, send(&format!("transfer {amount} from alice to bob"))).text()
+}
+
+fn isolate_bank_b() -> Action {
+    Action::Partition { groups: vec![vec![BANK_B]] }
+}
+
+#[track_caller]
+fn assert_shows(player: &Player, present: &[&str], absent: &[&str]) {
+    let picture = format!("{:?}", player.frame(Layouts::Picture, Lang::En).annotations.picture);
+    for text in present {
+        assert!(picture.contains(text), "“{text}” is missing: {picture}");
+    }
+    for text in absent {
+        assert!(!picture.contains(text), "“{text}” is shown: {picture}");
+    }
+}
+
+#[test]
+fn a_second_payment_is_queued_and_the_restart_accounts_for_both() {
+    let mut player = paying_until("2 nodes are in doubt");
+    make(&mut player, crash(1));
+    assert_eq!(
+        pay(&mut player, 7),
+        "Your payment of 7 is queued behind your payment of 42, because the coordinator is down. Bank A and bank B are blocked."
+    );
+    assert_shows(&player, &["response: \"queued\""], &[]);
+    assert_eq!(
+        make(&mut player, restart(1)).text(),
+        "Your retried payment of 42 committed. Your payment of 7 committed, because every bank voted yes. It leaves Alice with 51 and Bob with 149."
+    );
+    assert_shows(&player, &["Transaction 2.2 has committed", "counts from 2.1 after its restart"], &[]);
+    player.set_beats(Some(Lang::Zh));
+    let chinese = player.commentary(Lang::Zh).unwrap().text();
+    assert!(chinese.starts_with("重试的转账 42 已提交。转账 7 已提交，"), "{chinese}");
+}
+
+#[test]
+fn payments_with_different_fates_are_told_apart() {
+    let mut player = paying_until("c1 was answered and n1.phase = none");
+    make(&mut player, crash(1));
+    assert!(pay(&mut player, 1).starts_with("Your payment is still pending, because"));
+    for amount in [500, 2, 3, 4] {
+        pay(&mut player, amount);
+    }
+    let verdict = make(&mut player, restart(1)).text();
+    let fates = "Your retried payment of 1 committed. Your payment of 500 aborted. Your payments of 2 and 3 committed. Your payment of 4 committed,";
+    assert!(verdict.starts_with(fates), "{verdict}");
+}
+
+#[test]
+fn a_single_payment_is_called_retried_only_if_a_retry_ran_it() {
+    for (condition, verdict) in [
+        ("2 nodes are in doubt", "Your retried payment committed"),
+        ("n1.phase = completing-commit", "Your payment committed"),
+    ] {
+        let mut player = paying_until(condition);
+        make(&mut player, Action::Crash { node: NodeId(0), unsynced: Unsynced::Lost, unsent: 3 });
+        let said = make(&mut player, restart(1)).text();
+        assert!(said.starts_with(verdict), "{condition}: {said}");
+    }
+}
+
+#[test]
+fn an_unacknowledged_commit_does_not_hide_a_later_abort() {
+    let mut player = paying_until("2 nodes committed and c1 was answered");
+    make(&mut player, isolate_bank_b());
+    assert!(pay(&mut player, 7).starts_with("Your payment aborted"));
+    let earlier = ["Transaction 1", "committed", "text: \"yes\""];
+    assert_shows(&player, &["Transaction 2 aborts", "abort, no record"], &earlier);
+    make(&mut player, Action::Heal);
+    assert_shows(&player, &["Transaction 2 aborts"], &earlier);
+}
+
+#[test]
+fn the_picture_follows_the_verdict_between_two_aborts() {
+    let mut player = paying_until("n3 is in doubt");
+    make(&mut player, isolate_bank_b());
+    assert!(pay(&mut player, 7).ends_with("Bank B is blocked."));
+    assert_shows(&player, &["Transaction 2 aborts", "T1 in doubt"], &[]);
+    let verdict = make(&mut player, Action::Heal).text();
+    assert!(verdict.starts_with("Bank B has aborted transaction 1"), "{verdict}");
+    assert_shows(&player, &["Transaction 1 aborts"], &["Transaction 2"]);
+}
+
+#[test]
+fn a_result_has_one_color_on_the_track() {
+    let mut player = paying_until("n3 is in doubt");
+    let mut colors = std::collections::BTreeMap::new();
+    let overdraft = send("transfer 500 from alice to bob");
+    for action in [isolate_bank_b(), Action::Heal, overdraft.clone(), crash(3), overdraft] {
+        make(&mut player, action);
+        let view = format!("{:?}", player.tour_view(Lang::En));
+        for band in view.split("Band { label: ").skip(1) {
+            let (label, tone) = band.split_once(" }").unwrap().0.split_once(", tone: ").unwrap();
+            assert_eq!(colors.entry(label.to_owned()).or_insert(tone.to_owned()), tone, "{label}");
+        }
+    }
+    assert_eq!(colors["\"aborted\""], "Plain");
+}
+
+#[test]
+fn money_in_an_unlisted_account_is_not_gone() {
+    let mut player = paying_until("c1 was answered and n1.phase = none");
+    make(&mut player, send("transfer 60 from bob@n3 to carol@n2"));
+    let balances = ["Figure { value: \"300\"", "Number(58)", "Number(160)", "Number(82)"];
+    assert_shows(&player, &balances, &["gone", "was 200"]);
+    for name in ["dan", "eve"] {
+        make(&mut player, send(&format!("transfer 5 from bob@n3 to {name}@n3")));
+    }
+    assert_shows(&player, &["Figure { value: \"500\"", "others"], &["gone"]);
+}
+
+#[test]
+fn a_crash_that_loses_a_commit_record_says_so() {
+    let mut player = paying_until("2 nodes committed and c1 was answered");
+    let action = Action::Crash { node: BANK_B, unsynced: Unsynced::Lost, unsent: 0 };
+    assert_eq!(
+        make(&mut player, action).text(),
+        "Transaction 1 committed, but bank B must apply it again, because the crash lost its unsynced commit record. No money is lost."
+    );
+}
