@@ -70,7 +70,9 @@ impl<'a, P: Portray> Moment<'a, P> {
             names,
         }
     }
+}
 
+impl<P: Portray> Moment<'_, P> {
     /// The step that *Why?* explains, so that the picture can mark its evidence. Nothing may move for that.
     #[doc(hidden)]
     pub fn explained(&self) -> Option<super::detail::Detail<P>> {
