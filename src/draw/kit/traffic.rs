@@ -1,7 +1,5 @@
 //! The messages on a picture: where each one is, and how it moves in screen time.
 
-use std::borrow::Cow;
-
 use serde::{Deserialize, Serialize};
 
 use crate::model::Tone;
@@ -28,17 +26,6 @@ pub struct Traffic {
 }
 
 impl Traffic {
-    /// Leaves out the messages from and to some machines.
-    pub(crate) fn without(&self, machines: &[Address]) -> Cow<'_, Traffic> {
-        let mut traffic = Cow::Borrowed(self);
-        if !machines.is_empty() {
-            let Traffic { tokens, streams, .. } = traffic.to_mut();
-            tokens.retain(|it| !machines.contains(&it.from) && !machines.contains(&it.to));
-            streams.retain(|it| !machines.contains(&it.from) && !machines.contains(&it.to));
-        }
-        traffic
-    }
-
     /// Whether a cross is drawn.
     pub fn shows_loss(&self) -> bool {
         self.tokens.iter().any(Token::is_crossed)

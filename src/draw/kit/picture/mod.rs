@@ -54,7 +54,7 @@ pub struct Picture {
     #[serde(default)]
     #[doc(hidden)]
     pub channels: Vec<(Address, Address, Tone)>,
-    /// Spare machines that are neither drawn nor used. Their messages are left out with them.
+    /// Spare machines that are neither drawn nor used. Their messages travel above the key, away from the parts.
     #[serde(default)]
     #[doc(hidden)]
     pub idle: Vec<Address>,

@@ -75,7 +75,7 @@ impl Composed {
         let (mut items, after_key) = key::draw(sheet, &self.picture, width);
         let mut strips =
             Strips { own_line: Rect::new(0.0, 0.0, width, ROW), after_key: vec![after_key], width };
-        if self.has_offstage_traffic(&sheet.frame.annotations.traffic.without(&self.picture.idle)) {
+        if self.has_offstage_traffic(&sheet.frame.annotations.traffic) {
             let text = word!(sheet.view.lang, "other machines", "其他机器");
             let place = strips.own_line.take_left(OFFSTAGE_WIDTH + TEXT.width(text) + GAP);
             items

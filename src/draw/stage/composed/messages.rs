@@ -124,14 +124,17 @@ impl Composed {
         }
     }
 
-    /// Whether the picture leaves out both ends of a message. It then travels above the key.
+    /// Whether the picture leaves out both ends of a message, or an idle one. It then travels above the key.
     pub(super) fn has_offstage_traffic(&self, traffic: &Traffic) -> bool {
         let mut links = traffic
             .tokens
             .iter()
             .map(|it| (it.from, it.to))
             .chain(traffic.streams.iter().map(|it| (it.from, it.to)));
-        links.any(|(from, to)| self.card_or_row(from).or_else(|| self.card_or_row(to)).is_none())
+        links.any(|(from, to)| {
+            [from, to].iter().any(|end| self.picture.idle.contains(end))
+                || self.card_or_row(from).or_else(|| self.card_or_row(to)).is_none()
+        })
     }
 
     /// The path of a link, and the fraction of it at which it is cut.

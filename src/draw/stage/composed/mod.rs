@@ -161,7 +161,7 @@ impl Composed {
         (width, height): Point,
         previous: Option<Composed>,
     ) -> Composed {
-        let traffic = &*frame.annotations.traffic.without(&picture.idle);
+        let traffic = &frame.annotations.traffic;
         let view = &View {
             acting: traffic
                 .shot
@@ -260,8 +260,11 @@ impl Composed {
         end(from).zip(end(to))
     }
 
-    /// The path of a link, unless the picture has neither of its ends.
+    /// The path of a link, unless the picture has neither of its ends, or one is idle.
     fn route(&self, from: Address, to: Address) -> Option<Route> {
+        if self.picture.idle.contains(&from) || self.picture.idle.contains(&to) {
+            return None;
+        }
         if let Some((from, to)) = self.ends(from, to) {
             return Some(self.routes.between(from, to));
         }

@@ -149,7 +149,7 @@ fn no_sentence_about_buckets_mentions_a_ring() {
 }
 
 #[test]
-fn a_spare_that_is_not_drawn_gets_no_messages() {
+fn gossip_to_an_idle_spare_puts_no_name_on_the_stage() {
     for stop in [0, FIRST_READ] {
         let mut player = TOUR.player_at(stop);
         let mut was_told = false;
@@ -159,7 +159,7 @@ fn a_spare_that_is_not_drawn_gets_no_messages() {
                 traffic.tokens.iter().map(|it| it.to).chain(traffic.streams.iter().map(|it| it.to));
             was_told |= receivers.any(|it| it == NodeId(7).into());
             let list = format!("{:?}", drawn(player, LAPTOP, Lang::En));
-            assert!(!list.contains("n8") && !list.contains("other machines"));
+            assert!(!list.contains("\"offstage\""));
         });
         assert!(was_told);
     }
