@@ -73,7 +73,7 @@ fn a_story_opens_with_the_harm_and_its_cause() {
         ("paxos-commit:abort_alone_while_in_doubt", "withdrawal of 16", "aborts on a timeout"),
         ("three-phase-commit:commit_on_majority", "overdraws", "a majority"),
         ("raft:skip_log_check_on_vote", "finds nothing under key b, instead of “coffee”", "less up-to-date"),
-        ("paxos:ignore_accepted_value", "first “coffee”, then “tea”", "its own value"),
+        ("paxos:ignore_accepted_value", "first “coffee”, then “tea”", "proposes its own"),
         ("hdfs:hsync_without_fsync", "without the synced “f”", "does not call fsync"),
         ("queue:accept_duplicates", "Record A is duplicated", "sequence number"),
     ] {

@@ -49,9 +49,7 @@ pub mod menu;
 pub mod metrics;
 #[doc(hidden)]
 pub mod moment;
-#[doc(hidden)]
-#[allow(missing_docs, reason = "only for Lamplight's other crates")]
-pub mod moves;
+mod moves;
 #[doc(hidden)]
 pub mod names;
 mod narration;
@@ -71,6 +69,9 @@ pub mod program;
 pub mod property;
 mod reader;
 mod recovered;
+#[doc(hidden)]
+#[allow(missing_docs, reason = "only for Lamplight's other crates")]
+pub mod referee;
 mod refusal;
 pub mod registry;
 #[doc(hidden)]

@@ -794,7 +794,7 @@ impl<P: Portray> Workbench for OpenRun<P> {
         }))
     }
 
-    fn referee(&self) -> Option<&dyn super::moves::Referee> {
+    fn referee(&self) -> Option<&dyn super::referee::Referee> {
         Some(self)
     }
 

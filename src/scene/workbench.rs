@@ -403,7 +403,7 @@ pub trait Workbench {
     }
 
     #[doc(hidden)]
-    fn referee(&self) -> Option<&dyn super::moves::Referee> {
+    fn referee(&self) -> Option<&dyn super::referee::Referee> {
         None
     }
 

@@ -2,7 +2,6 @@
 
 use std::cell::Cell;
 
-use super::Verdict;
 use super::look_ahead::{Awaited, LookAhead, QUIET_US};
 use crate::commentary::{Span, State};
 use crate::conclusion::{Conclusion, Move};
@@ -11,6 +10,7 @@ use crate::lang::time;
 use crate::moment::Moment;
 use crate::names::{Names, RunNames, WithArticles, as_name, phrase, sentence};
 use crate::recovered::RecoveryCache;
+use crate::referee::Verdict;
 use crate::refusal::named_refusal;
 use crate::sim::{Cluster, InterventionOf, Recording};
 use crate::{Lang, Portray, narration, say, telling, word};

@@ -2,13 +2,14 @@
 
 use std::ops::Range;
 
-use super::{Demonstration, JudgedMove, Subject, judge};
+use super::judge;
 use crate::broken_rules::{BREAK_RULES, broken_rules};
 use crate::detail::Detail;
 use crate::names::RunNames;
 use crate::open_run::OpenRun;
 use crate::playback::words;
 use crate::protocol::{RuleName, RuleSet};
+use crate::referee::{Demonstration, JudgedMove, Subject};
 use crate::scenario::{Scenario, json};
 use crate::settings::{Setting, SettingValue, changed_setup};
 use crate::sim::cluster::kind_code;

@@ -144,8 +144,8 @@ impl Player {
                 )
             }
             0 => String::new(),
-            1 => say!(lang, "This ends the wait:", "这样做可以结束等待："),
-            _ => say!(lang, "Any one of these ends the wait:", "任选一项即可结束等待："),
+            1 => say!(lang, "This gets it going again:", "这样做即可恢复："),
+            _ => say!(lang, "Any one of these gets it going again:", "任选一项即可恢复："),
         };
         if own.tour.is_at_end() && self.has_replaced_moves() {
             let label = word!(lang, "Bring back the replaced moves", "找回被替换的操作");

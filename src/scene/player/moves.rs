@@ -6,9 +6,9 @@ use super::own_run::OwnRun;
 use super::{Action, Change, Motion, Notice, Player, Shown, current_branch};
 use crate::commentary::{Span, State};
 use crate::control::Adjustment;
-use crate::moves::{Demonstration, JudgedMove, Verdict};
 use crate::playback::Tour;
 use crate::playback::traffic::Bookmark;
+use crate::referee::{Demonstration, JudgedMove, Verdict};
 use crate::{Lang, Refusal, Workbench, say};
 
 /// How many moves can be undone exactly.

@@ -7,8 +7,8 @@ use serde::{Deserialize, Serialize};
 use super::repairs::RepairSearch;
 use super::{Change, Player};
 use crate::commentary::{Span, State};
-use crate::moves::{JudgedMove, Repair};
 use crate::playback::Tour;
+use crate::referee::{JudgedMove, Repair};
 use crate::{Lang, Workbench};
 
 /// Earlier moves stay in the run, but have no stop.

@@ -2,8 +2,8 @@
 
 use crate::Lang;
 use crate::conclusion::joined;
-use crate::moves::{JudgedMove, Referee, Repair};
 use crate::names::phrase;
+use crate::referee::{JudgedMove, Referee, Repair};
 
 /// The most faults whose repair is tried alone, and the most buttons.
 const TRIED_MAX: usize = 12;

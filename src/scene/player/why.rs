@@ -4,8 +4,8 @@ use std::ops::Range;
 
 use super::{Change, Motion, Player, Shown};
 use crate::commentary::{Button, Press, Span, WhyView};
-use crate::moves::{Demonstration, Subject};
 use crate::playback::tour::spans;
+use crate::referee::{Demonstration, Subject};
 use crate::sim::Address;
 use crate::{Lang, say, word};
 
