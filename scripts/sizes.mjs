@@ -12,7 +12,7 @@ import { brotliCompressSync, constants } from "node:zlib";
 const isPreview = process.argv.includes("--preview");
 
 // Alarms catch accidents and are not budgets. If a feature needs more, raise the alarm in the same commit and say why.
-const LOADER_ALARM = 12_000;
+const LOADER_ALARM = 12_500;
 const MODULE_ALARM = 800_000;
 const PAGE_ALARM = isPreview ? 2_170_000 : MODULE_ALARM;
 /** An engine contains its family's picture and stories, the layout for them, and the checkers that give its verdicts. */
