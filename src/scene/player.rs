@@ -149,6 +149,7 @@ pub struct Player {
     own: Option<own_run::OwnRun>,
     /// The reader's own run while another is shown.
     parked: Option<Box<dyn Workbench>>,
+    replaced: Option<std::rc::Rc<moves::ReplacedRun>>,
     undo: Vec<moves::Snapshot>,
     moves_made: u32,
     /// A request that the reader has made on the way to a stop.
@@ -257,6 +258,7 @@ impl Player {
             shown: Shown::Own,
             own: None,
             parked: None,
+            replaced: None,
             undo: Vec::new(),
             moves_made: 0,
             waiting: None,

@@ -38,6 +38,8 @@ pub(crate) struct TopBarProps {
     pub shows_story: bool,
     /// Whether one list offers the scenarios of all protocols, because two lists have no room.
     pub has_one_picker: bool,
+    /// The URL of the reader's own run, if a counterexample has taken its place.
+    pub way_back: Option<AttrValue>,
 }
 
 /// The bar.
@@ -94,6 +96,9 @@ pub(crate) fn TopBar(props: &TopBarProps) -> Html {
             <ScenarioPicker ui={ui.clone()} cards={props.cards.clone()} protocol={props.protocol.clone()} scenario={props.scenario.clone()}
                 lists_all={props.has_one_picker} tour={props.tour.clone()} mode={props.mode} />
             <span class="spacer"></span>
+            if let Some(href) = props.way_back.clone() {
+                <a class="boxed way-back" {href}>{ word!(lang, "Your run", "你的运行") }</a>
+            }
             { mode_switch(props) }
             <button type="button" class="boxed break-rule" aria-haspopup="dialog" onclick={ui.on(Ask::Dialog(Dialog::Rules))}>
                 { word!(lang, "Break a rule", "破坏规则") }

@@ -82,7 +82,7 @@ pub enum Press {
     /// Returns to the move, so that Next plays one round of messages at a time.
     StepThrough,
     Undo,
-    /// Undoes the last move, and shows the moves that it has replaced.
+    /// Changes to the reader's run that the shown one has replaced.
     BringBack,
     /// Opens or closes the explanation of the caption.
     Why(bool),

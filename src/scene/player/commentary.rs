@@ -147,7 +147,7 @@ impl Player {
             1 => say!(lang, "This gets it going again:", "这样做即可恢复："),
             _ => say!(lang, "Any one of these gets it going again:", "任选一项即可恢复："),
         };
-        if own.tour.is_at_end() && self.has_replaced_moves() {
+        if self.replaced.is_some() && !self.is_demonstrating() {
             let label = word!(lang, "Bring back the replaced moves", "找回被替换的操作");
             offers.push(Button::new(label, Press::BringBack));
         }

@@ -47,7 +47,7 @@ impl Player {
             },
             Press::StepThrough => self.step_through(),
             Press::Undo => self.undo_move()?,
-            Press::BringBack => self.bring_back()?,
+            Press::BringBack => self.bring_back().unwrap_or_default(),
             Press::Why(is_open) => self.ask_why(is_open),
             Press::WithoutRule => {
                 self.take_demonstration().map(|it| self.demonstrate(it)).unwrap_or_default()

@@ -14,6 +14,12 @@ use crate::{Lang, Refusal, Workbench, say};
 /// How many moves can be undone exactly.
 const UNDO_MAX: usize = 32;
 
+/// The reader's run as it was before another took its place.
+pub(super) struct ReplacedRun {
+    bench: Box<dyn Workbench>,
+    own: OwnRun,
+}
+
 /// What the reader saw before a move.
 pub(super) struct Snapshot {
     pub bench: Box<dyn Workbench>,
@@ -21,6 +27,7 @@ pub(super) struct Snapshot {
     pub tour: Option<Tour>,
     pub own: Option<OwnRun>,
     pub parked: Option<Box<dyn Workbench>>,
+    replaced: Option<Rc<ReplacedRun>>,
     point: Option<u32>,
     bookmark: Option<Bookmark>,
 }
@@ -38,6 +45,7 @@ impl Player {
             tour: self.tour.clone(),
             own: self.own.clone(),
             parked: self.parked.take(),
+            replaced: self.replaced.clone(),
             point: self.point,
             bookmark: shot.map(|shot| shot.bookmark),
         });
@@ -45,7 +53,8 @@ impl Player {
 
     /// Returns to the last snapshot, and returns the beat that it showed.
     fn restore(&mut self) -> Option<Option<Bookmark>> {
-        let Snapshot { bench, shown, tour, own, parked, point, bookmark } = self.undo.pop()?;
+        let Snapshot { bench, shown, tour, own, parked, replaced, point, bookmark } = self.undo.pop()?;
+        self.replaced = replaced;
         (self.bench, self.shown, self.tour, self.own, self.parked, self.point) =
             (bench, shown, tour, own, parked, point);
         Some(bookmark)
@@ -80,7 +89,9 @@ impl Player {
             }
             return Err(refusal);
         }
-        if !is_remembered {
+        if is_remembered {
+            self.keep_replaced(false);
+        } else {
             self.undo.clear();
         }
         let own = self.leave_script(left_at);
@@ -224,24 +235,33 @@ impl Player {
         Ok(change)
     }
 
-    /// Whether the last move has taken the place of earlier ones: those after a rewind, or a whole run.
-    pub(super) fn has_replaced_moves(&self) -> bool {
-        let Some(before) = self.undo.last().filter(|_| !self.is_demonstrating()) else { return false };
+    /// Keeps the moves of the last snapshot if what follows it replaces them: after a rewind, or in a new run.
+    fn keep_replaced(&mut self, is_new_run: bool) {
+        let Some((before, own)) = self.undo.last().and_then(|it| Some((it, it.own.as_ref()?))) else {
+            return;
+        };
         // The stop of a new setup has no steps.
-        let steps = |own: &OwnRun| own.stops().last().map(|stop| stop.judged.steps.clone());
-        let is_new_run =
-            before.shown != Shown::Own || self.own_run().and_then(steps).is_some_and(|it| it.is_empty());
-        let last = before.own.as_ref().and_then(steps).filter(|it| !it.is_empty());
-        last.is_some_and(|last| is_new_run || before.bench.cursor() < last.end)
+        let last = own.stops().last().map(|stop| &stop.judged.steps).filter(|steps| !steps.is_empty());
+        let is_new_run = is_new_run || before.shown != Shown::Own;
+        if last.is_some_and(|last| is_new_run || before.bench.cursor() < last.end)
+            && let Some(bench) = before.parked.as_ref().unwrap_or(&before.bench).copy()
+        {
+            self.replaced = Some(Rc::new(ReplacedRun { bench, own: own.clone() }));
+        }
     }
 
-    /// Undoes the last move, and shows the run that it replaced at its last verdict.
-    pub(super) fn bring_back(&mut self) -> Result<Change, Refusal> {
-        let mut change = self.undo_move()?;
-        change.merge(self.show_own_run().unwrap_or_default());
+    /// Shows the replaced run at its last verdict. The run that was shown becomes the replaced one.
+    pub(super) fn bring_back(&mut self) -> Option<Change> {
+        let other = self.replaced.clone().filter(|_| self.shown == Shown::Own)?;
+        self.remember(other.bench.copy()?);
+        self.replaced = None;
+        self.keep_replaced(true);
+        self.own = Some(other.own.clone());
         self.go_by_beats(false);
-        change.merge(self.jump_to_stop(usize::MAX));
-        Ok(change)
+        (self.selection, self.awaited, self.moves_made) = (None, None, self.moves_made.wrapping_add(1));
+        let mut change = self.jump_to_stop(usize::MAX);
+        change.merge(Change::everything());
+        Some(change)
     }
 
     /// Changes a setting of the picture. If that takes a new run, the run is the reader's own.
@@ -286,6 +306,7 @@ impl Player {
     fn open_with(&mut self, bench: Box<dyn Workbench>, opening: JudgedMove) -> Change {
         let origin = self.script_place().map_or(0, |(stop, _)| stop);
         self.remember(bench);
+        self.keep_replaced(true);
         self.leave_beat();
         let mut change = self.settled_elsewhere();
         let mut own = OwnRun::new(opening.verdict.step, origin);

@@ -43,6 +43,13 @@ impl Page {
         dom::set_query_parameter(BY_BEATS, self.moves_place.filter(|place| place.by_beats).map(|_| "1"));
     }
 
+    /// A search opens its result as a custom run, in which the reader has made no move yet.
+    pub(super) fn way_back(&self) -> Option<yew::AttrValue> {
+        let has_moves = self.moves_place.is_some() || self.commentary().is_some_and(|it| it.undo.is_some());
+        let is_elsewhere = self.tour.is_none() && !has_moves && self.facts().scenario == "custom";
+        self.own_run_url.clone().filter(|_| is_elsewhere)
+    }
+
     pub(super) async fn show_place(&mut self, WatchPlace { moves, beat }: WatchPlace) {
         let Some(run) = self.run.clone() else { return };
         if let Some(moves) = moves {

@@ -102,6 +102,8 @@ pub struct Page {
     /// The reader's place in it when the run was saved last.
     pub(super) tour_place: Option<crate::scene::player::TourPlace>,
     pub(super) moves_place: Option<crate::scene::player::MovesPlace>,
+    /// The last URL that had moves of the reader.
+    pub(super) own_run_url: Option<AttrValue>,
     /// The story that covers Watch or Inspect.
     pub(super) telling: Option<Telling>,
     /// Whether the run was opened at a failure that only a checker finds.
@@ -181,6 +183,7 @@ impl Page {
             tour: None,
             tour_place: None,
             moves_place: None,
+            own_run_url: None,
             telling: None,
             opened_at_failure: false,
             shows_details: false,
@@ -658,6 +661,9 @@ impl Page {
         self.write_bookmark_query();
         self.write_tour_query();
         self.address = dom::fragment();
+        if self.moves_place.is_some() || self.tour_place.as_ref().is_some_and(|it| it.own_run.is_some()) {
+            self.own_run_url = dom::window().location().href().ok().map(AttrValue::from);
+        }
         if let Some(link) = self.fragment() {
             prefs::remember_run(link, &run.facts().protocol);
         }

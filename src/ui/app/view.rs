@@ -86,7 +86,7 @@ impl Page {
                 <TopBar ui={ui.clone()} cards={self.cards.clone()} {protocol} scenario={facts.scenario.clone()}
                     tour={self.tour.clone()} presents={self.presents} mode={self.shown_mode()}
                     has_failure={self.has_violation()} shows_story={self.telling.is_some()}
-                    has_one_picker={self.layout == Layout::Narrow} />
+                    has_one_picker={self.layout == Layout::Narrow} way_back={self.way_back()} />
                 { self.failure() }
                 if self.is_lab() { { lab::element(lang, &self.link, self.shot.figures.cursor, &self.shot.spots) } }
                 <main class="columns" aria-label={word!(lang, "Run", "运行")}>

@@ -82,6 +82,20 @@ test("Why? explains the sentence, and shows the run without the rule", { tag: "@
   await expect(caption(page)).toHaveText(sentence);
 });
 
+test("a counterexample has a way back to the reader's run", async ({ page }) => {
+  await openPage(page, "./?tour=two-phase-commit");
+  await choose(page, "n3", "Crash");
+  await addressWritten(page);
+  const verdict = await caption(page).textContent();
+  await button(page, "Break a rule").click();
+  const dialog = page.getByRole("dialog", { name: "Break a rule" });
+  await dialog.getByRole("checkbox").first().check();
+  await dialog.getByRole("button", { name: "Find a counterexample" }).click();
+  await button(page, "Read the story").click({ timeout: 120_000 });
+  await page.getByRole("link", { name: "Your run" }).click();
+  await expect(caption(page)).toHaveText(verdict);
+});
+
 test("the engine checks a goal at the end of the tour", async ({ page }) => {
   await openPage(page, "./?tour=raft&stop=26");
   const goals = page.locator(".goals.is-wide li");

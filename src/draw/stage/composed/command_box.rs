@@ -69,7 +69,9 @@ pub(super) fn place(sheet: &mut Sheet<'_>, part: &CommandBox, rect: Rect) {
 
 fn format(argument: &Argument, is_live: bool, lang: Lang) -> Format {
     let (pattern, hint, keyboard) = match (argument.is_number, is_live) {
-        (true, _) => (r"\s*\d{1,9}\s*", word!(lang, "A whole number, without a sign", "一个不带符号的整数"), "numeric"),
+        (true, _) => {
+            (r"\s*\d{1,9}\s*", word!(lang, "A whole number, without a sign", "一个不带符号的整数"), "numeric")
+        }
         (false, false) => (r"\s*\S+\s*", word!(lang, "One word", "一个词，不含空格"), "text"),
         // The picture follows any text, and says itself what is wrong with it.
         (false, true) => (".*", "", "text"),

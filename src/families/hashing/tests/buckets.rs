@@ -164,3 +164,12 @@ fn gossip_to_an_idle_spare_puts_no_name_on_the_stage() {
         assert!(was_told);
     }
 }
+
+#[test]
+fn a_waiting_read_is_stale_if_its_keys_only_server_is_removed() {
+    let mut player = grown("苹果");
+    make(&mut player, crash(4));
+    make(&mut player, send("get 苹果"));
+    let verdict = make(&mut player, operate(0, "remove n4")).text();
+    assert!(verdict.starts_with("Your read is stale"), "{verdict}");
+}

@@ -168,7 +168,9 @@ const CLAIMS: &[Claim] = &[
     ("only {} of {} servers is running, and an election needs {}", has_few_running),
     ("only {} of {} servers run with intact data, and an election needs {}", has_few_running),
     ("only {} of {} servers runs with intact data, and an election needs {}", has_few_running),
-    ("The transfer to {} has failed", |seen, texts| !seen.holds(&format!("{0} leads and {0}.term = leader.term", texts[0]))),
+    ("The transfer to {} has failed", |seen, texts| {
+        !seen.holds(&format!("{0} leads and {0}.term = leader.term", texts[0]))
+    }),
     ("{} ({}) cannot take over", |seen, texts| {
         seen.holds(&format!("{0} is down or {0}.paused or {0}.kept_out", texts[0]))
             || !seen.now.stage(Lang::En).cuts.is_empty()

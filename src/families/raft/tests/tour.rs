@@ -193,8 +193,12 @@ fn moves_that_a_new_one_has_replaced_can_be_brought_back() {
         let made = moves(&player);
         press(&mut player, away);
         assert!(offers(&crash(&mut player, 3)));
+        assert!(offers(&ask(&mut player, "get x")));
+        let other = moves(&player);
         press(&mut player, Press::BringBack);
-        assert_eq!((moves(&player), player.commentary(Lang::En)), (made, Some(verdict)));
+        assert_eq!((moves(&player), player.commentary(Lang::En).unwrap().caption), (made, verdict.caption));
+        press(&mut player, Press::BringBack);
+        assert_eq!(moves(&player), other);
     }
 }
 

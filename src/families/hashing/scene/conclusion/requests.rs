@@ -82,8 +82,8 @@ impl Case<'_> {
                 .any(|it| it.siblings_of(place).include(dot))
         };
         match missed.iter().any(is_kept) {
-            // An earlier request may have begun before those writes.
-            true if self.made.sends_command() => {
+            // An earlier request may have begun before another client's writes.
+            true if self.made.sends_command() || self.moment.cluster.clients().len() == 1 => {
                 let outcome = say!(lang, "Your read is stale", "你读到的是过期的结果");
                 Conclusion::new(State::Harmed, word!(lang, "stale read", "陈旧读"), outcome)
                     .because(say!(lang, "the servers that answered lack an acknowledged write", "作出响应的服务器缺少一次已确认的写入"))
