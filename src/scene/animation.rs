@@ -10,6 +10,7 @@ use crate::draw::{DisplayList, StageLayout, View};
 use crate::playback::tour::STOP_US;
 use crate::playback::{Goal, Manner, Tour};
 use crate::player::figure::{Reach, Setting};
+use crate::script::Report;
 use crate::workbench::Layouts;
 use crate::{Lang, Player, Workbench, say};
 
@@ -76,6 +77,20 @@ pub struct Animation {
     pub duration_ms: i64,
     /// When it stands still at each stop.
     pub stills_ms: Vec<Range<i64>>,
+}
+
+impl Report {
+    /// Animates all runs of the script. The caller has taken the first one out.
+    #[doc(hidden)]
+    pub fn animate(
+        &self,
+        first: &dyn Workbench,
+        request: &Request,
+        length: Length,
+    ) -> Result<Animation, String> {
+        let runs = std::iter::once(first).chain(self.later_runs.iter().map(Box::as_ref));
+        animate(&Vec::from_iter(runs.filter_map(Workbench::copy)), self.tour.as_ref(), request, length)
+    }
 }
 
 /// `runs` has the runs of a script in their order, or else one run.

@@ -22,7 +22,6 @@ use serde::de::DeserializeOwned;
 
 pub(crate) use self::machine::{schedule, start};
 pub(crate) use self::what_if::Forks;
-use crate::animation::{Animation, Length, Request, animate};
 use crate::lang::Lang;
 use crate::parts::Parts;
 use crate::playback::Tour;
@@ -92,18 +91,6 @@ impl Report {
         }
         let strip = self.tour.as_ref().and_then(|tour| tour.forks()?.hint(lang));
         self.hints.iter().cloned().chain(labels.hint(lang)).chain(strip).collect()
-    }
-
-    /// Animates all runs of the script. The caller has taken the first one out.
-    #[doc(hidden)]
-    pub fn animate(
-        &self,
-        first: &dyn Workbench,
-        request: &Request,
-        length: Length,
-    ) -> Result<Animation, String> {
-        let runs = std::iter::once(first).chain(self.later_runs.iter().map(Box::as_ref));
-        animate(&Vec::from_iter(runs.filter_map(Workbench::copy)), self.tour.as_ref(), request, length)
     }
 }
 
