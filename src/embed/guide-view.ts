@@ -45,6 +45,9 @@ figure .sentence.guided.on-slide { min-block-size: 2.9em; }
   .next { min-inline-size: 4em; }
   .stops { flex-basis: 2rem; margin-inline: 0.1rem; }
   .stops ~ .count { display: none; }
+  .bar:has(> .stops) { column-gap: 0.25rem; }
+  .stops ~ .why { padding: 0; font-size: 0; }
+  .stops ~ .why::after { content: "?" / ""; font-size: 1.1rem; }
   .next:has(~ .track) { flex: 1 1 0; min-inline-size: 4em; }
   .track ~ .open { flex-basis: 100%; min-block-size: 1.75rem; }
   .stops ~ .open { min-block-size: 44px; padding: 0; font-size: 0; text-decoration: none; }
