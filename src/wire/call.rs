@@ -81,6 +81,7 @@ pub(crate) enum Call {
     },
     /// See [`Remote::act`](super::Remote::act).
     Act {
+        #[serde(with = "crate::scene::as_json")]
         actions: Vec<crate::scene::Action>,
         glides: bool,
         lang: Lang,

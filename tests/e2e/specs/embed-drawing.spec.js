@@ -25,7 +25,7 @@ test("a figure with faults takes the reader's own command", async ({ embed }) =>
   const amount = widget.getByRole("textbox", { name: "Amount that Alice pays Bob" });
   await amount.fill("lots");
   await amount.press("Enter");
-  await expect(widget.locator(".sentence")).toContainText("Enter a transfer");
+  expect(await amount.evaluate((input) => input.validity.patternMismatch)).toBe(true);
   await expect(amount).toHaveValue("lots");
   await amount.fill("7");
   await widget.getByRole("button", { name: "Pay", exact: true }).click();
