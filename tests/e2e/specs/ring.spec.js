@@ -102,7 +102,8 @@ test("pasted names become the servers, which the address keeps", async ({ page }
   await addressWritten(page);
   await page.reload();
   await button(page, "Remove cache-a.prod").click();
-  await expect(headline(page)).toContainText("cache-a.prod leaves");
+  await expect(headline(page)).toContainText("The ring moved 7 of 24 keys.");
+  await expect(page.locator(".caption")).toContainText("cache-a.prod");
 });
 
 test("a typed key's walk grows along the ring, unless motion is reduced", async ({ page }) => {
@@ -139,7 +140,7 @@ test("a figure has the same controls, and Undo takes a new run back", async ({ p
   await button(page, "Undo").click();
   await expect(picture).toContainText("1.86×");
   await button(page, "Add n5").click();
-  await expect(picture).toContainText("n5 joins, so 315 of 1000 keys move.");
+  await expect(picture).toContainText("The ring moved 315 of 1000 keys.");
 });
 
 test("the key box, a server's button and the slider work in Firefox", async ({ firefox, site }) => {
