@@ -5,10 +5,10 @@ import { chooseScenario, expect, openPage, press, settled, stepNow, test } from 
 
 const words = {
   "en-GB": { play: "Play", pause: "Pause", refuses: "rejects", find: "Find a step", next: "Next match",
-    partition: "Partition", preset: "Leader and one node", cut: "Apply partition", milestone: "Next milestone",
+    partition: "Partition", preset: /^n\d and one node$/, cut: "Apply partition", milestone: "Next milestone",
     share: "Share run", copy: "Copy link", copied: "Copied" },
   "zh-CN": { play: "播放", pause: "暂停", refuses: "拒绝", find: "查找步骤", next: "下一个匹配的步骤",
-    partition: "分区", preset: "领导者加一个节点", cut: "应用分区", milestone: "下一个关键步骤",
+    partition: "分区", preset: /^n\d 加一个节点$/, cut: "应用分区", milestone: "下一个关键步骤",
     share: "分享", copy: "复制链接", copied: "已复制" },
 };
 

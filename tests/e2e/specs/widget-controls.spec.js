@@ -63,6 +63,8 @@ test("a figure pauses and says so when its run only repeats itself", async ({ pa
   const figure = await open(page, 'scenario="two-phase-commit/commit" start="17" speed="8" controls="faults"');
   await nodeOn(figure, "n1").click();
   await figure.getByRole("menuitem", { name: /^Crash/ }).click();
+  await expect(figure.locator("[part=sentence]")).toContainText("are blocked, because");
+  await button(figure, "Play").click();
   await expect(figure.locator("[part=sentence]")).toContainText("only repeats itself");
   await expect(button(figure, "Play")).toBeVisible();
   const step = await stepOf(figure);
