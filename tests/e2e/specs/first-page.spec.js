@@ -85,7 +85,8 @@ test.describe("for the first time", () => {
     const crash = page.getByRole("button", { name: "Crash the leader" });
     await crash.click();
     await expect(figure(page).locator("[data-key=n1]")).toHaveClass(/is-down/);
-    await expect(figure(page).locator("[part=sentence]")).toContainText(/n[23] now leads/);
+    // The verdict is about the write if that was still waiting.
+    await expect(figure(page).locator("[part=sentence]")).toContainText(/n[23] now leads|gave up on n1, and found n[23]/);
     await figure(page).getByRole("button", { name: "Back to the story" }).click();
     await expect(figure(page).locator("[data-key=n1]")).not.toHaveClass(/is-down/);
     await expect(crash).toBeEnabled();
