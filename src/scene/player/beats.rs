@@ -19,6 +19,8 @@ const FAST_FORWARDS_MAX: usize = 8;
 pub(super) struct Place {
     cursor: u32,
     bookmark: Option<Bookmark>,
+    /// The verdict that the beat led to, because its plan depends on that.
+    end: Option<Goal>,
 }
 
 impl Player {
@@ -135,15 +137,22 @@ impl Player {
         if self.trail.len() == TRAIL_MAX {
             self.trail.remove(0);
         }
-        self.trail.push(Place { cursor: self.bench.cursor(), bookmark: shot.map(|shot| shot.bookmark) });
+        let bookmark = shot.map(|shot| shot.bookmark);
+        self.trail.push(Place { cursor: self.bench.cursor(), bookmark, end: self.end });
     }
 
     fn step_back(&mut self) {
-        let bench = self.bench.as_mut();
-        let Some(Place { cursor, bookmark }) = self.trail.pop() else {
-            return self.playback.previous_beat(bench);
+        let Some(Place { cursor, bookmark, end }) = self.trail.pop() else {
+            return self.playback.previous_beat(self.bench.as_mut());
         };
         self.playback.reset();
+        if let Some(own) = self.own.as_mut().filter(|_| self.shown == Shown::Own) {
+            // Otherwise a verdict at this cursor would count as the start of the next move.
+            own.tour.select(0, false);
+            self.end = end;
+            self.playback.set_manner(self.manner());
+        }
+        let bench = self.bench.as_mut();
         bench.seek(cursor);
         if let Some(bookmark) = bookmark {
             self.playback.restore(bench, bookmark);
