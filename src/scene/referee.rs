@@ -31,8 +31,6 @@ pub struct Verdict {
     pub parties: Vec<Address>,
     /// The reader's client, if it still waits.
     pub waiting: Option<ClientId>,
-    /// Whether the family had nothing to say.
-    pub is_generic: bool,
     /// Whether a workload or a timed action keeps the run going.
     pub goes_on: bool,
 }

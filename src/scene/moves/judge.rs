@@ -48,7 +48,7 @@ impl<P: Portray> Judge<'_, P> {
             self.ahead.run(1);
             let label = word!(self.names.lang(), "refused", "被拒绝");
             let step = self.ahead.trial.steps().min(self.ahead.start + 1);
-            return self.worded(step, Conclusion::new(State::Refused, label, refusal), false);
+            return self.worded(step, Conclusion::new(State::Refused, label, refusal));
         }
         self.ahead.run(0);
         let is_open = |judge: &Self| {
@@ -62,34 +62,29 @@ impl<P: Portray> Judge<'_, P> {
         let decided = |end: u32| Some((end, self.conclusion(end).filter(is_decided)?));
         let timed = self.ahead.timed.iter().copied().filter(|end| *end > self.ahead.start);
         let end = self.ahead.trial.steps();
-        let (step, conclusion, is_generic) = match (timed.into_iter().find_map(decided), self.ahead.violation)
-        {
+        let (step, conclusion) = match (timed.into_iter().find_map(decided), self.ahead.violation) {
             (None, Some(step)) => match self.conclusion(step).filter(|it| it.state == State::Harmed) {
-                Some(own) if own.may_worsen => self.worse_harm().unwrap_or((step, own, false)),
-                Some(own) => (step, own, false),
-                None => (step, self.violation(), false),
+                Some(own) if own.may_worsen => self.worse_harm().unwrap_or((step, own)),
+                Some(own) => (step, own),
+                None => (step, self.violation()),
             },
             (early, _) => match early.or_else(|| decided(end)) {
                 Some((end, own)) => (
                     self.first_step(end, own.state, &|now| self.conclusion_of(now).as_ref() == Some(&own)),
                     own,
-                    false,
                 ),
-                None => {
-                    let (step, generic) = self.generic(end);
-                    (step, generic, true)
-                }
+                None => self.generic(end),
             },
         };
-        self.worded(step, conclusion, is_generic)
+        self.worded(step, conclusion)
     }
 
-    /// The harm that a violation soon leads to, with its step. It is never generic.
-    fn worse_harm(&mut self) -> Option<(u32, Conclusion, bool)> {
+    /// The harm that a violation soon leads to, with its step.
+    fn worse_harm(&mut self) -> Option<(u32, Conclusion)> {
         let end = self.ahead.run_beyond_violation(STRIDE_STEPS);
         let own = self.conclusion(end).filter(|it| it.state == State::Harmed && !it.may_worsen)?;
         let step = self.first_step(end, own.state, &|now| self.conclusion_of(now).as_ref() == Some(&own));
-        Some((step, own, false))
+        Some((step, own))
     }
 
     /// The node's reason, if the move ends with an operation that it has refused.
@@ -219,7 +214,7 @@ impl<P: Portray> Judge<'_, P> {
             || head.setup().script.iter().any(|action| action.at_us > now_us)
     }
 
-    fn worded(&self, step: u32, conclusion: Conclusion, is_generic: bool) -> Verdict {
+    fn worded(&self, step: u32, conclusion: Conclusion) -> Verdict {
         let Conclusion { state, label, outcome, cause, mut note, explanation, parties, .. } = conclusion;
         let (names, lang) = (self.names, self.names.lang());
         // A family's reassurance assumes that its invariants hold.
@@ -248,7 +243,6 @@ impl<P: Portray> Judge<'_, P> {
             explanation: whole(&explanation),
             parties,
             waiting: request.filter(|request| request.is_waiting).map(|request| request.client),
-            is_generic,
             goes_on: self.goes_on(step),
         }
     }

@@ -282,7 +282,6 @@ impl Player {
             explanation: String::new(),
             parties: Vec::new(),
             waiting: None,
-            is_generic: false,
             goes_on: false,
         };
         let label = say!(lang, "your setup", "你的设置");
@@ -302,7 +301,7 @@ impl Player {
             && self.own.as_ref().is_some_and(OwnRun::is_demonstration)
     }
 
-    /// Begins the reader's run anew, in another setup.
+    /// Restarts the reader's run in another setup.
     fn open_with(&mut self, bench: Box<dyn Workbench>, opening: JudgedMove) -> Change {
         let origin = self.script_place().map_or(0, |(stop, _)| stop);
         self.remember(bench);
