@@ -98,7 +98,15 @@ const CLAIMS: &[Claim] = &[
         seen.now.json().contains("follower_reads\": true")
     }),
     ("{} now leads", |seen, texts| seen.holds(&format!("{} leads", texts[0]))),
+    ("{} had to be elected again, in term {}", |seen, texts| {
+        let (node, term) = (texts[0], texts[1]);
+        seen.held(&format!("{node} leads and {node}.term < {term}"))
+            && seen.holds(&format!("{node}.term = {term}"))
+    }),
     ("a majority elected it in term {}", |seen, texts| seen.holds(&format!("leader.term = {}", texts[0]))),
+    ("{} told it to start an election at once", |seen, texts| {
+        matches!(seen.actions[..], [Action::Operation { .. }]) && seen.held(&format!("{} leads", texts[0]))
+    }),
     ("{} still acts as leader, but can commit nothing", |seen, texts| {
         seen.holds(&format!("{0} leads and {0}.term < leader.term", texts[0]))
     }),
@@ -146,7 +154,13 @@ const CLAIMS: &[Claim] = &[
     ("Its uncommitted entry {} is replaced", |seen, texts| {
         seen.held(&format!("any node.last_log_index = {0} and any node.commit_index < {0}", texts[0]))
     }),
-    ("Your client gave up on {}, and found {}", |seen, texts| seen.is_answered() && texts[0] != texts[1]),
+    ("Your client gave up on {}, and found {}", |seen, texts| {
+        let was_followed = seen.held(&format!("{0} is down or {0} leads", texts[0]));
+        seen.is_answered()
+            && was_followed
+            && texts[0] != texts[1]
+            && !seen.holds(&format!("{} is down", texts[1]))
+    }),
     ("Nothing can commit", never_commits),
     ("only {} ever campaigns, and its log is too old to win", |seen, texts| {
         seen.count("{} is a candidate or {} is a pre-candidate") == 1

@@ -465,6 +465,10 @@ fn own_write(now: &Situation<'_>, leader: &Server) -> Option<Verdict> {
     let (copies, nodes) = (now.moment.node_ids().filter(has_it).count(), now.moment.node_ids().count());
     let id = now.name(leader.id());
     Some(match leader.commit_index() >= last {
+        // Its comparison can still fail.
+        true if matches!(command, Command::CompareAndSet { .. }) => {
+            (say!(lang, "{id} has committed entry {last}.", "{id} 已提交条目 {last}。"), Tone::Plain)
+        }
         true => (say!(lang, "{id} has committed the write.", "{id} 已提交这次写入。"), Tone::Good),
         false => (
             say!(

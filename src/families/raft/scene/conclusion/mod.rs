@@ -1,0 +1,136 @@
+//! The verdict on a reader's move: whether the cluster still serves, who leads it, and whether anything is lost.
+
+mod leader;
+mod no_leader;
+mod requests;
+
+use lamplight_protocol::{NodeId, NodeSet};
+use lamplight_scene::conclusion::{Conclusion, Move, Request, State};
+use lamplight_scene::moment::Moment;
+use lamplight_scene::{Lang, Portray, say, word};
+use lamplight_sim::Cluster;
+
+use super::picture::situation::Situation;
+use super::picture::{recovery, verdict};
+use crate::Server;
+use crate::group::quorum::majority;
+use crate::group::server::Answer;
+use crate::group::{Index, Term};
+
+struct Case<'a> {
+    made: &'a Move<'a, Server>,
+    now: Situation<'a>,
+    lang: Lang,
+    /// The leader that can commit.
+    leader: Option<&'a Server>,
+}
+
+pub(super) fn of<'a>(made: &'a Move<'a, Server>, moment: &'a Moment<'a, Server>) -> Conclusion {
+    let now = Situation::of(moment);
+    let leader = now
+        .leader()
+        .filter(|leader| is_running(moment.cluster, leader) && verdict::reaches_quorum(&now, leader));
+    let case = Case { made, now, lang: moment.lang, leader };
+    if let Some(harm) = case.harm() {
+        return harm;
+    }
+    match (&made.request, leader) {
+        (Some(request @ Request { response: Some(Answer::Done(outcome)), .. }), _) => {
+            case.served(request, outcome)
+        }
+        (_, None) => case.without_leader(),
+        (Some(request), Some(leader)) if request.is_waiting => case.unserved(request, leader),
+        (_, Some(leader)) => case.with_leader(leader),
+    }
+}
+
+fn is_running(cluster: &Cluster<Server>, node: &Server) -> bool {
+    !node.is_out() && cluster.host(node.id()).is_some_and(|host| !host.paused)
+}
+
+fn holds(node: &Server, index: Index, term: Term) -> bool {
+    node.log().base_index() >= index || node.log().term(index) == Some(term)
+}
+
+/// Whether a node's configuration is joint, and the set has no majority of its old voters.
+fn lacks_old_voters(node: &Server, set: NodeSet) -> bool {
+    let old = node.configuration().old_voters;
+    node.configuration().is_joint() && usize::from(old.len() - old.without(set).len()) < majority(old.len())
+}
+
+/// The leader with the latest term, whether it can commit or not.
+fn latest_leader(cluster: &Cluster<Server>) -> Option<&Server> {
+    let leaders = cluster.nodes().iter().flatten().filter(|node| node.is_leader());
+    leaders.max_by_key(|node| (node.cluster(), node.term()))
+}
+
+impl<'a> Case<'a> {
+    fn name(&self, node: NodeId) -> String {
+        self.made.names.of(node)
+    }
+
+    fn running(&self) -> impl Iterator<Item = &'a Server> + use<'a> {
+        let cluster = self.now.moment.cluster;
+        cluster.nodes().iter().flatten().filter(|node| is_running(cluster, node))
+    }
+
+    /// How many of a node's voters are in a set, how many it has, and how many make a majority. In a joint configuration, it
+    /// counts the old voters if those fall short.
+    fn count(&self, node: &Server, set: NodeSet) -> (u16, u16, usize) {
+        let configuration = node.configuration();
+        let voters =
+            if lacks_old_voters(node, set) { configuration.old_voters } else { configuration.voters };
+        (voters.len() - voters.without(set).len(), voters.len(), majority(voters.len()))
+    }
+
+    fn harm(&self) -> Option<Conclusion> {
+        let (lang, cluster) = (self.lang, self.now.moment.cluster);
+        let harmed = |label: &str, outcome: String| Conclusion::new(State::Harmed, label, outcome);
+        if let Some(((index, _), leader)) =
+            self.now.lost_entry().zip(self.now.leader()).filter(|_| !self.made.follows_violation)
+        {
+            let id = self.name(leader.id());
+            let outcome = say!(lang, "The committed entry {index} is lost", "已提交的条目 {index} 丢失了");
+            let cause = say!(lang, "{id} was elected without it", "没有它的 {id} 当选了");
+            return Some(
+                harmed(word!(lang, "entry lost", "条目丢失"), outcome).because(cause).about([leader.id()]),
+            );
+        }
+        let has_grown = Server::hazard(cluster, lang) != Server::hazard(self.made.before, lang);
+        if let Some(leader) = self.now.leader().filter(|_| has_grown) {
+            let split = recovery::split_brain(&self.now, leader)
+                .map(|(text, _)| (word!(lang, "split brain", "脑裂"), text));
+            let lost =
+                || Some((word!(lang, "write lost", "写入丢失"), recovery::lost_write(&self.now, leader)?.0));
+            if let Some((label, text)) = split.or_else(lost) {
+                return Some(harmed(label, text).explained(say!(
+                    lang,
+                    "A forced recovery overrides the majority rule. The survivor keeps only its own log, and the old members do not know that they were replaced.",
+                    "强制恢复绕过了多数派规则。幸存者只保留自己的日志，而旧成员并不知道自己已被取代。"
+                )));
+            }
+        }
+        let monitor = cluster.monitor();
+        let index = Some(monitor.committed_index()).filter(|_| !monitor.has_forks())?;
+        let (term, _) = monitor.commitment(index)?;
+        let mut disks = self.now.moment.node_ids().filter_map(|id| self.now.moment.state(id));
+        (!disks.any(|node| holds(node, index, term))).then(|| {
+            let outcome = say!(lang, "The committed entry {index} is lost", "已提交的条目 {index} 丢失了");
+            harmed(word!(lang, "entry lost", "条目丢失"), outcome)
+                .because(say!(lang, "every server that stored it has lost its disk", "存有它的服务器都丢失了磁盘"))
+                .explained(say!(
+                    lang,
+                    "A committed entry is on a majority of the disks. It survives any crash, but not the loss of all those disks.",
+                    "已提交的条目存放在多数派的磁盘上。它经得起任何崩溃，但经不起这些磁盘全部丢失。"
+                ))
+        })
+    }
+
+    /// [`Case::harm`] has found no new loss.
+    fn reassurance(&self) -> String {
+        match Server::hazard(self.now.moment.cluster, self.lang) {
+            Some(_) => String::new(),
+            None => say!(self.lang, "Nothing is lost.", "没有丢失任何数据。"),
+        }
+    }
+}
