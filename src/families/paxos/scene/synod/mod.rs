@@ -10,7 +10,6 @@ mod messages;
 mod option_labels;
 mod picture;
 mod reasons;
-mod resend;
 mod story;
 mod tables;
 
