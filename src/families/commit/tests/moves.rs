@@ -244,6 +244,7 @@ const CLAIMS: &[Claim] = &[
     }),
     ("Transaction {} has both committed and aborted", |seen, _| seen.holds("violated")),
     ("Transaction {} committed", |seen, texts| has_ended(seen, texts[0], "commit")),
+    ("Transaction {} had no commit record and aborted", |seen, texts| has_ended(seen, texts[0], "abort")),
     ("Transaction {} aborted", |seen, texts| has_ended(seen, texts[0], "abort")),
     ("{} has committed transaction {}", |seen, texts| has_ended(seen, texts[1], "commit")),
     ("{} has aborted transaction {}", |seen, texts| has_ended(seen, texts[1], "abort")),

@@ -50,12 +50,15 @@ fn a_second_payment_is_queued_and_the_restart_accounts_for_both() {
     assert_shows(&player, &["response: \"queued\""], &[]);
     assert_eq!(
         make(&mut player, restart(1)).text(),
-        "Your retried payment of 42 committed. Your payment of 7 committed, because every bank voted yes. It leaves Alice with 51 and Bob with 149."
+        "Transaction 1 had no commit record and aborted. Your retried payment of 42 committed. Your payment of 7 committed, because every bank voted yes. It leaves Alice with 51 and Bob with 149."
     );
     assert_shows(&player, &["Transaction 2.2 has committed", "counts from 2.1 after its restart"], &[]);
     player.set_beats(Some(Lang::Zh));
     let chinese = player.commentary(Lang::Zh).unwrap().text();
-    assert!(chinese.starts_with("重试的转账 42 已提交。转账 7 已提交，"), "{chinese}");
+    assert!(
+        chinese.starts_with("事务 1 没有提交记录，已中止。重试的转账 42 已提交。转账 7 已提交，"),
+        "{chinese}"
+    );
 }
 
 #[test]
@@ -74,7 +77,10 @@ fn payments_with_different_fates_are_told_apart() {
 #[test]
 fn a_single_payment_is_called_retried_only_if_a_retry_ran_it() {
     for (condition, verdict) in [
-        ("2 nodes are in doubt", "Your retried payment committed"),
+        (
+            "2 nodes are in doubt",
+            "Transaction 1 had no commit record and aborted. Your retried payment committed",
+        ),
         ("n1.phase = completing-commit", "Your payment committed"),
     ] {
         let mut player = paying_until(condition);

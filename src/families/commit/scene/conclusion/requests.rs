@@ -5,10 +5,12 @@ use lamplight_scene::conclusion::{Conclusion, Move};
 use lamplight_scene::moment::Moment;
 use lamplight_scene::names::as_name;
 use lamplight_scene::{say, word};
+use lamplight_sim::client::Client;
 use lamplight_sim::{Address, Intervention, InterventionOf};
 
 use super::Case;
-use crate::protocol::{Answer, Command, Outcome};
+use crate::protocol::{Answer, COORDINATOR, Command, Outcome};
+use crate::scene::beats::transaction_name;
 use crate::scene::causes::ended_text;
 use crate::scene::view::Drawn;
 
@@ -125,10 +127,31 @@ impl<P: Drawn> Case<'_, P> {
         })
     }
 
+    /// The transaction that a retry has replaced.
+    fn aborted_attempt(&self) -> Option<String> {
+        let is_retried = self.settled.iter().any(|it| it.is_retried);
+        let attempt = self.now.ended().filter(|focus| is_retried && focus.committed.is_empty())?;
+        let is_waited_for = |client: &Client<P>| self.now.was_requested_by(attempt.t, client.id);
+        let name = transaction_name(attempt.t, self.lang);
+        let was_requested = self.made.before.clients().iter().any(is_waited_for);
+        let coordinator = self.now.moment.state(COORDINATOR);
+        was_requested.then(|| {
+            match coordinator.is_some_and(|node| node.incarnation() > attempt.t.incarnation) {
+                true => say!(
+                    self.lang,
+                    "{name} had no commit record and aborted. ",
+                    "{name}没有提交记录，已中止。"
+                ),
+                false => say!(self.lang, "{name} aborted. ", "{name}已中止。"),
+            }
+        })
+    }
+
     /// Opens a verdict with the fate of the reader's other requests, which have changed the balances too.
     pub(super) fn with_others(&self, mut conclusion: Conclusion) -> Conclusion {
         let lang = self.lang;
-        let (mut fates, mut opening) = (Vec::new(), String::new());
+        let mut fates = Vec::new();
+        let mut opening = self.aborted_attempt().unwrap_or_default();
         for fate @ (outcome, is_retried) in self.others().map(|it| (it.outcome, it.is_retried)) {
             if fates.contains(&fate) {
                 continue;
