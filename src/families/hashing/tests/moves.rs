@@ -217,14 +217,14 @@ const CLAIMS: &[Claim] = &[
         result_fits(seen, |result| ["not found", "deleted"].contains(&result))
     }),
     ("a write of “{}” was lost with a disk", |seen, _| has_lost(seen, &[])),
-    ("Your read is stale", |seen, _| seen.is_answered()),
+    ("Your read of {} is stale", |seen, _| seen.is_answered()),
     ("the servers that answered lack an acknowledged write", |seen, _| {
         options(seen).sloppy_quorum
             || seen.holds("cluster.overlap = 0")
             || was_wiped(seen)
             || seen.now.json().contains("remove")
     }),
-    ("Another server still has it", |seen, _| !keys(seen.now.as_ref()).is_empty()),
+    ("That is only on {}", |seen, texts| !nodes(texts[0]).is_empty() && !keys(seen.now.as_ref()).is_empty()),
     ("“{}” belongs to {}, which has none", belongs),
     ("“{}” belongs to {}, which has it on disk", |seen, texts| {
         belongs(seen, texts) && seen.fact(texts[1], "keys") != "0"
@@ -238,6 +238,7 @@ const CLAIMS: &[Claim] = &[
     ("{} keeps a copy for {}", |seen, texts| {
         seen.holds(&format!("{}.hints > 0 and ({1} is down or {1}.paused)", texts[0], texts[1]))
     }),
+    ("{}, and missed it", |seen, texts| is_clause_out(seen, texts[0])),
     ("Your {} gets no answer", |seen, _| seen.is_waiting()),
     ("“{}” belongs to {}, which {}", |seen, texts| belongs(seen, texts) && ends_with_out(seen, texts)),
     ("“{}” is moving to {}, which {}", |seen, texts| {

@@ -75,23 +75,24 @@ impl Case<'_> {
             }
         };
         let missed = Vec::from_iter(self.made.before.monitor().missed_writes(place, siblings));
-        let is_kept = |dot| {
+        let has_write = |id: &NodeId| {
             self.moment
-                .node_ids()
-                .filter_map(|id| self.moment.state(id))
-                .any(|it| it.siblings_of(place).include(dot))
+                .state(*id)
+                .is_some_and(|node| missed.iter().any(|dot| node.siblings_of(place).include(dot)))
         };
-        match missed.iter().any(is_kept) {
+        let keepers: NodeSet = self.moment.node_ids().filter(has_write).collect();
+        match !keepers.is_empty() {
             // An earlier request may have begun before another client's writes.
             true if self.made.sends_command() || self.moment.cluster.clients().len() == 1 => {
-                let outcome = say!(lang, "Your read is stale", "你读到的是过期的结果");
+                let (key, keepers) = (quoted(&place.key, lang), self.made.listed(keepers.iter()));
+                let outcome = say!(lang, "Your read of {key} is stale", "你读到的{key}是过期的结果");
                 Conclusion::new(State::Harmed, word!(lang, "stale read", "陈旧读"), outcome)
                     .because(say!(lang, "the servers that answered lack an acknowledged write", "作出响应的服务器缺少一次已确认的写入"))
-                    .note(say!(lang, "Another server still has it.", "另有服务器仍存着它。"))
+                    .note(say!(lang, "That is only on {keepers}.", "它只存放在 {keepers} 上。"))
                     .explained(say!(
                         lang,
-                        "A read is sure to see a write only if the two wait for a common server. That takes R + W > N, with no fallback server or removed server among them.",
-                        "只有读和写等到了同一台服务器，读取才一定能看到写入。这要求 R + W > N，且其中没有后备服务器或已被移除的服务器。"
+                        "A read is sure to see a write only if the two wait for a common server. That fails if the read and write quorums are too small to overlap, or if the write went to a fallback server or to one that has since been removed.",
+                        "只有读和写等到了同一台服务器，读取才一定能看到写入。如果读写法定人数太小而没有交集，或者写入落在了后备服务器或已被移除的服务器上，就做不到这一点。"
                     ))
             }
             false if !missed.is_empty() && self.lost > 0 => {
@@ -115,6 +116,21 @@ impl Case<'_> {
         }
     }
 
+    /// Names the replicas that lack a write because its coordinator does not reach them.
+    fn missed_by(&self, replicas: &[NodeId], place: &Place) -> Option<String> {
+        let client = self.made.request.as_ref()?.client;
+        let coordinator = self.moment.cluster.clients().get(client.index())?.target;
+        let reached = self.health.reached_by(coordinator);
+        let versions = |id: NodeId| self.moment.state(id).map(|node| node.siblings_of(place));
+        let holder = replicas.iter().copied().find(|id| reached.contains(*id))?;
+        let is_missed = |id: &NodeId| !reached.contains(*id) && versions(*id) != versions(holder);
+        let missed: NodeSet = replicas.iter().copied().filter(is_missed).collect();
+        let (lang, listed) = (self.lang, self.made.listed(missed.iter()));
+        let state = self.health.obstacle(missed, reached).text(missed.len(), lang);
+        (!missed.is_empty())
+            .then(|| say!(lang, "{listed} {state}, and missed it.", "{listed} {state}，没有收到这次写入。"))
+    }
+
     /// Says who has served a request.
     fn served(&self, served: Conclusion, place: &Place, is_read: bool) -> Conclusion {
         let (lang, options, replicas) = (self.lang, self.moment.options(), self.replicas(place));
@@ -134,6 +150,7 @@ impl Case<'_> {
                 self.name(replica)
             )
         });
+        let note = note.or_else(|| self.missed_by(&replicas, place).filter(|_| !is_read));
         let needed = if is_read { options.read_quorum } else { options.write_quorum };
         let has_value =
             replicas.iter().filter_map(|id| self.moment.state(*id)).any(|it| it.held(place).is_some());
