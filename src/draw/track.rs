@@ -13,7 +13,7 @@ pub const MARGIN: f64 = 12.0;
 const TRACK_Y: f64 = 32.0;
 const MOVE_Y: f64 = 17.0;
 const TITLE_Y: f64 = 55.0;
-const GAP: f64 = 10.0;
+const GAP: f64 = 7.0;
 const TEXT: Font = Font::regular(12.0);
 const BOLD: Font = Font::bold(12.0);
 
@@ -64,28 +64,44 @@ fn titles(tour: &TourView, x: &dyn Fn(TrackPosition) -> f64, width: f64) -> Vec<
     shown.map(title).collect()
 }
 
-/// The current move, and then as many of the others as have room, nearest first.
+/// The current move with its result, and then the others, nearest first. One that has no room above its stop goes below
+/// it, and the results take the room that is left.
 fn moves(tour: &TourView, x: &dyn Fn(TrackPosition) -> f64, width: f64) -> Vec<Item> {
     let current = tour.chapter() + usize::from(tour.is_ahead);
     let mut moves = Vec::from_iter(tour.chapters.iter().zip(&tour.results).enumerate());
     moves.sort_by_key(|(at, _)| at.abs_diff(current));
-    let (mut taken, mut items): (Vec<Point>, Vec<Item>) = Default::default();
-    for (at, ((title, position), Band { label, tone })) in moves {
-        let room = if at == current { width } else { width / 4.0 };
-        let (title, label) = (BOLD.fit(title, room), TEXT.fit(label, room));
-        let length = BOLD.width(&title).max(TEXT.width(&label));
-        let left = (x(*position) - length / 2.0).min(width - length).max(0.0);
-        if taken.iter().any(|other| left < other.1 + GAP && other.0 < left + length + GAP) {
-            continue;
+    let (mut taken, mut items): (Vec<(f64, Point)>, Vec<Item>) = Default::default();
+    let mut write = |at: usize, text: &str, font: Font, paint: Paint, y: f64| {
+        let text = font.fit(text, if at == current { width / 2.0 } else { width / 4.0 });
+        let (length, position) =
+            (font.width(&text), tour.chapters.get(at).map_or(0, |(_, position)| *position));
+        let left = (x(position) - length / 2.0).min(width - length).max(0.0);
+        let is_free = taken
+            .iter()
+            .all(|(row, (from, to))| *row != y || left >= to + GAP || *from >= left + length + GAP);
+        if is_free && !text.is_empty() {
+            taken.push((y, (left, left + length)));
+            items.push(Item::text((left + length / 2.0, y), text, font, Anchor::Middle).fill(paint));
         }
-        taken.push((left, left + length));
+        is_free
+    };
+    let mut results = Vec::new();
+    for (at, ((title, _), Band { label, tone })) in moves {
         let paint = match tone {
             Tone::Good => Paint::Good,
             Tone::Bad => Paint::Bad,
             _ => Paint::Muted,
         };
-        items.push(Item::text((left + length / 2.0, MOVE_Y), title, BOLD, Anchor::Middle).fill(Paint::Ink));
-        items.push(Item::text((left + length / 2.0, TITLE_Y), label, TEXT, Anchor::Middle).fill(paint));
+        if !write(at, title, BOLD, Paint::Ink, MOVE_Y) {
+            write(at, title, BOLD, Paint::Ink, TITLE_Y);
+        } else if at == current {
+            write(at, label, TEXT, paint, TITLE_Y);
+        } else {
+            results.push((at, label, paint));
+        }
+    }
+    for (at, label, paint) in results {
+        write(at, label, TEXT, paint, TITLE_Y);
     }
     items
 }

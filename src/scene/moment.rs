@@ -85,6 +85,17 @@ impl<P: Portray> Moment<'_, P> {
         self.choice?.wait.as_ref().filter(|(waiting, _)| *waiting == client).map(|(_, why)| why.as_str())
     }
 
+    /// On the reader's run, the command that the script would have given to a client next.
+    #[doc(hidden)]
+    pub fn planned_command(&self, client: ClientId) -> Option<P::Command> {
+        self.choice?.planned.iter().find_map(|action| match action {
+            Intervention::Command { client: sender, command } if *sender == client => {
+                crate::typed::read(command, self.lang, P::parse_command).ok()
+            }
+            _ => None,
+        })
+    }
+
     /// The protocol's options.
     pub fn options(&self) -> &P::Options {
         &self.cluster.setup().options

@@ -34,6 +34,9 @@ pub struct Parts {
     /// A client that still waits at a verdict, and what its card says about that.
     #[serde(skip)]
     pub(crate) wait: Option<(crate::protocol::ClientId, String)>,
+    /// The script's requests after the point at which the reader has left it.
+    #[serde(skip)]
+    pub(crate) planned: Vec<crate::Action>,
     /// The cursor position after the step that *Why?* explains.
     #[serde(skip)]
     pub(crate) explained: Option<u32>,

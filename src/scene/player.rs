@@ -27,6 +27,7 @@ mod moves;
 mod own_run;
 mod reading;
 mod repairs;
+mod replaced;
 #[allow(missing_docs, reason = "only for Lamplight's other crates")]
 mod script;
 mod touring;
@@ -149,7 +150,7 @@ pub struct Player {
     own: Option<own_run::OwnRun>,
     /// The reader's own run while another is shown.
     parked: Option<Box<dyn Workbench>>,
-    replaced: Option<std::rc::Rc<moves::ReplacedRun>>,
+    replaced: Option<std::rc::Rc<replaced::ReplacedRun>>,
     undo: Vec<moves::Snapshot>,
     moves_made: u32,
     /// A request that the reader has made on the way to a stop.

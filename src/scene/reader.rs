@@ -132,15 +132,22 @@ impl<P: Portray> Moment<'_, P> {
         let last = self.last_command(client);
         let (response, tone) = match self.response(client) {
             _ if last.is_none() => (String::new(), Tone::Plain),
-            Some(answer) => (format!("✓ {}", self.response_text(answer)), Tone::Good),
+            Some(answer) if P::is_success(answer) => {
+                (format!("✓ {}", self.response_text(answer)), Tone::Good)
+            }
+            Some(answer) => (self.response_text(answer), Tone::Plain),
             None => match self.wait_of(client) {
                 Some(why) => (say!(self.lang, "waiting: {why}", "等待中：{why}"), Tone::Bad),
                 None => (word!(self.lang, "waiting…", "等待中……").to_owned(), Tone::Plain),
             },
         };
+        let planned = self.planned_command(client).filter(|_| last.is_none());
         CommandBox {
             client,
-            suggestion: self.next_command(client).map_or_else(|| suggest(last), |it| self.typed_text(it)),
+            suggestion: self
+                .next_command(client)
+                .or(planned.as_ref())
+                .map_or_else(|| suggest(last), |it| self.typed_text(it)),
             argument: None,
             live: None,
             shows_response: true,

@@ -70,6 +70,9 @@ pub trait Referee {
     /// The commands and operations among some steps, as a reader would type them.
     fn requests(&self, steps: Range<u32>) -> Vec<Action>;
 
+    /// A move in two or three words.
+    fn label(&self, steps: Range<u32>, lang: Lang) -> String;
+
     /// What comes of a move if nothing follows it.
     fn judge(&self, steps: Range<u32>, lang: Lang) -> Option<JudgedMove>;
 

@@ -2,7 +2,7 @@
 
 use super::ask::{Ask, Dialog, Subject};
 use super::menu::Item;
-use super::snapshot::Known;
+use super::snapshot::{Known, Snapshot};
 use crate::lang::time;
 use crate::protocol::NodeId;
 use crate::scene::menu::{self, Entry};
@@ -32,11 +32,11 @@ fn item(Entry { label, actions, is_harsh, begins_group, .. }: Entry) -> Item {
 /// Watch has the short menu of a party or message. The panel that its *Details* opens has the whole one.
 pub(crate) fn menu(
     subject: Subject,
-    stage: &Stage,
-    known: &Known,
+    shot: &Snapshot,
     is_short: bool,
     lang: Lang,
 ) -> Option<(String, Vec<Item>)> {
+    let (stage, known) = (&shot.named_stage(lang), &shot.known);
     let details = || Item::new(word!(lang, "Details", "详情"), Ask::Details).apart();
     match subject {
         Subject::Party(address) => {
@@ -72,14 +72,16 @@ pub(crate) fn menu(
         Subject::Link(link) => Some(link_items(link, stage, known, lang)),
         Subject::Nodes => Some((
             word!(lang, "Crash or restart a node", "让节点崩溃或重启").to_owned(),
-            crash_items(stage, lang),
+            crash_items(stage, &shot.spares(), lang),
         )),
-        Subject::Faults => Some((word!(lang, "Interventions", "干预").to_owned(), fault_items(stage, lang))),
+        Subject::Faults => {
+            Some((word!(lang, "Interventions", "干预").to_owned(), fault_items(stage, &shot.spares(), lang)))
+        }
         Subject::More => Some((word!(lang, "More", "更多").to_owned(), more_items(lang))),
     }
 }
 
-fn crash_items(stage: &Stage, lang: Lang) -> Vec<Item> {
+fn crash_items(stage: &Stage, spares: &[Address], lang: Lang) -> Vec<Item> {
     let item = |party: &Party| {
         let Entry { full_label, actions, .. } =
             menu::power(party, party.address.node()?, lang).into_iter().next()?;
@@ -87,11 +89,16 @@ fn crash_items(stage: &Stage, lang: Lang) -> Vec<Item> {
         let label = if has_role { format!("{full_label} · {}", party.role) } else { full_label };
         Some(Item::new(label, Ask::Move(actions)))
     };
-    stage.parties.iter().filter_map(item).collect()
+    stage
+        .parties
+        .iter()
+        .filter(|party| !party.up || !spares.contains(&party.address))
+        .filter_map(item)
+        .collect()
 }
 
-fn fault_items(stage: &Stage, lang: Lang) -> Vec<Item> {
-    let mut items = crash_items(stage, lang);
+fn fault_items(stage: &Stage, spares: &[Address], lang: Lang) -> Vec<Item> {
+    let mut items = crash_items(stage, spares, lang);
     items.push(Item::new(word!(lang, "Partition …", "分区……"), Ask::Dialog(Dialog::Partition)).apart());
     if !stage.cuts.is_empty() {
         items.push(Item::new(word!(lang, "Heal the network", "恢复网络"), act(Intervention::Heal)));

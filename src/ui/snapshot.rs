@@ -195,6 +195,11 @@ impl Snapshot {
         Rc::new(named_stage(Stage::clone(&self.stage), &self.roles, lang))
     }
 
+    /// The spare machines that the picture leaves out.
+    pub(crate) fn spares(&self) -> Vec<Address> {
+        self.annotations.picture.as_ref().map(|picture| picture.idle.clone()).unwrap_or_default()
+    }
+
     /// What a reader calls a party.
     pub(crate) fn name(&self, address: Address, lang: Lang) -> String {
         self.roles.names(lang).party(address)

@@ -13,6 +13,7 @@ const REVISION: &str = "rev";
 const STOP: &str = "stop";
 const FORK: &str = "fork";
 const WHAT_IF: &str = "whatif";
+const LINK: &str = "link";
 /// These two stand in for `fork` and `stop` of the reader's run while the tour is shown.
 const KEPT_FORK: &str = "kept";
 const KEPT_STOP: &str = "kept-stop";
@@ -72,13 +73,38 @@ pub(crate) fn requested_place(name: &str) -> TourPlace {
         stop,
         what_if,
         slots: dom::query_parameters().into_iter().filter_map(slot).collect(),
+        replaced_run: replaced_run(name).filter(|_| shown.is_some() || kept.is_some()),
         own_run: shown.or(kept),
     }
+}
+
+/// The tab keeps a reader's replaced run across a reload. A link that they share has only the run that they see.
+fn replaced_run(name: &str) -> Option<SavedRun> {
+    let storage = dom::window().session_storage().ok()??;
+    let field = |field| storage.get_item(&storage_key(name, field)?).ok()?;
+    let (from, origin) = (field(FORK)?.parse().ok()?, field(STOP)?.parse().ok()?);
+    Some(SavedRun { link: Some(field(LINK)?), from, origin, is_shown: false })
+}
+
+fn save_replaced_run(name: &str, run: Option<&SavedRun>) -> Option<()> {
+    let storage = dom::window().session_storage().ok()??;
+    let Some(SavedRun { link: Some(link), from, origin, .. }) = run else {
+        return storage.remove_item(&storage_key(name, LINK)?).ok();
+    };
+    let fields = [(LINK, link.clone()), (FORK, from.to_string()), (STOP, origin.to_string())];
+    fields
+        .into_iter()
+        .try_for_each(|(field, value)| storage.set_item(&storage_key(name, field)?, &value).ok())
+}
+
+fn storage_key(name: &str, field: &str) -> Option<String> {
+    Some(format!("lamplight.replaced.{name}.{}.{field}", revision(name)?))
 }
 
 /// Writes the open tour and the reader's place into the URL's query. Stops and cells count from 1 there.
 pub(crate) fn write_query(open: Option<(&str, &TourPlace)>) {
     let (name, place) = open.unzip();
+    open.and_then(|(name, place)| save_replaced_run(name, place.replaced_run.as_ref()));
     let own_run = |is_shown| place?.own_run.as_ref().filter(|run| run.is_shown == is_shown);
     let numbers = [
         (STOP, place.filter(|place| place.stop > 0).map(|place| place.stop + 1)),

@@ -52,7 +52,7 @@ impl Host {
         let (cursor, slots) = (player.bench().cursor(), player.script_source()?.slots.clone());
         let Place { stop, fork } = linked.unwrap_or(Place { stop: 0, fork: None });
         let own_run = fork.map(|from| SavedRun { link: None, from, origin: stop, is_shown: true });
-        let change = player.enter_tour(TourPlace { stop, what_if: None, slots, own_run });
+        let change = player.enter_tour(TourPlace { stop, slots, own_run, ..TourPlace::default() });
         if linked.is_some() && fork.is_none() {
             player.follow_to(cursor);
         }

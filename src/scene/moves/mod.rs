@@ -51,17 +51,23 @@ impl<P: Portray> Referee for OpenRun<P> {
         all.filter_map(request).collect()
     }
 
+    fn label(&self, steps: Range<u32>, lang: Lang) -> String {
+        let actions =
+            self.history.recording().into_iter().flat_map(|it| it.interventions().range(steps.clone()));
+        labels::of_move::<P>(&Vec::from_iter(actions.map(|(_, action)| action)), &self.names(lang))
+    }
+
     fn judge(&self, steps: Range<u32>, lang: Lang) -> Option<JudgedMove> {
         let (recording, names) = (self.history.recording()?, self.names(lang));
-        let actions = || recording.interventions().range(steps.clone()).map(|(_, action)| action);
-        let is_request = actions().all(|action| {
+        let mut actions = recording.interventions().range(steps.clone()).map(|(_, action)| action);
+        let is_request = actions.all(|action| {
             matches!(
                 action,
                 Intervention::Command { .. } | Intervention::Operation { .. } | Intervention::Workload { .. }
             )
         });
         Some(JudgedMove {
-            label: labels::of_move::<P>(&Vec::from_iter(actions()), &names),
+            label: self.label(steps.clone(), lang),
             sentence: labels::sentence(recording, steps.clone(), &names)?,
             is_request,
             verdict: judge::verdict(recording.fork(steps.end), steps.start, &names),

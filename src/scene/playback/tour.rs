@@ -25,6 +25,8 @@ pub struct Tour {
     /// The script's `whatif`, after the index of the first stop of its run.
     forks: Option<(usize, Rc<Forks>)>,
     marker: Option<Marker>,
+    /// The stop that the reader has left for the marker's fork.
+    left_at: Option<usize>,
     /// The stop whose caption shows. The cursor cannot tell it, because stops can share a step.
     index: usize,
     /// Whether the picture is still on its way to that stop.
@@ -58,6 +60,7 @@ impl Tour {
             guide: Rc::new(guide),
             forks: None,
             marker: None,
+            left_at: None,
             index: 0,
             is_ahead: false,
             played_us: 0,
@@ -161,9 +164,15 @@ impl Tour {
     pub(crate) fn mark(&mut self, cell: usize) -> Option<Box<dyn Workbench>> {
         let (first, forks) = self.forks.clone()?;
         let (run, verdicts) = forks.run(cell)?;
+        let left_at = self.stop_to_return_to();
         self.select(first + forks.block.own_stop, false);
+        self.left_at = Some(left_at);
         self.marker = Some(Marker { cell, verdicts });
         Some(run)
+    }
+
+    pub(crate) fn stop_to_return_to(&self) -> usize {
+        self.left_at.unwrap_or(self.index)
     }
 
     /// The cursor position of the next verdict on that fork.
@@ -219,6 +228,7 @@ impl Tour {
     pub(crate) fn select(&mut self, index: usize, is_ahead: bool) {
         self.index = index.min(self.last());
         self.is_ahead = is_ahead && self.index > 0;
+        self.left_at = None;
         (self.played_us, self.held_us, self.is_resumed) = (0, 0, false);
     }
 

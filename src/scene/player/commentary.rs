@@ -109,6 +109,10 @@ impl Player {
                 stop.judged.sentence
             )),
             (Some(stop), _) => self.verdict(own, stop, lang),
+            (_, Some(stop)) if own.by_beats && self.is_before_first_message(stop) => Commentary {
+                lead: say!(lang, "Next plays one round of messages.", "每点一次“下一步”播放一轮消息。"),
+                ..Commentary::default()
+            },
             _ if own.by_beats => Commentary::default(),
             (None, Some(stop)) if own.tour.is_ahead() => {
                 Commentary { is_ahead: true, ..saying(stop.judged.sentence.clone()) }
@@ -120,6 +124,10 @@ impl Player {
             )),
             _ => Commentary::default(),
         }
+    }
+
+    fn is_before_first_message(&self, stop: &MoveStop) -> bool {
+        self.tour.is_some() && !self.is_moving() && self.bench.cursor() == stop.judged.steps.end
     }
 
     fn verdict(&self, own: &OwnRun, stop: &MoveStop, lang: Lang) -> Commentary {
@@ -147,10 +155,8 @@ impl Player {
             1 => say!(lang, "This gets it going again:", "这样做即可恢复："),
             _ => say!(lang, "Any one of these gets it going again:", "任选一项即可恢复："),
         };
-        if self.replaced.is_some() && !self.is_demonstrating() {
-            let label = word!(lang, "Bring back the replaced moves", "找回被替换的操作");
-            offers.push(Button::new(label, Press::BringBack));
-        }
+        offers
+            .extend(self.replaced.as_ref().filter(|_| !self.is_demonstrating()).map(|run| run.button(lang)));
         // A figure without stops has its own buttons for single steps.
         if stop.step > stop.judged.steps.end + 1 && (self.tour.is_some() || self.figure.is_none()) {
             offers.push(Button::new(
@@ -182,11 +188,12 @@ impl Player {
             self.shown_verdict().filter(|stop| !stop.is_interrupted()).map(|stop| &stop.judged.verdict);
         let wait = verdict.and_then(|verdict| Some((verdict.waiting?, verdict.label.clone())));
         let explained = self.why.as_ref().and_then(|why| why.view.step);
-        if wait.is_none() && explained.is_none() {
+        let planned = self.planned_commands();
+        if wait.is_none() && explained.is_none() && planned.is_empty() {
             return parts;
         }
         let mut parts = parts.unwrap_or_else(Parts::all);
-        (parts.wait, parts.explained) = (wait, explained);
+        (parts.wait, parts.explained, parts.planned) = (wait, explained, planned);
         Some(parts)
     }
 }

@@ -152,7 +152,10 @@ impl Player {
         let (tour, cursor) = (self.tour.as_ref()?, self.bench.cursor());
         let mut view = tour.view(cursor, lang);
         let noun = self.script_noun(lang);
-        let to_tour = Button::new(say!(lang, "Back to the {noun}", "回到{noun}"), Press::Stop(tour.index()));
+        let to_tour = Button::new(
+            say!(lang, "Back to the {noun}", "回到{noun}"),
+            Press::Stop(tour.stop_to_return_to()),
+        );
         let Some(own) = self.own_run() else {
             let to_own =
                 self.parked.as_ref().map(|_| Button::new(word!(lang, "Your run", "你的运行"), Press::OwnRun));

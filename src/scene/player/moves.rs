@@ -3,6 +3,7 @@
 use std::rc::Rc;
 
 use super::own_run::OwnRun;
+use super::replaced::ReplacedRun;
 use super::{Action, Change, Motion, Notice, Player, Shown, current_branch};
 use crate::commentary::{Span, State};
 use crate::control::Adjustment;
@@ -14,12 +15,6 @@ use crate::{Lang, Refusal, Workbench, say};
 /// How many moves can be undone exactly.
 const UNDO_MAX: usize = 32;
 
-/// The reader's run as it was before another took its place.
-pub(super) struct ReplacedRun {
-    bench: Box<dyn Workbench>,
-    own: OwnRun,
-}
-
 /// What the reader saw before a move.
 pub(super) struct Snapshot {
     pub bench: Box<dyn Workbench>,
@@ -27,14 +22,14 @@ pub(super) struct Snapshot {
     pub tour: Option<Tour>,
     pub own: Option<OwnRun>,
     pub parked: Option<Box<dyn Workbench>>,
-    replaced: Option<Rc<ReplacedRun>>,
+    pub replaced: Option<Rc<ReplacedRun>>,
     point: Option<u32>,
     bookmark: Option<Bookmark>,
 }
 
 impl Player {
     /// Keeps what is shown for Undo, and shows this run in its place.
-    fn remember(&mut self, bench: Box<dyn Workbench>) {
+    pub(super) fn remember(&mut self, bench: Box<dyn Workbench>) {
         if self.undo.len() == UNDO_MAX {
             self.undo.remove(0);
         }
@@ -62,13 +57,13 @@ impl Player {
 
     /// Notes that the run is the reader's own from a cursor position on.
     pub(super) fn leave_script(&mut self, cursor: u32) -> &mut OwnRun {
-        let (origin, forked_at) = self.script_place().unwrap_or_default();
+        let (origin, _) = self.script_place().unwrap_or_default();
         if std::mem::replace(&mut self.shown, Shown::Own) != Shown::Own {
             (self.own, self.parked) = (None, None);
         }
         self.tour.iter_mut().for_each(Tour::unmark);
         (self.waiting, self.moves_made) = (None, self.moves_made.wrapping_add(1));
-        let own = self.own.get_or_insert_with(|| OwnRun::new(forked_at.unwrap_or(cursor), origin));
+        let own = self.own.get_or_insert_with(|| OwnRun::new(cursor, origin));
         own.change_from(cursor);
         own
     }
@@ -233,35 +228,6 @@ impl Player {
             change.merge(self.show_stop(own.origin));
         }
         Ok(change)
-    }
-
-    /// Keeps the moves of the last snapshot if what follows it replaces them: after a rewind, or in a new run.
-    fn keep_replaced(&mut self, is_new_run: bool) {
-        let Some((before, own)) = self.undo.last().and_then(|it| Some((it, it.own.as_ref()?))) else {
-            return;
-        };
-        // The stop of a new setup has no steps.
-        let last = own.stops().last().map(|stop| &stop.judged.steps).filter(|steps| !steps.is_empty());
-        let is_new_run = is_new_run || before.shown != Shown::Own;
-        if last.is_some_and(|last| is_new_run || before.bench.cursor() < last.end)
-            && let Some(bench) = before.parked.as_ref().unwrap_or(&before.bench).copy()
-        {
-            self.replaced = Some(Rc::new(ReplacedRun { bench, own: own.clone() }));
-        }
-    }
-
-    /// Shows the replaced run at its last verdict. The run that was shown becomes the replaced one.
-    pub(super) fn bring_back(&mut self) -> Option<Change> {
-        let other = self.replaced.clone().filter(|_| self.shown == Shown::Own)?;
-        self.remember(other.bench.copy()?);
-        self.replaced = None;
-        self.keep_replaced(true);
-        self.own = Some(other.own.clone());
-        self.go_by_beats(false);
-        (self.selection, self.awaited, self.moves_made) = (None, None, self.moves_made.wrapping_add(1));
-        let mut change = self.jump_to_stop(usize::MAX);
-        change.merge(Change::everything());
-        Some(change)
     }
 
     /// Changes a setting of the picture. If that takes a new run, the run is the reader's own.

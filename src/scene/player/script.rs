@@ -6,6 +6,7 @@ use lamplight_scenario::script::{Slot, Variation};
 use serde::{Deserialize, Serialize};
 
 use super::own_run::OwnRun;
+use super::replaced::ReplacedRun;
 use super::{Action, Change, Motion, Player, Shown};
 use crate::playback::Tour;
 use crate::registry::{self, Protocol};
@@ -82,6 +83,8 @@ pub struct TourPlace {
     pub what_if: Option<usize>,
     pub slots: Vec<Slot>,
     pub own_run: Option<SavedRun>,
+    /// The run that this one has replaced. A URL leaves it out.
+    pub replaced_run: Option<SavedRun>,
 }
 
 /// The reader's own run.
@@ -153,6 +156,10 @@ impl Player {
             .own_run
             .and_then(|saved| Some((OwnRun::new(saved.from, saved.origin), self.open_saved(&saved)?)));
         (self.own, self.parked) = own.unzip();
+        self.replaced = place.replaced_run.and_then(|saved| {
+            let (bench, own) = (self.open_saved(&saved)?, OwnRun::new(saved.from, saved.origin));
+            Some(Rc::new(ReplacedRun { bench, own }))
+        });
         self.shown = Shown::WhatIf;
         let mut change = self.show_stop(place.stop);
         let more = match place.what_if {
@@ -193,6 +200,7 @@ impl Player {
             what_if: tour.marked_cell().filter(|_| shown == Shown::WhatIf),
             slots: self.script_source()?.slots.clone(),
             own_run: own.map(saved),
+            replaced_run: before.map_or(&self.replaced, |it| &it.replaced).as_ref().map(|run| run.saved()),
         })
     }
 
@@ -203,6 +211,16 @@ impl Player {
             Some(own) => (own.origin, Some(own.from)),
             None => (tour.index(), tour.marked_step()),
         })
+    }
+
+    /// On the reader's run, the commands that the script would have sent. Those have the reader's values.
+    pub(super) fn planned_commands(&self) -> Vec<Action> {
+        let planned = || {
+            let (own, tour) = (self.own_run()?, self.tour.as_ref()?);
+            let run = self.script.as_ref()?.runs.get(tour.guide().stops.get(own.origin)?.run)?;
+            Some(run.referee()?.requests(own.from..u32::MAX))
+        };
+        planned().unwrap_or_default()
     }
 
     /// Runs the script again with the reader's words in its slots, if their command differs from the script's next one

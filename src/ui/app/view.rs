@@ -350,8 +350,7 @@ impl Page {
         let (ui, lang) = (self.ui.clone(), self.ui.lang);
         let is_short = self.mode == Mode::Watch && !self.shows_details;
         if let Some((subject, x, y)) = self.menu
-            && let Some((title, items)) =
-                actions::menu(subject, &self.shot.named_stage(lang), &self.shot.known, is_short, lang)
+            && let Some((title, items)) = actions::menu(subject, &self.shot, is_short, lang)
         {
             return html! { <Menu {ui} {title} {items} {x} {y} /> };
         }
@@ -384,7 +383,7 @@ impl Page {
                 html! { <LinksDialog {ui} node={NodeId(node)} stage={self.shot.named_stage(lang)} /> }
             }
             Some(Dialog::Partition) => {
-                html! { <PartitionDialog {ui} stage={self.shot.named_stage(lang)} {refusal} /> }
+                html! { <PartitionDialog {ui} stage={self.shot.named_stage(lang)} spares={self.shot.spares()} {refusal} /> }
             }
             Some(Dialog::Conditions) => {
                 html! { <ConditionsDialog {ui} conditions={known.conditions} {refusal} /> }

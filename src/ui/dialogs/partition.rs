@@ -8,7 +8,7 @@ use super::{DialogFrame, on_submit};
 use crate::protocol::NodeId;
 use crate::scene::Command;
 use crate::scene::model::{Party, Stage, Tone};
-use crate::sim::Intervention;
+use crate::sim::{Address, Intervention};
 use crate::ui::ask::Ui;
 use crate::ui::dom;
 use crate::{say, word};
@@ -23,6 +23,8 @@ pub(crate) struct PartitionProps {
     pub ui: Ui,
     /// The cluster.
     pub stage: Rc<Stage>,
+    /// The machines that the picture leaves out. They join the largest group.
+    pub spares: Vec<Address>,
     /// Why the last attempt was refused.
     pub refusal: Option<String>,
 }
@@ -31,19 +33,26 @@ pub(crate) struct PartitionProps {
 #[component]
 pub(crate) fn PartitionDialog(props: &PartitionProps) -> Html {
     let (ui, lang) = (&props.ui, props.ui.lang);
+    let drawn = props.stage.parties.iter().filter(|party| !props.spares.contains(&party.address));
     let nodes: Vec<(NodeId, &Party)> =
-        props.stage.parties.iter().filter_map(|party| Some((party.address.node()?, party))).collect();
+        drawn.filter_map(|party| Some((party.address.node()?, party))).collect();
     let leader = nodes.iter().enumerate().find(|(_, (_, party))| party.tone == Tone::Leader);
     let halves = |count: usize| (0..count).map(|at| u8::from(at >= count / 2)).collect::<Vec<u8>>();
     let groups = use_state(|| halves(nodes.len()));
     let onsubmit = {
         let (ui, groups) = (ui.clone(), groups.clone());
         let ids: Vec<NodeId> = nodes.iter().map(|(id, _)| *id).collect();
+        let has_spares = !props.spares.is_empty();
         on_submit(move || {
             let members = |group: u8| -> Vec<NodeId> {
                 ids.iter().zip(groups.iter()).filter(|(_, of)| **of == group).map(|(id, _)| *id).collect()
             };
-            let groups: Vec<_> = (0..GROUPS).map(members).filter(|group| !group.is_empty()).collect();
+            let mut groups: Vec<_> = (0..GROUPS).map(members).filter(|group| !group.is_empty()).collect();
+            // The nodes that a partition does not list form one group.
+            if has_spares {
+                groups.sort_by_key(Vec::len);
+                groups.pop();
+            }
             ui.play(Command::Act(Intervention::Partition { groups }));
         })
     };
@@ -70,10 +79,11 @@ pub(crate) fn PartitionDialog(props: &PartitionProps) -> Html {
                 }
                 groups.set(next);
             });
-            let letter = char::from(b'A' + group);
+            // A letter would read as the name of a bank.
+            let number = group + 1;
             html! {
                 <button type="button" class={format!("boxed group-{group}")} aria-pressed={(own == group).to_string()}
-                    aria-label={say!(lang, "{} in group {}", "{} 归入 {} 组", party.name, letter)} {onclick}>{ letter }</button>
+                    aria-label={say!(lang, "{} in group {number}", "{} 归入第 {number} 组", party.name)} {onclick}>{ number }</button>
             }
         };
         html! {

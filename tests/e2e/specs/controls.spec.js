@@ -426,7 +426,7 @@ test("a dialog's submit button is enabled exactly when its visible fields are va
   await openPage(page, "./#raft/calm");
   const dialog = page.getByRole("dialog");
   await button(page, "Partition").click();
-  for (const node of ["n1", "n2"]) await button(dialog, `${node} in group B`).click();
+  for (const node of ["n1", "n2"]) await button(dialog, `${node} in group 2`).click();
   await softly(button(dialog, "Apply partition"), "one group is not a partition").toBeDisabled();
   await closeDialog(page);
 

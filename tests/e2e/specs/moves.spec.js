@@ -38,7 +38,9 @@ test("a stuck run offers repairs, and the reader's run survives scrubbing, the t
   await page.mouse.up();
   await expect(party(page, "n1")).not.toHaveClass(/is-down/);
   await choose(page, "n5", "Crash");
-  await button(page, "Bring back the replaced moves").click();
+  await addressWritten(page);
+  await page.reload();
+  await button(page, "Bring back the run with “restart n2”").click();
   await expect(caption(page)).toHaveText(verdict);
 
   await button(page, "Back to the tour").click();

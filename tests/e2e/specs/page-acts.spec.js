@@ -43,7 +43,7 @@ test("faults are injected by pointer", async ({ page }) => {
   await test.step("groups can be chosen instead", async () => {
     await openRunAgain(page);
     await page.getByRole("button", { name: "Partition", exact: true }).click();
-    await page.getByRole("button", { name: "n1 in group C" }).click();
+    await page.getByRole("button", { name: "n1 in group 3" }).click();
     await page.getByRole("button", { name: "Apply partition" }).click();
     await expect(page.getByRole("dialog")).toHaveCount(0);
     await expect(page.locator(".link.is-cut").first()).toBeVisible();

@@ -363,3 +363,34 @@ fn the_first_invitation_asks_for_one_word_and_the_clients_names_need_no_translat
     let names = [0, 1].map(|client| naming.brief(ClientId(client).into(), 7));
     assert_eq!(names, [Some("App 1"), Some("App 2")]);
 }
+
+#[test]
+fn the_boxes_keep_the_readers_values_on_their_own_run() {
+    let mut player = TOUR.player_at(0);
+    for (proposer, value) in [(PAT, "pizza"), (QUINN, "sushi")] {
+        send(&mut player, proposer, &format!("propose {value}"));
+        play_out(&mut player);
+    }
+    press(&mut player, Press::Stop(TWO_VALUES + 1));
+    make(&mut player, crash(3));
+    let mut view = View::new(1_340.0, 420.0, Lang::En);
+    (view.composed, view.has_controls) = (true, true);
+    let list = StageLayout::default().redraw(&player.frame(Layouts::Picture, Lang::En), None, &view);
+    assert_eq!(Vec::from_iter(list.controls.iter().map(|it| &*it.suggestion)), ["pizza", "sushi"]);
+}
+
+#[test]
+fn the_tour_resumes_where_the_reader_left_it_for_the_strip() {
+    let mut player = TOUR.player_at(TWO_VALUES + 2);
+    [0, 3].into_iter().for_each(|cell| press(&mut player, Press::WhatIf(cell)));
+    play_out(&mut player);
+    make(&mut player, crash(3));
+    // The strip's own faults are not the reader's moves.
+    assert_eq!(
+        Vec::from_iter(place(&player).chapters.into_iter().map(|(title, _)| title)),
+        ["Tour", "crash Ada"]
+    );
+    let back = place(&player).swap.unwrap().press.unwrap();
+    press(&mut player, back);
+    assert_eq!(place(&player).stop, TWO_VALUES + 2);
+}

@@ -321,3 +321,19 @@ fn an_asterisk_is_text_outside_a_tour() {
     assert_eq!(caption("say \"2 * 3 * 4\""), "2 * 3 * 4");
     assert_eq!(caption("chapter \"One\"\nsay \"It *holds*.\""), "It holds.");
 }
+
+#[test]
+fn a_replaced_run_is_named_and_survives_a_reload() {
+    let mut player = player_at(FIRST_TURN);
+    crash(&mut player, 0);
+    let verdict = crash(&mut player, 1);
+    press(&mut player, Press::Back);
+    crash(&mut player, 3);
+    let mut reloaded = player_at(0);
+    reloaded.enter_tour(player.tour_place().unwrap()).unwrap();
+    let offers = reloaded.commentary(Lang::En).unwrap().offers;
+    let offer = offers.iter().find(|it| it.press == Some(Press::BringBack)).unwrap();
+    assert_eq!(offer.label, "Bring back the run with “crash n2”");
+    press(&mut reloaded, Press::BringBack);
+    assert_eq!(reloaded.commentary(Lang::En).unwrap().caption, verdict.caption);
+}

@@ -96,10 +96,11 @@ fn command_box<P: Drawn>(moment: &Moment<'_, P>, client: ClientId, payment: &Pay
         is_number: true,
     };
     let paid = last.and_then(amount_of);
+    let planned = moment.planned_command(client).and_then(|command| payment.amount_of(&command));
     // Beside an earlier payment, the script's next amount would mislead until its turn has come.
     let next = next.filter(|_| paid.is_none() || moment.is_next_command_due(client));
     CommandBox {
-        suggestion: next.and_then(amount_of).or(paid).unwrap_or(payment.usual_amount).to_string(),
+        suggestion: next.and_then(amount_of).or(paid).or(planned).unwrap_or(payment.usual_amount).to_string(),
         argument: Some(argument),
         command: paid.map(|amount| say!(lang, "pay {amount}", "转账 {amount}")).unwrap_or_default(),
         ..command_box

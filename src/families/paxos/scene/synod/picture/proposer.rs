@@ -91,7 +91,8 @@ pub(super) fn command_box(decree: &Decree, client: ClientId) -> Block {
         Intervention::Command { client: sender, command } if *sender == client => Some(command),
         _ => None,
     });
-    let known = moment.next_command(client).or(moment.last_command(client)).or(timed);
+    let planned = moment.planned_command(client);
+    let known = moment.next_command(client).or(moment.last_command(client)).or(planned.as_ref()).or(timed);
     let usual = VALUES.get(client.index() % VALUES.len()).copied().unwrap_or_default();
     let argument = Argument {
         before: "propose ".to_owned(),
