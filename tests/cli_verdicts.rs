@@ -164,7 +164,7 @@ fn the_operators_scripts_meet_their_expectations() {
     for name in ["commit-result", "early-operation", "silent-leader"] {
         prints(&format!("run ../protocols/{name}.lamp"), "", 0, "expectations_failed: 0");
     }
-    prints("run ../protocols/early-removal.lamp", "", 0, "appears to be up");
+    prints("run ../protocols/early-removal.lamp", "", 0, "too recently to suspect it");
     prints(
         "run ../protocols/unnamed-message.lamp --narrate",
         "",

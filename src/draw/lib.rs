@@ -17,6 +17,9 @@ pub mod as_json;
 pub mod circle;
 pub mod circle_svg;
 mod compat;
+#[doc(hidden)]
+#[allow(missing_docs, reason = "only for Lamplight's other crates")]
+pub mod defect;
 pub mod diagram;
 #[doc(hidden)]
 pub mod frame;

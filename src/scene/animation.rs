@@ -172,23 +172,20 @@ fn speed(player: impl Fn() -> Option<Player>, mut tour: Tour, length: Length, la
     };
     let (mut player, mut held_us) = (player()?, 0);
     for index in 0..=tour.last() {
-        let from_us = player.screen_us();
         if index > 0 {
             player.step_beat(true);
         }
         while let Some(shot) = player.shot() {
             player.play_for(shot.to.screen_us - shot.from.screen_us);
         }
-        held_us += unread_us(&mut tour, index, (player.screen_us() - from_us) / 3, lang);
+        held_us += reading_us(&mut tour, index, lang);
     }
     Some((player.screen_us() as f64 / (target_us - held_us as f64).max(1.0)).clamp(least, SPEED_MAX))
 }
 
-/// How long a stop stays if the way to it has taken this long.
-fn unread_us(tour: &mut Tour, stop: usize, played_us: u64, lang: Lang) -> u64 {
-    tour.select(stop, true);
-    tour.pass(played_us);
-    tour.arrive();
+/// How long a stop stays.
+fn reading_us(tour: &mut Tour, stop: usize, lang: Lang) -> u64 {
+    tour.select(stop, false);
     tour.unread_us(lang)
 }
 
@@ -211,23 +208,20 @@ impl Recorder {
         let Guide { stops, .. } = tour.guide().in_language(self.view.lang);
         for (index, stop) in stops.iter().enumerate() {
             let caption =
-                Caption { text: stop.text.clone(), is_ahead: true, stop: index, stops: stops.len() };
+                Caption { text: stop.text.clone(), is_ahead: false, stop: index, stops: stops.len() };
+            let previous =
+                stops.get(index.saturating_sub(1)).map(|stop| stop.text.clone()).unwrap_or_default();
             self.view.highlighted.clone_from(&stop.highlighted);
             if index > 0 {
                 player.step_beat(true);
             }
-            let played_us = self.play(
+            self.play(
                 &mut player,
                 |player, elapsed_us| drop(player.play_for(elapsed_us)),
-                Some(&caption),
+                Some(&Caption { text: previous, is_ahead: true, ..caption.clone() }),
             )?;
-            let unread_us =
-                unread_us(&mut tour, index, (played_us as f64 / self.speed) as u64, self.view.lang);
-            self.hold(
-                &player,
-                (unread_us as f64 * self.speed) as u64,
-                Caption { is_ahead: false, ..caption },
-            );
+            let reading_us = reading_us(&mut tour, index, self.view.lang);
+            self.hold(&player, (reading_us as f64 * self.speed) as u64, caption);
         }
         self.finish(Vec::from_iter(stops.iter().map(|stop| stop.text.as_str())).join(" "))
     }
@@ -244,14 +238,13 @@ impl Recorder {
         self.finish(text)
     }
 
-    /// Records until the player shows no beat, and returns how long that took. Without a caption, each beat has its own.
+    /// Records until the player shows no beat. Without a caption, each beat has its own.
     fn play(
         &mut self,
         player: &mut Player,
         advance: impl Fn(&mut Player, u64),
         caption: Option<&Caption>,
-    ) -> Option<u64> {
-        let start_us = player.screen_us();
+    ) -> Option<()> {
         let mut drawn_us = 0;
         let mut shown: Option<(DisplayList, Caption)> = None;
         while let Some(shot) = player.shot() {
@@ -276,7 +269,7 @@ impl Recorder {
         if let Some((list, caption)) = shown {
             self.animator.play(&list, player.screen_us(), caption);
         }
-        Some(player.screen_us() - start_us)
+        Some(())
     }
 
     fn hold(&mut self, player: &Player, duration_us: u64, caption: Caption) {

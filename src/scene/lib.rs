@@ -91,6 +91,9 @@ pub mod settings;
 pub mod source;
 pub mod stage;
 #[doc(hidden)]
+#[doc(hidden)]
+#[allow(missing_docs, reason = "only for Lamplight's other crates")]
+pub mod stills;
 pub mod story;
 pub mod svg;
 pub mod telling;
@@ -121,7 +124,7 @@ pub mod draw {
         Segment, Shape, StageLayout, Style, Target, View, diagram, palette, stage, svg,
     };
     #[doc(hidden)]
-    pub use lamplight_draw::{Scale, strip, track};
+    pub use lamplight_draw::{Scale, defect, strip, track};
 }
 
 /// What to run, as data: built-in scenarios, scenario files and links.

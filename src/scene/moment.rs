@@ -10,11 +10,12 @@ use super::circle::Circle;
 use super::model::Tone;
 use super::names::{Names, Naming, RunNames, phrase};
 use super::parts::Parts;
-use super::picture::{Block, Card, CardStyle, Label, Picture, Shown};
+use super::picture::{Block, Card, CardStyle, Label, Picture, Shown, Subject};
 use super::recovered::RecoveryCache;
 use super::{Lang, Portray};
 use crate::adjusting::Previews;
 use crate::control::Value;
+use crate::facts::FactValue;
 use crate::protocol::{ClientId, NodeId, RuleName};
 use crate::scenario::json::value_of;
 use crate::sim::client::Client;
@@ -94,6 +95,23 @@ impl<P: Portray> Moment<'_, P> {
             }
             _ => None,
         })
+    }
+
+    /// The values that the stop's `expect` lines give for any of these facts.
+    #[doc(hidden)]
+    pub fn claimed<'m>(&'m self, facts: &'m [&str]) -> impl Iterator<Item = &'m FactValue> {
+        let claims = self.choice.into_iter().flat_map(|choice| &choice.claims);
+        claims.filter(|claim| facts.contains(&claim.fact)).map(|claim| &claim.value)
+    }
+
+    /// Those of them that are numbers above 0.
+    #[doc(hidden)]
+    pub fn claimed_numbers(&self, facts: &[&str]) -> Vec<u64> {
+        let number = |value: &FactValue| match value {
+            FactValue::Number(number @ 1..) => u64::try_from(*number).ok(),
+            _ => None,
+        };
+        self.claimed(facts).filter_map(number).collect()
     }
 
     /// The protocol's options.
@@ -314,6 +332,9 @@ pub(crate) fn picture<P: Portray>(
     if picture.command_row.is_none() && !picture.root.has_controls() {
         picture.command_row = moment.command_row(|last| moment.prompt_after(last));
     }
+    let claimed = choice.into_iter().flat_map(|choice| &choice.claims).filter_map(|claim| claim.node);
+    let claimed = claimed.map(Address::Node).filter(|node| !picture.idle.contains(node));
+    picture.cited.extend(claimed.map(Subject::Machine).collect::<Vec<_>>());
     picture.omits_absent_marks |= parts.is_some();
     picture.omits_headline = choice.is_some_and(|choice| choice.omits(HEADLINE));
     picture.omits_key = choice.is_some_and(|choice| choice.omits(KEY));
@@ -334,13 +355,19 @@ fn bug(broken: &[&RuleName], text: fn(&str, Lang) -> Option<&'static str>, lang:
     let (rule, others) = broken.split_first()?;
     let more = if others.is_empty() { String::new() } else { format!(" (+{})", others.len()) };
     let sentence = text(rule.name, lang).unwrap_or(rule.meaning).trim();
-    // A rule's name is English, so Chinese has nothing shorter than the sentence.
+    // A rule's name is English, so Chinese keeps the sentence.
     let brief = match lang.language {
-        crate::lang::Language::Zh => sentence.to_owned(),
+        crate::lang::Language::Zh => without_citation(sentence).to_owned(),
         _ => rule.name.replace('_', " "),
     };
     Some(Label::or(
         say!(lang, "Deliberate bug: {sentence}{more}", "故意引入的缺陷：{sentence}{more}"),
         say!(lang, "Deliberate bug: {brief}{more}", "缺陷：{brief}{more}"),
     ))
+}
+
+/// A rule's Chinese sentence ends with its source, in parentheses.
+fn without_citation(sentence: &str) -> &str {
+    let cited = sentence.trim_end_matches('。').strip_suffix('）').and_then(|it| it.rsplit_once('（'));
+    cited.map_or(sentence, |(own, _)| own)
 }

@@ -378,8 +378,9 @@ impl<P: Portray> Position<'_, P> {
                 picture.faults = faults.labels(recording, self.branch, cluster.steps(), names);
             }
             if parts.is_none_or(|parts| parts.quiet_at != Some(cluster.steps())) {
+                let leg = parts.and_then(|parts| parts.leg.clone()).filter(|leg| leg.end == cluster.steps());
                 annotations.traffic =
-                    Arc::new(playback::still::traffic(cluster, self.recording, &names.for_picture()));
+                    Arc::new(playback::still::traffic(cluster, self.recording, leg, &names.for_picture()));
             }
             annotations.picture = picture.map(Arc::new);
         }

@@ -1,7 +1,9 @@
 //! The parts of a picture that an author has chosen, so that a figure can reveal one thing at a time.
 
 use std::cell::{Cell, RefCell};
+use std::ops::Range;
 
+use lamplight_scenario::condition::Claim;
 use lamplight_scenario::script::{Stop, StopParts};
 use serde::Deserialize;
 
@@ -34,6 +36,11 @@ pub struct Parts {
     /// A client that still waits at a verdict, and what its card says about that.
     #[serde(skip)]
     pub(crate) wait: Option<(crate::protocol::ClientId, String)>,
+    /// What the stop claims, and the cursor positions that lead to it.
+    #[serde(skip)]
+    pub(crate) claims: Vec<Claim>,
+    #[serde(skip)]
+    pub(crate) leg: Option<Range<u32>>,
     /// The script's requests after the point at which the reader has left it.
     #[serde(skip)]
     pub(crate) planned: Vec<crate::Action>,
@@ -65,6 +72,15 @@ impl Parts {
             quiet_at,
             ..Parts::default()
         })
+    }
+
+    /// The whole picture of a stop in the script's own run.
+    pub fn at_stop(stop: &Stop) -> Parts {
+        Parts::of_stop(stop).unwrap_or_else(Parts::all).leading_to(stop)
+    }
+
+    pub(crate) fn leading_to(self, stop: &Stop) -> Parts {
+        Parts { claims: stop.claims.clone(), leg: Some(stop.leg_start..stop.step), ..self }
     }
 
     /// `None` if every part is shown.

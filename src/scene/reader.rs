@@ -131,14 +131,12 @@ impl<P: Portray> Moment<'_, P> {
     ) -> CommandBox {
         let last = self.last_command(client);
         let (response, tone) = match self.response(client) {
-            _ if last.is_none() => (String::new(), Tone::Plain),
-            Some(answer) if P::is_success(answer) => {
-                (format!("✓ {}", self.response_text(answer)), Tone::Good)
-            }
-            Some(answer) => (self.response_text(answer), Tone::Plain),
+            _ if last.is_none() => (Label::default(), Tone::Plain),
+            Some(answer) if P::is_success(answer) => (self.response_label("✓ ", answer), Tone::Good),
+            Some(answer) => (self.response_label("", answer), Tone::Plain),
             None => match self.wait_of(client) {
-                Some(why) => (say!(self.lang, "waiting: {why}", "等待中：{why}"), Tone::Bad),
-                None => (word!(self.lang, "waiting…", "等待中……").to_owned(), Tone::Plain),
+                Some(why) => (Label::or(say!(self.lang, "waiting: {why}", "等待中：{why}"), why), Tone::Bad),
+                None => (word!(self.lang, "waiting…", "等待中……").into(), Tone::Plain),
             },
         };
         let planned = self.planned_command(client).filter(|_| last.is_none());
@@ -152,7 +150,7 @@ impl<P: Portray> Moment<'_, P> {
             live: None,
             shows_response: true,
             stops_load: self.cluster.workload().is_some(),
-            command: last.map(|it| self.typed_text(it)).unwrap_or_default(),
+            command: last.map(|it| self.command_label(client, it)).unwrap_or_default(),
             response,
             tone,
         }
@@ -174,6 +172,20 @@ impl<P: Portray> Moment<'_, P> {
         if is_same { plain } else { whole }
     }
 
+    /// A command as typed, or as the reader's track names it.
+    fn command_label(&self, client: ClientId, command: &P::Command) -> Label {
+        let action = Intervention::Command { client, command: command.clone() };
+        let short = P::move_label(&action, &self.picture_names());
+        Label::of_forms([self.typed_text(command)].into_iter().chain(short).collect())
+    }
+
+    /// A response, or only its outcome where the details after the colon do not fit. The verdict has those too.
+    fn response_label(&self, mark: &str, answer: &P::Answer) -> Label {
+        let text = format!("{mark}{}", self.response_text(answer));
+        let outcome = text.split_once(word!(self.lang, ": ", "：")).map(|(outcome, _)| outcome.to_owned());
+        Label::of_forms([text].into_iter().chain(outcome).collect())
+    }
+
     /// The box of a picture that has none in a card. Its client may also send the scenario's commands.
     pub fn command_row(&self, suggest: impl Fn(Option<&P::Command>) -> String) -> Option<CommandBox> {
         let client = self.reader().or((self.cluster.setup().clients > 0).then_some(ClientId(0)))?;
@@ -186,11 +198,11 @@ impl<P: Portray> Moment<'_, P> {
             cluster.result(client).filter(|_| !row.command.is_empty() && !is_busy(cluster, client))
         {
             // Only a family knows whether a response is good news.
-            (row.response, row.tone) = (format!("→ {}", self.response_text(answer)), Tone::Member);
+            (row.response, row.tone) = (self.response_label("→ ", answer), Tone::Member);
         }
         if row.stops_load && row.command.is_empty() {
-            row.command = word!(self.lang, "Random commands stop", "发送你的命令后，").to_owned();
-            row.response = word!(self.lang, "when you send yours", "随机命令将停止").to_owned();
+            row.command = word!(self.lang, "Sending ends", "发送你的命令后，").into();
+            row.response = word!(self.lang, "the workload", "随机命令将停止").into();
             row.tone = Tone::Plain;
         }
         Some(row)

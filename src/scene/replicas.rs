@@ -1,11 +1,12 @@
 //! What the pictures of replicated key-value stores share: commands in log cells, applied states, and the reader's card.
 
 use crate::key_value::is_quotable;
+use crate::lang::plural;
 use crate::model::Tone;
 use crate::moment::Moment;
 use crate::picture::{Block, Fill, Label, Picture, Tile};
 use crate::protocol::key_value::{Command, Store};
-use crate::{Portray, narration, say, word};
+use crate::{Portray, narration, say};
 
 /// How many keys a state lists at most.
 const KEYS_MAX: usize = 3;
@@ -20,10 +21,10 @@ pub fn command_label<P: Portray<Command = Command>>(moment: &Moment<'_, P>, comm
         Command::Put { key, value } if is_quotable(value) => {
             Label::or(format!("{key}={value}"), format!("={value}"))
         }
-        Command::Put { key, .. } => format!("put {key}").into(),
+        Command::Put { key, .. } => Label::or(format!("put {key}"), "put"),
         Command::Get { key } => format!("get {key}").into(),
-        Command::Delete { key } => Label::or(format!("delete {key}"), format!("del {key}")),
-        Command::CompareAndSet { key, .. } => format!("cas {key}").into(),
+        Command::Delete { key } => Label::or(format!("delete {key}"), format!("del {key}")).or_else("del"),
+        Command::CompareAndSet { key, .. } => Label::or(format!("cas {key}"), "cas"),
     }
 }
 
@@ -40,20 +41,13 @@ pub fn state<P: Portray<Command = Command>>(moment: &Moment<'_, P>, store: Optio
     let (pairs, values): (Vec<String>, Vec<String>) =
         pairs.map(|(key, value)| (format!("{key}={value}"), format!("={value}"))).unzip();
     let count = store.entries().len();
-    let listing = |shown: usize| {
-        pairs.get(..shown).unwrap_or_default().join(", ") + if shown < count { ", …" } else { "" }
-    };
-    let text = match pairs.len() {
-        0 => {
-            say!(lang, "{count} key{}", "{count} 个键{}", if count == 1 { "" } else { word!(lang, "s", "") })
-                .into()
-        }
-        shown => {
-            let first = pairs.iter().take(1).chain(values.iter().take(1)).cloned();
-            Label::of_forms((1..=shown).rev().map(listing).chain(first).collect())
-        }
-    };
-    Tile::new(text, Fill::Filled, Tone::Plain)
+    let more = |shown: usize| if shown < count { format!(" +{}", count - shown) } else { String::new() };
+    let listing = |shown: usize| pairs.get(..shown).unwrap_or_default().join(", ") + &more(shown);
+    let keys = say!(lang, "{count} key{}", "{count} 个键{:.0}", plural(count));
+    let value = values.first().map(|value| value.clone() + &more(1));
+    let text = Label::of_forms((1..=pairs.len()).rev().map(listing).chain(value).chain([keys]).collect());
+    let hint = if pairs.is_empty() { String::new() } else { listing(pairs.len()) };
+    Tile::new(text, Fill::Filled, Tone::Plain).hint(hint)
 }
 
 /// It never overwrites the reader's value.

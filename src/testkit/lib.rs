@@ -31,6 +31,7 @@ pub mod schema;
 pub mod sharing;
 pub mod soak;
 pub mod step_checkers;
+pub mod stills;
 #[cfg(test)]
 mod tier_tests;
 pub mod tours;

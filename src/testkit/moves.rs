@@ -3,6 +3,7 @@
 //! A verdict has up to three clauses. Each must match one of the family's claims, whose check uses only what a script's
 //! conditions can see. So the checks do not share code with the conclusions.
 
+use std::collections::BTreeMap;
 use std::fs;
 use std::panic::{AssertUnwindSafe, catch_unwind};
 use std::path::Path;
@@ -14,6 +15,7 @@ use lamplight_scene::{Action, Command, Lang, Player, Workbench};
 use lamplight_sim::Unsynced;
 use lamplight_sim::random::Stream;
 
+use crate::stills;
 use crate::tours::{self, Script};
 
 const VERDICT_US_MAX: u64 = 6_000_000;
@@ -157,11 +159,15 @@ pub struct Tally {
     pub generic: usize,
     /// The repairs that were offered, each of which was tried.
     pub repairs: usize,
+    /// What is wrong with their pictures, each with the first moves that led to it.
+    defects: BTreeMap<String, String>,
 }
 
 impl Tally {
-    /// At most 2% may be undecided, and 10% generic.
+    /// At most 2% may be undecided, and 10% generic. No picture may have a defect.
     pub fn assert_specific(&self) {
+        let defects = Vec::from_iter(self.defects.iter().map(|(defect, trail)| format!("{defect}: {trail}")));
+        assert!(defects.is_empty(), "{}", defects.join("\n"));
         assert!(50 * self.undecided <= self.moves && 10 * self.generic <= self.moves, "{self:?}");
     }
 }
@@ -180,7 +186,6 @@ impl Monkey {
                 usize::from(catch_unwind(AssertUnwindSafe(|| self.make_some(&mut own, &mut tally))).is_err());
         }
         assert_eq!(failures, 0);
-        println!("{}: {tally:?}", self.protocol);
         tally
     }
 
@@ -276,12 +281,14 @@ impl Monkey {
             );
         }
         tally.moves += 1;
+        self.check_picture(player, Lang::En, tally, trail);
         tally.undecided += usize::from(seen.state == State::Undecided);
         tally.generic += usize::from(self.check(&commentary, &mut seen, trail));
         player.set_beats(Some(Lang::Zh));
         let chinese = player.commentary(Lang::Zh).unwrap_or_default();
         assert!(chinese.verdict == commentary.verdict && chinese.text() != commentary.text(), "{trail}");
         assert!(!chinese.text().contains(['\u{fdd0}', '\u{fdd1}']), "{trail}");
+        self.check_picture(player, Lang::Zh, tally, trail);
         player.set_beats(Some(Lang::En));
         for press in
             commentary.offers.iter().filter_map(|it| it.press).filter(|it| matches!(it, Press::Repair(_)))
@@ -301,6 +308,16 @@ impl Monkey {
                 Commentary { goals: commentary.goals.clone(), ..player.commentary(Lang::En).unwrap() };
             assert_eq!(undone, commentary, "{trail}");
             tally.repairs += 1;
+        }
+    }
+
+    fn check_picture(&self, player: &Player, lang: Lang, tally: &mut Tally, trail: &str) {
+        // A protocol with generic verdicts has its own test of its picture.
+        if self.claims.is_empty() {
+            return;
+        }
+        for (width, defect) in stills::defects(player, lang) {
+            tally.defects.entry(format!("{defect:?} at {width} px")).or_insert_with(|| trail.to_owned());
         }
     }
 

@@ -11,7 +11,7 @@ use lamplight_scene::{Action, Command, Lang, Player};
 
 pub(crate) const FRAME_US: u64 = 20_000;
 /// The stage in a window of 1366 × 650, and in one of 375 × 667.
-const STAGES: [(f64, f64); 2] = [(1_352.0, 395.0), (371.0, 378.0)];
+const STAGES: [(f64, f64); 2] = [(1_352.0, 395.0), (371.0, 401.0)];
 
 /// A tour's script, with the protocols that can run it.
 #[derive(Clone, Copy)]

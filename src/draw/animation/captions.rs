@@ -12,7 +12,7 @@ const SEGMENT_GAP: f64 = 3.0;
 #[derive(Clone, PartialEq, Eq, Debug, Default)]
 pub struct Caption {
     pub text: String,
-    /// Whether the picture is still on its way to what the text says.
+    /// Whether the picture has left what the text says, for the next stop.
     pub is_ahead: bool,
     /// The current stop, from 0.
     pub stop: usize,

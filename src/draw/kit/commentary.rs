@@ -9,7 +9,7 @@ use crate::sim::Address;
 pub struct Commentary {
     /// It replaces the narration, unless it is empty.
     pub caption: Vec<Span>,
-    /// Whether the picture is still on its way to what the caption says.
+    /// Whether the picture has left what the caption says, for the next stop.
     pub is_ahead: bool,
     pub highlighted: Vec<Address>,
     /// Set if the caption is the verdict on one of the reader's moves.

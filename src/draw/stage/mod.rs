@@ -29,7 +29,9 @@ pub(crate) use self::glyphs::alert;
 use super::list::{DisplayList, Layer};
 use super::view::View;
 use crate::circle::Circle;
+use crate::defect::Defect;
 use crate::frame::Frame;
+use crate::kit::picture::Subject;
 use crate::word;
 
 /// Draws one moment of a cluster.
@@ -61,6 +63,18 @@ impl StageLayout {
             inputs: self.composed.as_ref().map_or_else(Vec::new, |composed| composed.inputs.clone()),
             ..DisplayList::new(self.size.0, self.size.1, label)
         }
+    }
+
+    /// What is wrong with the system's own picture of the frame that this layout was computed for.
+    #[doc(hidden)]
+    pub fn defects(&self, frame: &Frame, view: &View) -> Vec<Defect> {
+        self.composed.as_ref().map(|it| it.defects(&it.layers(frame, view), view)).unwrap_or_default()
+    }
+
+    /// Whether that picture shows something.
+    #[doc(hidden)]
+    pub fn draws(&self, subject: &Subject) -> bool {
+        self.composed.as_ref().is_some_and(|composed| composed.draws(subject))
     }
 
     /// The layers of a stage that shows the network.

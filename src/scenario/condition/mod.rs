@@ -26,6 +26,7 @@
 //! `2 nodes lead`. Nothing is true of a node that is down, but that it is down.
 //! `docs/reference/CONDITIONS.md` is the same for readers, with the facts and verbs of each protocol.
 
+mod claims;
 mod evaluate;
 mod parse;
 mod plan;
@@ -40,6 +41,8 @@ use super::facts::{FactName, FactValue, Verb};
 use crate::naming::{Naming, leader_name};
 use crate::protocol::{ClientId, NodeId, NodeSet};
 
+#[doc(hidden)]
+pub use claims::Claim;
 #[doc(hidden)]
 pub use evaluate::{FactTables, Walk, cluster_facts, holds_at_head, of_every_node, until};
 #[doc(hidden)]

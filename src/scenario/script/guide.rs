@@ -12,9 +12,10 @@ use super::slots::Slot;
 use super::statement::{Parser, index_of};
 use super::what_if::nothing_to_translate;
 use super::words::{Line, Words, echo};
+use crate::condition::Claim;
 use crate::lang::{Lang, Language};
 use crate::naming::{Deployment, MachineName, NAME_CHARS_MAX, Naming};
-use crate::plan::{Party, Pattern, Statement, Treatment};
+use crate::plan::{Observation, Party, Pattern, Statement, Treatment};
 use crate::protocol::NodeId;
 use crate::sim::Address;
 use crate::spelling::same_name;
@@ -95,6 +96,12 @@ pub struct Stop {
     /// Whether the script still drops, holds or delays some messages here.
     #[serde(skip)]
     pub has_standing_rules: bool,
+    /// The cursor position of the previous stop of its run, or else 0.
+    #[serde(skip)]
+    pub leg_start: u32,
+    /// What the `expect` lines above it have found at its own step.
+    #[serde(skip)]
+    pub claims: Vec<Claim>,
     pub highlighted: Vec<Address>,
     /// `None` shows the whole picture.
     pub parts: Option<StopParts>,
@@ -327,6 +334,22 @@ impl Guide {
         }
     }
 
+    pub(super) fn note_claims(&mut self, sequence: &[Statement], observations: &[Observation]) {
+        let places = sequence.iter().enumerate().filter(|(_, it)| matches!(it, Statement::Stop(_)));
+        let mut first = 0;
+        for (stop, (last, _)) in self.stops.iter_mut().zip(places) {
+            let own = observations.iter().filter(|it| (first..last).contains(&it.statement));
+            for seen in own.filter(|it| it.is_met && it.step == stop.step) {
+                if let Some(Statement::Expect { condition, is_wanted: true, .. }) =
+                    sequence.get(seen.statement)
+                {
+                    stop.claims.extend(condition.equalities());
+                }
+            }
+            first = last;
+        }
+    }
+
     /// Reads what follows `show`, or else `hide`.
     pub(super) fn read_parts(&mut self, words: &mut Words<'_>, is_shown: bool) -> Parsed<()> {
         words.example = if is_shown { "show none" } else { "hide key" };
@@ -398,8 +421,10 @@ impl Guide {
         let hidden = Vec::from_iter(self.hidden.iter().map(|part| part.name.clone()).chain(headline));
         self.stops.truncate(reached.len());
         self.chapters.retain(|chapter| chapter.first_stop < reached.len());
+        let mut previous_step = 0;
         for (stop, (step, highlighted)) in self.stops.iter_mut().zip(reached) {
             stop.step = step;
+            stop.leg_start = std::mem::replace(&mut previous_step, step);
             stop.append_invitation();
             stop.highlighted = highlighted;
             stop.hidden.clone_from(&hidden);

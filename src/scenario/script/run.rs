@@ -210,6 +210,7 @@ fn run_into<M: AsMut<dyn Machine>>(
         |statement: usize| origins.get(statement).copied().unwrap_or(Origin { start: first, leader: None });
     execution.guide = guide.placed(outcome.stops, is_tour);
     execution.guide.note_standing_rules(&plan.sequence);
+    execution.guide.note_claims(&plan.sequence, &outcome.observations);
     (execution.machine, execution.plan) = (Some(started), plan);
     execution.expectations =
         outcome.observations.iter().map(|seen| expectation(seen, origin(seen.statement))).collect();

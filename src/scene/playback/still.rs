@@ -1,5 +1,7 @@
 //! The tokens of one step while no beat plays.
 
+use std::ops::Range;
+
 use lamplight_draw::kit::traffic::{Obstacle, Progress, Token, TokenLabel, TokenState, Traffic, Travel};
 
 use super::Parties;
@@ -17,6 +19,7 @@ use crate::{Portray, word};
 const LABELS_MAX: usize = 60;
 /// How many consecutive drops stay in view. Each costs a replay.
 const DROPS_MAX: usize = 4;
+const LEG_DROPS_MAX: usize = 8;
 
 /// Where a message rests: clear of its sender, and on that side of any wall.
 pub(super) fn position(sent_us: u64, due_us: u64, now_us: u64) -> Progress {
@@ -24,9 +27,11 @@ pub(super) fn position(sent_us: u64, due_us: u64, now_us: u64) -> Progress {
     330 + (160 * now_us.saturating_sub(sent_us).min(flight_us) / flight_us) as Progress
 }
 
+/// At a stop, `leg` has the steps that led there.
 pub(crate) fn traffic<P: Portray>(
     cluster: &Cluster<P>,
     recording: Option<&Recording<P>>,
+    leg: Option<Range<u32>>,
     names: &dyn Names,
 ) -> Traffic {
     let mut messages = cluster.queue().iter().filter(|entry| matches!(entry.event, Event::Message(_)));
@@ -50,8 +55,19 @@ pub(crate) fn traffic<P: Portray>(
     sort(&mut tokens);
     // They are no longer in flight, but the reader must see which ones they were.
     let cursors = (1..=cluster.steps()).rev().take(DROPS_MAX);
-    let dropped = cursors.map_while(|cursor| token(&dropped(recording?, cursor)?));
-    tokens.extend(dropped.map(|token| Token {
+    let mut lost = Vec::from_iter(cursors.map_while(|cursor| token(&dropped(recording?, cursor)?)));
+    // A stop's sentence may depend on an earlier loss. One cross for each link is enough.
+    let earlier = recording.zip(leg).into_iter().flat_map(|(recording, leg)| {
+        let drops = recording.interventions().range(leg).rev();
+        let drops = drops.filter(|(_, act)| matches!(act, Intervention::Drop { .. })).take(LEG_DROPS_MAX);
+        drops.filter_map(move |(step, _)| dropped(recording, step + 1))
+    });
+    for token in earlier.filter_map(|entry| token(&entry)) {
+        if lost.iter().all(|known| (known.from, known.to) != (token.from, token.to)) {
+            lost.push(Token { travel: Travel::resting(position(0, 1, 0)), ..token });
+        }
+    }
+    tokens.extend(lost.into_iter().map(|token| Token {
         state: TokenState::Lost,
         obstacle: Some(Obstacle::Network),
         ..token

@@ -27,12 +27,11 @@ pub struct Tour {
     marker: Option<Marker>,
     /// The stop that the reader has left for the marker's fork.
     left_at: Option<usize>,
-    /// The stop whose caption shows. The cursor cannot tell it, because stops can share a step.
+    /// The stop that the picture shows or approaches. The cursor cannot tell it, because stops can share a step.
     index: usize,
     /// Whether the picture is still on its way to that stop.
     is_ahead: bool,
-    /// How long the caption has been shown on the way to the stop, and at it.
-    played_us: u64,
+    /// How long the stop has been shown.
     held_us: u64,
     /// Whether its stops are the verdicts on a reader's moves.
     has_moves: bool,
@@ -63,7 +62,6 @@ impl Tour {
             left_at: None,
             index: 0,
             is_ahead: false,
-            played_us: 0,
             held_us: 0,
             has_moves: false,
             is_resumed: false,
@@ -224,12 +222,12 @@ impl Tour {
         }
     }
 
-    /// Shows the caption of a stop, on the way there or at it.
+    /// Chooses a stop, on the way there or at it.
     pub(crate) fn select(&mut self, index: usize, is_ahead: bool) {
         self.index = index.min(self.last());
         self.is_ahead = is_ahead && self.index > 0;
         self.left_at = None;
-        (self.played_us, self.held_us, self.is_resumed) = (0, 0, false);
+        (self.held_us, self.is_resumed) = (0, false);
     }
 
     pub(crate) fn arrive(&mut self) {
@@ -237,15 +235,14 @@ impl Tour {
     }
 
     pub(crate) fn pass(&mut self, elapsed_us: u64) {
-        let shown_us = if self.is_ahead { &mut self.played_us } else { &mut self.held_us };
-        *shown_us = shown_us.saturating_add(elapsed_us);
+        self.held_us = if self.is_ahead { 0 } else { self.held_us.saturating_add(elapsed_us) };
     }
 
-    /// How much longer the stop must stay. A reader who watches the messages has read only a part of the caption.
+    /// How much longer the stop must stay.
     pub(crate) fn unread_us(&self, lang: Lang) -> u64 {
         let reading_us = self.stop().map_or(0, |stop| reading_us(stop.text_in(lang)));
         let pause_us = if self.index == self.last() { STOP_US } else { 0 };
-        (reading_us.saturating_sub(self.played_us / 2).max(STOP_US) + pause_us).saturating_sub(self.held_us)
+        (reading_us.max(STOP_US) + pause_us).saturating_sub(self.held_us)
     }
 
     /// Finds the stop that a cursor position leads to. Beyond the last stop, that one stays.
@@ -354,11 +351,13 @@ impl Tour {
         }
     }
 
-    /// An invitation shows only once it can be obeyed.
+    /// A stop's sentence is not true before the picture has arrived, so the previous one stays, without its invitation.
     pub(crate) fn caption(&self, lang: Lang) -> Vec<Span> {
-        let text =
-            |stop: &Stop| spans(if self.is_ahead { stop.narration_in(lang) } else { stop.text_in(lang) });
-        self.stop().map(text).unwrap_or_default()
+        let text = match self.is_ahead {
+            true => self.guide.stops.get(self.index.saturating_sub(1)).map(|stop| stop.narration_in(lang)),
+            false => self.stop().map(|stop| stop.text_in(lang)),
+        };
+        text.map(spans).unwrap_or_default()
     }
 
     /// The author's explanation of the verdict that the marker's fork reaches at this cursor position.

@@ -184,6 +184,10 @@ impl Player {
         let is_scripted = matches!(self.shown, Shown::Script(_));
         let parts =
             stop.and_then(|stop| Parts::new(stop, stop.followed.clone().filter(|_| is_scripted))).or(chosen);
+        let parts = match stop.filter(|_| is_scripted) {
+            Some(stop) => Some(parts.unwrap_or_else(Parts::all).leading_to(stop)),
+            None => parts,
+        };
         let verdict =
             self.shown_verdict().filter(|stop| !stop.is_interrupted()).map(|stop| &stop.judged.verdict);
         let wait = verdict.and_then(|verdict| Some((verdict.waiting?, verdict.label.clone())));

@@ -33,8 +33,8 @@ impl Player {
         (self.asks_why, self.why) = (is_open, None);
         let mut change = Change { cursor: true, mode: true, ..Change::default() };
         match self.touring().filter(|tour| is_open && tour.is_ahead()).map(|tour| tour.index()) {
-            // The sentence is about the stop.
-            Some(stop) => change.merge(self.jump_to_stop(stop)),
+            // On the way, a script still shows its previous sentence, and a move leads to its verdict.
+            Some(stop) => change.merge(self.jump_to_stop(stop - usize::from(self.shown != Shown::Own))),
             None if is_open => self.motion = Motion::Still,
             None => {}
         }

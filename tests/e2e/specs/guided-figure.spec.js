@@ -196,7 +196,7 @@ test("a command ends a figure's workload, unless it is invalid, and its response
   await box.press("Enter");
   await expect(figure.locator("[part=sentence]")).toContainText("Enter one of");
   await expect(box).toHaveValue("put");
-  await expect(stage).toContainText("Random commands stop");
+  await expect(stage).toContainText("Sending ends");
   await box.fill("put x <b>");
   await box.press("Enter");
   await expect(stage).toContainText("→ done", { timeout: 20_000 });

@@ -251,7 +251,7 @@ test.describe("on a phone", () => {
 
 test("in a scenario with a workload, the reader's command ends that, and its response stays", async ({ page }) => {
   await openPage(page, "./#raft/calm?step=200");
-  await expect(stage(page)).toContainText("Random commands stop");
+  await expect(stage(page)).toContainText("Sending ends");
   await send(page, "put x hello");
   await expect(page.locator(".caption")).toContainText("Your write is committed");
   await page.locator(".headline").click();

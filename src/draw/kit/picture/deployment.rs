@@ -36,8 +36,10 @@ pub struct Host {
     pub name: Label,
     pub status: Label,
     pub tone: Tone,
-    /// Where not all fit, the last ones with a tile are shown.
+    /// Where not all fit, the last ones with a tile are shown, and the others are counted.
     pub cells: Vec<Option<Tile>>,
+    /// How many tiles come before these.
+    pub earlier: usize,
 }
 
 impl Host {
@@ -45,7 +47,8 @@ impl Host {
     pub fn of_card(address: Address, card: Card) -> Host {
         let mut cells = Vec::new();
         card.body.iter().for_each(|block| collect_cells(block, &mut cells));
-        Host { address, name: card.title, status: card.status.unwrap_or_default(), tone: card.tone, cells }
+        let status = card.status.unwrap_or_default();
+        Host { address, name: card.title, status, tone: card.tone, cells, earlier: 0 }
     }
 }
 

@@ -2,7 +2,7 @@
 
 use serde::{Deserialize, Serialize};
 
-use super::{Label, Peer};
+use super::{Label, Peer, Subject};
 use crate::model::Tone;
 use crate::sim::Address;
 
@@ -139,12 +139,21 @@ pub struct Tile {
     /// Whether *Why?* points to it.
     #[doc(hidden)]
     pub is_evidence: bool,
+    /// What it shows. A vote's subject is its voter.
+    #[doc(hidden)]
+    pub subject: Option<Subject>,
 }
 
 impl Tile {
     /// A box with a short text.
     pub fn new(text: impl Into<Label>, fill: Fill, tone: Tone) -> Tile {
-        Tile { text: text.into(), corner: String::new(), fill, tone, hint: String::new(), is_evidence: false }
+        let (corner, hint) = Default::default();
+        Tile { text: text.into(), corner, fill, tone, hint, is_evidence: false, subject: None }
+    }
+
+    #[doc(hidden)]
+    pub fn about(self, subject: Subject) -> Tile {
+        Tile { subject: Some(subject), ..self }
     }
 
     /// Sets a term, ballot or version in its corner.

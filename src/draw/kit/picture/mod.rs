@@ -19,6 +19,7 @@ mod plot;
 mod slots;
 #[doc(hidden)]
 pub mod spacetime;
+mod subject;
 
 use serde::{Deserialize, Serialize};
 
@@ -28,6 +29,7 @@ pub use parts::{
 };
 pub use plot::{Plot, Threshold};
 pub use slots::{Content, Slot, Slots};
+pub use subject::Subject;
 
 use super::timeline::{BarStyle, Timeline};
 use super::tree::TreeView;
@@ -90,6 +92,14 @@ pub struct Picture {
     #[serde(default)]
     #[doc(hidden)]
     pub own_labels: own_labels::OwnLabels,
+    /// What the sentence cites. Where room is short, the layout leaves out other things first.
+    #[serde(default)]
+    #[doc(hidden)]
+    pub cited: Vec<Subject>,
+    /// A machine's term or ballot. It is drawn in a corner of the machine, unless a [`Peer`]'s detail shows it.
+    #[serde(default)]
+    #[doc(hidden)]
+    pub badges: Vec<(Address, Tile)>,
 }
 
 /// The most important true fact about the moment.
@@ -120,6 +130,8 @@ impl Picture {
             omits_headline: false,
             omits_key: false,
             own_labels: own_labels::OwnLabels::default(),
+            cited: Vec::new(),
+            badges: Vec::new(),
         }
     }
 

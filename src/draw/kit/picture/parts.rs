@@ -110,8 +110,8 @@ pub struct CommandBox {
     pub shows_response: bool,
     /// Whether a workload runs, which a command ends.
     pub stops_load: bool,
-    pub command: String,
-    pub response: String,
+    pub command: Label,
+    pub response: Label,
     pub tone: Tone,
 }
 

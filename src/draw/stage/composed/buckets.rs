@@ -6,8 +6,8 @@ use super::rect::{Extent, Rect};
 use super::sheet::{BOLD, LINE, Sheet, TEXT, fit, line, whole};
 use super::{command_box, tiles};
 use crate::area::Area;
-use crate::kit::picture::Label;
 use crate::kit::picture::key_ring::{Bucket, BucketKey, Buckets};
+use crate::kit::picture::{Label, Subject};
 use crate::kit::traffic::{TokenState, fraction};
 use crate::list::{Anchor, Font, Item};
 use crate::model::Tone;
@@ -169,6 +169,10 @@ impl Grid {
 
 /// While a beat shows the message that carries a key, the key travels with it to the cell `target`.
 fn draw_key(sheet: &mut Sheet<'_>, key: &BucketKey, cell: Rect, target: Option<Rect>) {
+    sheet.ledger.add_cell(cell.inset(1.0, 1.0), 1);
+    if cell.height >= NAMED_MIN || key.is_followed {
+        sheet.ledger.add(&Subject::Key(key.name.clone()));
+    }
     let traffic = &sheet.frame.annotations.traffic;
     let token = key.flight.and_then(|(id, _)| traffic.tokens.iter().find(|token| token.id == id));
     let is_seen = |state| traffic.shot.is_some() && state == TokenState::Flying;
@@ -189,6 +193,8 @@ fn items(key: &BucketKey, cell: Rect) -> Vec<Item> {
     let mut items = vec![tiles::painted(rect.item(4.0), key.fill, key.tone).tooltip(&key.name)];
     items.extend(key.is_evidence.then(|| cell.item(6.0).class("evidence").stroke(Paint::Amber, 3.0)));
     if cell.height < NAMED_MIN {
+        // The rule above the buckets names the key that is followed.
+        items.extend(key.is_followed.then(|| rect.item(4.0).fill(Paint::Amber).stroke(Paint::Ink, 1.5)));
         return items;
     }
     let ((x, y), room) = (rect.center(), rect.width - 4.0);

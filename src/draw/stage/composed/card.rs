@@ -1,6 +1,6 @@
 //! Cards: a heading, with other parts below it.
 
-use super::machine::{self, CORNER, CROSS, Look, crash_mark, fault, sole_party, timer};
+use super::machine::{self, BADGE_HEIGHT, CORNER, CROSS, Look, crash_mark, fault, sole_party, timer};
 use super::rect::{Extent, Rect};
 use super::sheet::{LINE, Sheet, TEXT, TITLE, TITLE_LINE, fit, line, note_font};
 use super::{containers, group};
@@ -83,7 +83,10 @@ pub(super) fn draw(sheet: &mut Sheet<'_>, card: &Card, rect: Rect) {
     }
     let look = Look::card(card.tone, card.style == CardStyle::Supporting);
     let contents = |sheet: &mut Sheet<'_>| {
-        heading.draw(sheet, head);
+        let corner = (head.right(), head.y + (TITLE_LINE - BADGE_HEIGHT) / 2.0);
+        let badge =
+            sole_party(sheet, &card.addresses).and_then(|party| machine::badge(sheet, party.address, corner));
+        heading.draw(sheet, Rect { width: head.width - badge.map_or(0.0, |it| it.width + 2.0), ..head });
         containers::column(sheet, &card.body, BODY_GAP, inner);
     };
     match &card.group {

@@ -1,11 +1,12 @@
 //! The reader's command box, and below it their last command with its response.
 
 use super::rect::{Extent, Rect};
-use super::sheet::{BOLD, LINE, Sheet, TEXT, line};
+use super::sheet::{BOLD, LINE, Sheet, TEXT, fit, line};
 use crate::kit::control::{Control, Format, Submit};
 use crate::kit::picture::{Argument, CommandBox};
 use crate::list::{Anchor, Font};
 use crate::palette::Paint;
+use crate::sim::Address;
 use crate::{Lang, say, word};
 
 pub(super) const BOX_HEIGHT: f64 = 44.0;
@@ -19,12 +20,12 @@ const ARGUMENT_ONE_ROW_MIN: f64 = 200.0;
 
 /// The row below a picture that has no box of its own.
 pub(super) const ROW_HEIGHT: f64 = BOX_HEIGHT + GAP;
-const ROW_WIDTH_MAX: f64 = 680.0;
+const BOX_WIDTH_MAX: f64 = 380.0;
 /// A narrower row does not name the client.
 const TITLE_MIN: f64 = 480.0;
 
 pub(super) fn draw_row(sheet: &mut Sheet<'_>, part: &CommandBox, rect: Rect) {
-    let mut row = Rect::new(rect.x, rect.y + GAP, rect.width.min(ROW_WIDTH_MAX), BOX_HEIGHT);
+    let mut row = Rect::new(rect.x, rect.y + GAP, rect.width, BOX_HEIGHT);
     if row.width >= TITLE_MIN {
         let name = sheet.given_name(&[part.client.into()]).map(|name| name.text.clone());
         let client = name.unwrap_or_else(|| part.client.to_string());
@@ -81,9 +82,10 @@ fn format(argument: &Argument, is_live: bool, lang: Lang) -> Format {
 
 pub(super) fn draw(sheet: &mut Sheet<'_>, part: &CommandBox, mut rect: Rect) {
     let (at, mut width) = ((rect.x, rect.y), rect.width);
+    sheet.boxes.extend(sheet.is_inside.then_some(Address::Client(part.client)));
     if part.shows_response && is_one_row(part, width) {
         let share = if part.argument.is_some() { 0.54 } else { 0.62 };
-        width = rect.take_left(share * width).width - 2.0 * GAP;
+        width = rect.take_left((share * width).min(BOX_WIDTH_MAX)).width - 2.0 * GAP;
     } else {
         rect.take_top(BOX_HEIGHT + GAP);
     }
@@ -97,9 +99,10 @@ pub(super) fn draw(sheet: &mut Sheet<'_>, part: &CommandBox, mut rect: Rect) {
     {
         let row = rect.take_top(height);
         if !text.is_empty() {
-            let font = if font.width(text) <= row.width { font } else { TEXT };
-            let item = line((row.x, row.center().1), font.fit(text, row.width), font, Anchor::Start);
-            sheet.push(item.class("value").fill(paint).tooltip(text));
+            let shown = fit(text, TEXT, row.width);
+            let font = if font.width(&shown) <= row.width { font } else { TEXT };
+            let item = line((row.x, row.center().1), shown, font, Anchor::Start);
+            sheet.push(item.class("value").fill(paint).tooltip(&text.text));
         }
     }
 }

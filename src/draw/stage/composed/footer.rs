@@ -7,7 +7,7 @@ use super::key::{self, Entry, ROW, SYMBOL};
 use super::messages::{OFFSTAGE_WIDTH, stream_dot};
 use super::partition::side_box;
 use super::rect::Rect;
-use super::sheet::{Sheet, TEXT, fit, line};
+use super::sheet::{Sheet, TEXT, fit, line, whole};
 use super::walls::{Wall, bricks};
 use crate::kit::picture::Label;
 use crate::list::{Anchor, Item};
@@ -81,7 +81,13 @@ impl Composed {
             items
                 .push(line((OFFSTAGE_WIDTH, place.center().1), text, TEXT, Anchor::Start).fill(Paint::Muted));
         }
-        items.extend(self.picture.bug.as_ref().map(|bug| bug_line(bug, &mut strips.own_line)));
+        if let Some(bug) = &self.picture.bug {
+            let lines = wrapped_bug(bug, width);
+            items.extend(lines.is_empty().then(|| bug_line(bug, &mut strips.own_line)));
+            for (above, text) in (1..).zip(lines.into_iter().rev()) {
+                items.push(bug_line(&text.into(), &mut Rect::new(0.0, -ROW * f64::from(above), width, ROW)));
+            }
+        }
         if !self.picture.omits_key {
             items.extend(self.entries_of_faults(sheet).into_iter().filter_map(|entry| strips.needed(entry)));
             items.extend(stream_entry(sheet, &mut strips));
@@ -138,6 +144,11 @@ fn stream_entry(sheet: &Sheet<'_>, strips: &mut Strips) -> Option<Item> {
     let entry = Entry::new("fast-forward", Item::group(dots.into()), SYMBOL + 2.0, long);
     let (text, place) = strips.first_of(&[long, short], |text| entry.width_with(text))?;
     Some(entry.item(text.to_owned(), (place.x, place.center().1)))
+}
+
+/// The lines of a broken rule that does not fit into the footer's own line. They are above that.
+pub(super) fn wrapped_bug(bug: &Label, width: f64) -> Vec<&str> {
+    if whole(bug, TEXT, width).is_some() { Vec::new() } else { TEXT.wrap(bug.shortest(), width) }
 }
 
 fn bug_line(bug: &Label, strip: &mut Rect) -> Item {

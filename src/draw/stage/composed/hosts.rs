@@ -2,10 +2,11 @@
 
 use std::ops::Range;
 
+use super::log_columns::COUNT_WIDTH;
 use super::machine::{self, Look, crash_mark, fault};
 use super::rect::{Extent, Rect};
 use super::replicas::crown;
-use super::sheet::{BOLD, Sheet, TEXT, TITLE, fit, line, note_font, whole};
+use super::sheet::{BOLD, LINE, Sheet, TEXT, TITLE, fit, line, note_font, whole};
 use super::tiles;
 use crate::kit::picture::deployment::{Exchange, Host, Sites};
 use crate::kit::picture::{Label, Symbol, Tile};
@@ -42,10 +43,13 @@ pub(super) struct Columns {
     name_width: Option<f64>,
     visible: Range<usize>,
     widths: Vec<f64>,
+    /// The room for the cells, and whether it starts with the number of those that are left out.
+    room: f64,
+    has_counts: bool,
 }
 
 impl Columns {
-    /// Shows as many of the last columns as fit. Texts get shorter only so that every tile has room.
+    /// Shows as many of the last columns as fit. Texts get shorter only so that more tiles have room.
     pub(super) fn new(sheet: &Sheet<'_>, part: &Sites, width: f64) -> Columns {
         let hosts = &Vec::from_iter(part.sites.iter().flat_map(|site| &site.hosts));
         let share = match hosts.iter().map(|host| host.cells.len()).max() {
@@ -83,9 +87,33 @@ impl Columns {
             (_, true) => without_minor,
             _ => shortest,
         };
-        let first = (0..used).find(|first| fits(&widths, *first..used)).unwrap_or(used.saturating_sub(1));
-        let end = (used..=count).rev().find(|end| fits(&widths, first..*end)).unwrap_or(used);
-        Columns { name_width, visible: first..end, widths }
+        let has_counts = hosts.iter().any(|host| host.earlier > 0) || !fits(&widths, 0..used);
+        let mut columns = Columns { name_width, visible: 0..0, widths, room, has_counts };
+        let first = columns.first_before(used, has_counts);
+        let end = (used..=count).rev().find(|end| columns.fit(first..*end, has_counts)).unwrap_or(used);
+        columns.visible = first..end;
+        columns
+    }
+
+    fn fit(&self, columns: Range<usize>, has_count: bool) -> bool {
+        let needed: f64 = self.widths.get(columns).unwrap_or_default().iter().map(|it| it + CELL_GAP).sum();
+        needed + if has_count { COUNT_WIDTH } else { 0.0 } <= self.room
+    }
+
+    /// The first of as many columns before `end` as fit.
+    fn first_before(&self, end: usize, has_count: bool) -> usize {
+        (0..end).find(|first| self.fit(*first..end, has_count)).unwrap_or(end.saturating_sub(1))
+    }
+
+    /// A host's columns, and whether room for a count precedes them. One that has fallen behind the shared columns shows
+    /// its own last tiles, because it would otherwise look empty.
+    fn of(&self, host: &Host) -> (Range<usize>, bool) {
+        let end = host.cells.iter().rposition(Option::is_some).map_or(0, |last| last + 1);
+        if end > self.visible.start {
+            return (self.visible.start..end, self.has_counts);
+        }
+        let has_count = host.earlier > 0 || !self.fit(0..end, false);
+        (self.first_before(end, has_count)..end, has_count)
     }
 }
 
@@ -131,11 +159,19 @@ pub(super) fn draw(sheet: &mut Sheet<'_>, host: &Host, columns: &Columns, rect: 
         let text = fit(&name, TITLE, head.width);
         let place = head.take_left(TITLE.width(&text) + 6.0);
         sheet.push_name((place.x, place.center().1), &text, TITLE, Anchor::Start);
+        sheet.ledger.begin_row(Some(host.address), host.earlier + host.cells.iter().flatten().count());
         // A box after the last tile would read as a value that is missing.
-        let last_tile =
-            columns.visible.clone().rfind(|column| matches!(host.cells.get(*column), Some(Some(_))));
-        for column in columns.visible.clone().take_while(|column| Some(*column) <= last_tile) {
-            let width = columns.widths.get(column).copied().unwrap_or_default();
+        let (visible, has_count) = columns.of(host);
+        if has_count {
+            let place = Rect::around(cells.take_left(COUNT_WIDTH).center(), COUNT_WIDTH - 2.0, LINE);
+            tiles::count(
+                sheet,
+                host.earlier + host.cells.iter().take(visible.start).flatten().count(),
+                place,
+            );
+        }
+        for column in visible {
+            let width = columns.widths.get(column).copied().unwrap_or_default().min(cells.width);
             let place =
                 Rect::around(cells.take_left(width).center(), width, CELL_HEIGHT.min(rect.height - 4.0));
             cells.take_left(CELL_GAP);
@@ -150,6 +186,7 @@ pub(super) fn draw(sheet: &mut Sheet<'_>, host: &Host, columns: &Columns, rect: 
                 None => {}
             }
         }
+        sheet.ledger.end_row();
         let room = if columns.name_width.is_some() { cells } else { head };
         if let Some(text) = whole(status, note_font(tone), room.width - CELL_GAP) {
             let ink = if matches!(tone, Tone::Leader | Tone::Good | Tone::Bad) {

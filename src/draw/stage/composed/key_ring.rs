@@ -20,8 +20,7 @@ const RADIUS_MAX: f64 = 220.0;
 const LARGE_MIN: f64 = 125.0;
 const SPARE_RADIUS: f64 = 11.0;
 const VIRTUAL_RADIUS: f64 = 11.0;
-/// The least size of a target (WCAG 2.5.8), and the size for a finger.
-const TARGET_MIN: f64 = 26.0;
+/// The size of a target for a finger.
 pub(super) const TARGET: f64 = 44.0;
 /// A narrower box has its two buttons below its text, and this size.
 const TWO_BUTTONS_MIN: f64 = 170.0;
@@ -112,7 +111,7 @@ pub(super) fn draw(sheet: &mut Sheet<'_>, ring: &KeyRing, rect: Rect) {
     virtual_nodes(sheet, ring, geometry, &mut taken);
     hits(sheet, ring, geometry, &taken);
     ring_labels::tokens(sheet, &ring.tokens, geometry, &mut taken);
-    let cursor = ring.walk.as_ref().map(|walk| ring_keys::cursor(walk, geometry, &mut taken));
+    let cursor = ring.walk.as_ref().map(|walk| ring_keys::cursor(sheet, walk, geometry, &mut taken));
     taken.extend(ring_keys::areas(ring, geometry));
     // The replicas' labels get the best places.
     let mut labeled = Vec::from_iter(ring.servers.iter().zip(&discs).filter(|_| !ring.is_listed));
@@ -302,8 +301,8 @@ fn draw_server(sheet: &mut Sheet<'_>, server: &RingServer, disc: Area, geometry:
     let badge = turn::at(center, radius + 5.0, turns(server.position) + 0.5 + 0.11);
     sheet.push(Item::circle(badge, 8.0).fill(Paint::Raised).stroke(Paint::Muted, 1.0));
     sheet.push(Item::line((badge.0 - 3.5, badge.1), (badge.0 + 3.5, badge.1)).stroke(Paint::Ink, 1.6));
-    let target = turn::at(center, radius + 9.0, turns(server.position) + 0.5 + 0.11);
-    sheet.place_input(key, Rect::around(target, TARGET_MIN, TARGET_MIN), button);
+    let target = turn::at(center, radius + TARGET / 2.0 - 4.0, turns(server.position) + 0.5 + 0.11);
+    sheet.place_input(key, Rect::around(target, TARGET, TARGET), button);
 }
 
 /// Marks where the walk meets a replica's virtual node, if there are too many to draw them all.

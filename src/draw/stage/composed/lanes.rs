@@ -3,11 +3,12 @@
 use std::ops::Range;
 
 use super::card::Heading;
+use super::log_columns::{self, COUNT_WIDTH, LogColumns};
 use super::machine::{self, Look};
 use super::rect::{Extent, Rect, within};
 use super::sheet::{BOLD, LINE, Paragraph, Sheet, TEXT, line, note_font, title_height, whole};
 use super::tiles;
-use crate::kit::picture::{Fill, Label, Lane, Lanes, Pointer, PointerShape, Symbol};
+use crate::kit::picture::{Fill, Label, Lane, Lanes, Pointer, PointerShape, Symbol, Tile};
 use crate::list::{Anchor, Item};
 use crate::model::Tone;
 use crate::palette::Paint;
@@ -119,11 +120,15 @@ struct Columns {
     name_width: f64,
     /// Where the first visible column starts.
     start: f64,
+    /// The width of a column, or of the narrowest one.
     pitch: f64,
+    /// Set if the columns differ in width.
+    squeezed: Option<LogColumns>,
     visible: Range<usize>,
     count: usize,
     has_notes: bool,
     is_stacked: bool,
+    is_log: bool,
 }
 
 impl Columns {
@@ -142,7 +147,10 @@ impl Columns {
         // The tiles give way to the gutter rather than fold.
         let least = least * room / (room + gutter(lanes));
         let least = if SQUEEZE * least * count as f64 <= room { SQUEEZE * least } else { least };
-        let fold = if least * count as f64 > room { FOLD } else { 0.0 };
+        // A log gives up its free columns first, and never folds.
+        let is_log = log_columns::used(lanes).is_some() && !is_dense(lanes);
+        let count = if is_log { count.min((room / least) as usize).max(1) } else { count };
+        let fold = if least * count as f64 > room && !is_log { FOLD } else { 0.0 };
         let shown = (((room - 2.0 * fold) / least) as usize).clamp(1, count);
         let last_tile =
             lanes.rows.iter().filter_map(|lane| lane.tiles.iter().rposition(Option::is_some)).max();
@@ -152,28 +160,52 @@ impl Columns {
         }
         .clamp(shown, count);
         let widest = 1.8 * f64::from(lanes.tile_width.max(8)) + TILE_GAP;
-        Columns {
+        let pitch = ((room - 2.0 * fold) / shown as f64).clamp(1.0, widest);
+        let mut columns = Columns {
             left: inner.x,
             right: inner.right(),
             name_width,
             start: inner.x + name_width + fold,
-            pitch: ((room - 2.0 * fold) / shown as f64).clamp(1.0, widest),
+            pitch,
+            squeezed: None,
             visible: end - shown..end,
             count,
             has_notes,
             is_stacked: stacked,
+            is_log,
+        };
+        if let Some(log) =
+            is_log.then(|| log_columns::squeezed(lanes, sheet.cited(), room, (shown, pitch))).flatten()
+        {
+            columns.start += if log.first > 0 { COUNT_WIDTH } else { 0.0 };
+            columns.pitch = log.widths.iter().copied().fold(f64::MAX, f64::min);
+            columns.count = log.first + log.widths.len();
+            columns.visible = log.first..columns.count;
+            columns.squeezed = Some(log);
         }
+        columns
     }
 
     /// The boundary after this many columns, or the nearest visible one.
     fn edge(&self, columns: usize) -> f64 {
-        self.start
-            + self.pitch * (columns.clamp(self.visible.start, self.visible.end) - self.visible.start) as f64
+        let passed = columns.clamp(self.visible.start, self.visible.end) - self.visible.start;
+        let own = |log: &LogColumns| log.widths.iter().take(passed).sum();
+        self.start + self.squeezed.as_ref().map_or(self.pitch * passed as f64, own)
+    }
+
+    fn width(&self, column: usize) -> f64 {
+        self.edge(column + 1) - self.edge(column)
+    }
+
+    fn is_narrow(&self, column: usize) -> bool {
+        let own = |log: &LogColumns| log.are_narrow.get(column.checked_sub(log.first)?).copied();
+        self.squeezed.as_ref().and_then(own).unwrap_or(false)
     }
 
     /// Where the tiles and their ellipsis end.
     fn end(&self) -> f64 {
-        self.edge(self.count) + if self.visible.len() < self.count { FOLD } else { 0.0 }
+        self.edge(self.count)
+            + if self.visible.len() < self.count && self.squeezed.is_none() { FOLD } else { 0.0 }
     }
 
     fn shows(&self, pointer: &Pointer) -> bool {
@@ -233,9 +265,12 @@ fn headers(sheet: &mut Sheet<'_>, lanes: &Lanes, columns: &Columns, strip: Rect)
         // Without a column of names, the first header says what the numbers count.
         let named = format!("{} {text}", lanes.axis.text);
         let is_named = at == columns.visible.start && columns.name_width == 0.0 && !lanes.axis.is_empty();
-        let (x, y) = (columns.edge(at) + columns.pitch / 2.0, strip.center().1 - 1.0);
+        let (x, y) = (columns.edge(at) + columns.width(at) / 2.0, strip.center().1 - 1.0);
         let room = 2.0 * columns.pitch - widest;
-        let item = if is_named && TEXT.width(&named) <= x - strip.x + room / 2.0 {
+        let item = if is_named && columns.squeezed.is_some() && lanes.rows.iter().any(|lane| lane.is_tall) {
+            // The column may be narrow, so the word is to its left, above the discs.
+            line((x + TEXT.width(text) / 2.0, y), named, TEXT, Anchor::End)
+        } else if is_named && TEXT.width(&named) <= x - strip.x + room / 2.0 {
             line(
                 ((x - TEXT.width(&named) / 2.0).max(strip.x).min(x + room / 2.0 - TEXT.width(&named)), y),
                 named,
@@ -340,11 +375,15 @@ fn contents(
     if header == Header::Machine || lane.on_disk > 0 {
         rect.height -= 5.0;
     }
+    let entries =
+        |tiles: &[Option<Tile>]| tiles.iter().flatten().filter(|tile| log_columns::is_entry(tile)).count();
+    sheet.ledger.begin_row(lane.address, entries(&lane.tiles));
+    let gap = if columns.squeezed.is_some() { log_columns::GAP } else { TILE_GAP };
     for (at, tile) in lane.tiles.iter().enumerate().filter(|(at, _)| columns.visible.contains(at)) {
-        let place =
-            Rect::new(columns.edge(at), rect.y, columns.pitch, rect.height).inset(TILE_GAP / 2.0, 0.0);
+        let place = Rect::new(columns.edge(at), rect.y, columns.width(at), rect.height).inset(gap / 2.0, 0.0);
         let before = sheet.items.len();
         match tile {
+            Some(tile) if columns.is_narrow(at) => tiles::tile(sheet, &log_columns::narrowed(tile), place),
             Some(tile) => tiles::tile(sheet, tile, place),
             // The free slots show which index a log lacks.
             None if lane.is_tall => sheet.push(place.item(4.0).class("slot").stroke(Paint::Hairline, 1.0)),
@@ -355,17 +394,21 @@ fn contents(
             item.key = format!("{:.0} {} {part}", rect.y, at - columns.visible.start).into();
         }
     }
-    let (before, after) = (columns.start - FOLD / 2.0, columns.edge(columns.count) + FOLD / 2.0);
-    for (hidden, x) in [
-        (lane.tiles.get(..columns.visible.start.min(lane.tiles.len())), before),
-        (lane.tiles.get(columns.visible.end..), after),
-    ] {
-        if hidden.is_some_and(|hidden| hidden.iter().any(Option::is_some)) {
-            sheet.push(
-                line((x, rect.center().1), "…", TEXT, Anchor::Middle).class("value").fill(Paint::Muted),
-            );
+    let (earlier, _) = lane.tiles.split_at(columns.visible.start.min(lane.tiles.len()));
+    let later = lane.tiles.get(columns.visible.end..).unwrap_or_default();
+    if columns.is_log {
+        let place = Rect::new(columns.start - COUNT_WIDTH, rect.y, COUNT_WIDTH, rect.height);
+        tiles::count(sheet, entries(earlier), place);
+    } else {
+        for (hidden, x) in
+            [(earlier, columns.start - FOLD / 2.0), (later, columns.edge(columns.count) + FOLD / 2.0)]
+        {
+            let mark =
+                || line((x, rect.center().1), "…", TEXT, Anchor::Middle).class("value").fill(Paint::Muted);
+            sheet.items.extend(hidden.iter().any(Option::is_some).then(mark));
         }
     }
+    sheet.ledger.end_row();
     if usize::from(lane.on_disk) > columns.visible.start {
         sheet.marks.add(Symbol::Disk);
         sheet.push(tiles::disk_bar(

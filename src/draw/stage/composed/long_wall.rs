@@ -1,8 +1,10 @@
 //! The one line that separates the two sides of a partition.
 
-use super::polyline::{crossing, dot, legs, length, midway, moved, point_at, right_of};
-use super::rect::Rect;
+use super::machine::collect_texts;
+use super::polyline::{crossing, dot, legs, length, midway, moved, point_at, right_of, touches};
+use super::rect::{Rect, within as clamped};
 use super::routes::{Route, SIDES};
+use super::sheet::REMARK;
 use super::walls::{LINKS_MAX, OVERHANG, THICKNESS};
 use super::{Composed, border};
 use crate::area::Area;
@@ -15,26 +17,72 @@ const ANGLES: u8 = 48;
 /// Among more nodes or parts than this, a wall does not bend.
 const NODES_MAX: usize = 7;
 const OBSTACLES_MAX: usize = 48;
+/// A wall is behind the parts, so a narrower gap would hide it.
+const GAP_MIN: f64 = 3.5;
 /// The distance between the points of a link that a bent wall avoids.
 const SAMPLE_GAP: f64 = 14.0;
 
 impl Composed {
-    /// A wall across a link within one side would seem to cut that too, so such a wall is the last choice.
+    /// The plainest line that crosses no part. A wall across a link within one side would seem to cut that too, so such a
+    /// wall is the last choice.
     pub(super) fn long_wall(&self, sides: [&[Address]; 2], links: &[(Cut, Route)]) -> Option<Route> {
+        let contents = self.contents();
+        let is_free = |line: &Route| contents.iter().all(|part| !touches(line, *part));
+        if let Some(line) = self.wall_between_rows(links, &is_free) {
+            return Some(line);
+        }
+        // Any other line would separate the nodes from their logs.
+        if !self.ledger.lanes.is_empty() {
+            return None;
+        }
         let machines = sides.map(|side| side.iter().filter_map(|at| self.place(*at)).collect::<Vec<_>>());
-        let straight = self.straight_wall(&machines, links);
+        let straight = self.straight_wall(&machines, links, &is_free);
+        let enclosure = || self.enclosure(&machines, &is_free);
         if sides.iter().map(|side| side.len()).sum::<usize>() > NODES_MAX {
-            return straight;
+            return straight.or_else(enclosure);
         }
         let within = sides.map(|side| self.routes_within(side));
         let is_clear = |line: &Route| !within.iter().flatten().any(|route| blocks(line, route));
-        let bent = || self.bent_wall(&machines, &within, links).filter(is_clear);
+        let bent = || self.bent_wall(&machines, &within, links).filter(is_clear).filter(is_free);
         // Among cards, a slanted wall is short, and does not show whom it separates.
         let has_cards = machines.iter().flatten().any(|machine| !machine.is_circle());
         let is_slanted =
             |line: &Route| legs(line).any(|(a, b)| (a.0 - b.0).abs().min((a.1 - b.1).abs()) > 1.0);
         let is_plain = |line: &Route| is_clear(line) && !(has_cards && is_slanted(line));
-        straight.clone().filter(is_plain).or_else(bent).or(straight)
+        straight.clone().filter(is_plain).or_else(enclosure).or_else(bent).or(straight)
+    }
+
+    /// What a wall must not cross: the machines, the cells, and the labels that do not give way.
+    pub(super) fn contents(&self) -> Vec<Area> {
+        let mut contents = Vec::from_iter(self.machines.iter().map(|machine| machine.area));
+        contents.extend(self.ledger.cells.iter().map(|cell| cell.area(0.0)));
+        self.parts
+            .iter()
+            .filter(|part| part.class != REMARK)
+            .for_each(|part| collect_texts(part, &mut contents));
+        contents
+    }
+
+    /// A box around one side, if it holds no other machine.
+    fn enclosure(&self, sides: &[Vec<Area>; 2], is_free: &dyn Fn(&Route) -> bool) -> Option<Route> {
+        let mut sides = sides.each_ref();
+        sides.sort_by_key(|side| side.len());
+        sides.into_iter().filter(|side| !side.is_empty()).find_map(|side| {
+            let [left, top, right, bottom] = SIDES.map(|direction| extent(side, direction));
+            let bounds = Rect::new(-left, -top, left + right, top + bottom);
+            let others = self.machines.iter().filter(|machine| !side.contains(&machine.area));
+            let gap = others.map(|machine| machine.area.gap(bounds.area(0.0))).fold(f64::MAX, f64::min);
+            let widest = (gap / 2.0).min(2.0 * THICKNESS);
+            let boxes = [widest, widest.min(THICKNESS - 1.0)]
+                .map(|margin| outline(self.within_stage(bounds.inset(-margin, -margin))));
+            boxes.into_iter().filter(|_| gap >= GAP_MIN).find(is_free)
+        })
+    }
+
+    pub(super) fn within_stage(&self, rect: Rect) -> Rect {
+        let ((width, height), margin) = (self.routes.room(), THICKNESS / 2.0);
+        let (x, y) = (rect.x.max(margin), rect.y.max(margin));
+        Rect::new(x, y, rect.right().min(width - margin) - x, rect.bottom().min(height) - y)
     }
 
     fn routes_within(&self, side: &[Address]) -> Vec<Route> {
@@ -45,7 +93,12 @@ impl Composed {
     }
 
     /// The line with the widest margin between two sides, if it blocks all their links.
-    fn straight_wall(&self, [near, far]: &[Vec<Area>; 2], links: &[(Cut, Route)]) -> Option<Route> {
+    fn straight_wall(
+        &self,
+        [near, far]: &[Vec<Area>; 2],
+        links: &[(Cut, Route)],
+        is_free: &dyn Fn(&Route) -> bool,
+    ) -> Option<Route> {
         near.first().and(far.first())?;
         let margin = |normal: &Point| -extent(far, (-normal.0, -normal.1)) - extent(near, *normal);
         let normals = (0..ANGLES).map(|at| turn::at((0.0, 0.0), 1.0, f64::from(at) / f64::from(ANGLES)));
@@ -56,8 +109,18 @@ impl Composed {
         let line = [-1.0, 1.0].map(|sign| moved(foot, along, sign * (self.size.0 + self.size.1)));
         let crossed = links.iter().map(|(_, route)| Some(dot(midway(route, crossing(route, line)?), along)));
         let mut crossed: Vec<f64> = crossed.collect::<Option<_>>()?;
+        // No straight way may lead around it, from any edge of a machine to the other side.
+        let edges = |side: &[Area]| {
+            Vec::from_iter(side.iter().flat_map(|area| {
+                SIDES.map(|(x, y)| (area.centre.0 + x * area.half.0, area.centre.1 + y * area.half.1))
+            }))
+        };
         if links.len() > LINKS_MAX {
             crossed.extend(near.iter().chain(far).map(|area| dot(area.centre, along)));
+        } else {
+            let far_edges = edges(far);
+            let ways = edges(near).into_iter().flat_map(|from| far_edges.iter().map(move |to| [from, *to]));
+            crossed.extend(ways.filter_map(|way| Some(dot(midway(&way, crossing(&way, line)?), along))));
         }
         let from = crossed.iter().copied().reduce(f64::min)? - OVERHANG - 6.0;
         let to = crossed.iter().copied().reduce(f64::max)? + OVERHANG + 6.0;
@@ -69,7 +132,11 @@ impl Composed {
         let is_visible = |[start, end]: &[Point; 2]| {
             (1..12).all(|at| self.is_open_space(lerp(*start, *end, f64::from(at) / 12.0)))
         };
-        spans.map(|span| span.map(|by| moved(foot, along, by))).find(is_visible).map(Route::from)
+        spans
+            .map(|span| span.map(|by| moved(foot, along, by)))
+            .filter(is_visible)
+            .map(Route::from)
+            .find(is_free)
     }
 
     /// The border between two sides, if it is one line that blocks all their links. It goes around the picture's other parts.
@@ -93,9 +160,17 @@ impl Composed {
         let all: Vec<Area> = sides.iter().flatten().copied().chain(waypoints).collect();
         let [left, top, right, bottom] = SIDES.map(|side| extent(&all, side));
         let bounds = Rect::new(-left, -top, left + right, top + bottom).inset(-THICKNESS, -THICKNESS);
-        let line = border::between(&sides[0], &sides[1], bounds)?;
+        let (width, height) = self.routes.room();
+        let on_stage = |(x, y): Point| (clamped(x, 0.0, width), clamped(y, 0.0, height));
+        let line: Route = border::between(&sides[0], &sides[1], bounds)?.into_iter().map(on_stage).collect();
         links.iter().all(|(_, route)| blocks(&line, route)).then_some(line)
     }
+}
+
+/// The closed line around a box.
+pub(super) fn outline(rect: Rect) -> Route {
+    let (left, top, right, bottom) = (rect.x, rect.y, rect.right(), rect.bottom());
+    vec![(left, top), (right, top), (right, bottom), (left, bottom), (left, top)]
 }
 
 fn blocks(wall: &[Point], route: &[Point]) -> bool {

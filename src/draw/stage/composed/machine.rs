@@ -1,9 +1,11 @@
 //! The frame that every machine has: its faults, its selection and the mark of the current step.
 
 use super::partition::{TAG_HEIGHT, side_box, side_ink, tag_places};
-use super::sheet::{BOLD, Machine, Sheet, line};
+use super::rect::Rect;
+use super::sheet::{BOLD, Machine, Sheet, TEXT, line};
+use super::tiles;
 use crate::area::Area;
-use crate::kit::picture::{Lane, Symbol};
+use crate::kit::picture::{Lane, Symbol, Tile};
 use crate::list::{Anchor, Item, Shape};
 use crate::model::{Party, Tone};
 use crate::motion::{Effect, Motion};
@@ -19,6 +21,7 @@ use crate::{Selection, word};
 pub(super) const CORNER: f64 = 9.0;
 /// The room for the cross beside the word for a crash.
 pub(super) const CROSS: f64 = 12.0;
+pub(super) const BADGE_HEIGHT: f64 = 15.0;
 
 pub(super) fn timer(sheet: &mut Sheet<'_>, address: Address, area: Area, tone: Tone) {
     let Some(timer) = sheet.party(address).and_then(|party| party.timer) else { return };
@@ -26,6 +29,37 @@ pub(super) fn timer(sheet: &mut Sheet<'_>, address: Address, area: Area, tone: T
     let arc = Item::path(perimeter(area.grown(2.2))).stroke(Paint::line(tone), 3.0);
     sheet.marks.add(Symbol::Timer);
     sheet.timers.push(arc.key(format!("t{address}")).class("timer").motion(countdown));
+}
+
+fn badge_of<'a>(sheet: &Sheet<'a>, address: Address) -> Option<&'a Tile> {
+    let badges = &sheet.frame.annotations.picture.as_deref()?.badges;
+    badges.iter().find(|(own, _)| *own == address).map(|(_, tile)| tile)
+}
+
+/// The width of a machine's badge, or 0.
+pub(super) fn badge_width(sheet: &Sheet<'_>, address: Address) -> f64 {
+    badge_of(sheet, address).map_or(0.0, |tile| (TEXT.width(&tile.text.text) + 6.0).max(BADGE_HEIGHT))
+}
+
+/// Draws a machine's badge with its top right corner at a point, and returns its box.
+pub(super) fn badge(sheet: &mut Sheet<'_>, address: Address, (right, top): Point) -> Option<Rect> {
+    let (tile, width) = (badge_of(sheet, address)?, badge_width(sheet, address));
+    let place = Rect::new(right - width, top, width, BADGE_HEIGHT);
+    tiles::tile(sheet, tile, place);
+    Some(place)
+}
+
+/// The same as the second line of a disc.
+pub(super) fn disc_badge(sheet: &mut Sheet<'_>, address: Address, Area { centre: (x, y), .. }: Area) {
+    badge(sheet, address, (x + badge_width(sheet, address) / 2.0, y + 0.5));
+}
+
+/// Notes that a machine shows what its badge would.
+pub(super) fn note_badge(sheet: &mut Sheet<'_>, address: Address) {
+    badge_of(sheet, address)
+        .iter()
+        .flat_map(|tile| &tile.subject)
+        .for_each(|subject| sheet.ledger.add(subject));
 }
 
 pub(super) fn crash_mark(center: Point) -> Item {
@@ -106,6 +140,8 @@ pub(super) fn draw(
         sheet.obstacles.push(area);
     }
     if !addresses.is_empty() {
+        let guests = sheet.boxes.drain(..).filter(|client| !addresses.contains(client));
+        sheet.guests.extend(guests.map(|client| (client, area)));
         sheet.machines.push(Machine { addresses: addresses.to_vec(), area });
     }
     let Some(party) = party else {
@@ -198,14 +234,14 @@ pub(super) fn remove_side_tag(machine: &mut Item) {
     }
 }
 
-fn collect_texts(item: &Item, texts: &mut Vec<Area>) {
-    item.children().iter().for_each(|child| collect_texts(child, texts));
+/// Adds the texts of an item, except its side's tag.
+pub(super) fn collect_texts(item: &Item, texts: &mut Vec<Area>) {
+    item.children().iter().filter(|child| child.key != "side").for_each(|child| collect_texts(child, texts));
     texts.extend(Area::placed(item).filter(|_| matches!(item.shape, Shape::Text { .. })));
 }
 
 #[cfg(test)]
 mod tests {
-    use super::super::rect::Rect;
     use super::super::replicas::crown;
     use super::*;
 

@@ -5,6 +5,7 @@ use super::changes::Landing;
 use super::pills::{DOT_RADIUS, Pill};
 use super::polyline::{direction, length, midway, moved, prefix};
 use super::rect::within;
+use super::replicas::crown_area;
 use super::routes::{Route, SIDES};
 use super::sheet::{TEXT, line};
 use super::tokens::{CROSS_LEAD, HIT_RADIUS, Placed, described, dot, is_selected, pill_body};
@@ -141,7 +142,7 @@ impl Composed {
     fn path(&self, from: Address, to: Address, cuts: &[Cut]) -> (Route, Option<f64>) {
         let is_cut =
             self.sides.separate(from, to).unwrap_or_else(|| cuts.iter().any(|cut| cut.blocks(from, to)));
-        let offstage = || [24.0, OFFSTAGE_WIDTH].map(|x| (x, self.routes.room().1 + 8.0)).into();
+        let offstage = || [24.0, OFFSTAGE_WIDTH].map(|x| (x, self.key_top + 8.0)).into();
         let route = self.route(from, to).unwrap_or_else(offstage);
         let wall = is_cut.then(|| self.wall_on(&route, from, to));
         (route, wall)
@@ -430,6 +431,6 @@ fn wave_pills<'a>(placed: &[Placed<'a>], obstacles: &[Area]) -> Vec<(EventId, Pi
 fn collect_contents(item: &Item, contents: &mut Vec<Area>, texts: &mut Vec<Area>) {
     item.children().iter().for_each(|child| collect_contents(child, contents, texts));
     let area = Area::placed(item).filter(|_| item.style.fill.is_some() && item.key != "body");
-    contents.extend(area);
+    contents.extend(area.or_else(|| crown_area(item)));
     texts.extend(area.filter(|_| matches!(item.shape, Shape::Text { .. })));
 }

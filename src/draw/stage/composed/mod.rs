@@ -4,6 +4,7 @@
 //! the picture is too high, its less important blocks are left out, and after that the stage scrolls.
 
 mod arrows;
+mod audit;
 mod bars;
 mod border;
 mod buckets;
@@ -22,6 +23,8 @@ pub(super) mod insets;
 mod key;
 mod key_ring;
 mod lanes;
+mod ledger;
+mod log_columns;
 mod long_wall;
 mod machine;
 mod messages;
@@ -38,6 +41,7 @@ mod replicas;
 mod ring_keys;
 mod ring_labels;
 mod routes;
+mod row_wall;
 mod sheet;
 mod sites;
 mod slots;
@@ -54,6 +58,7 @@ use std::sync::Arc;
 
 use self::changes::Changes;
 use self::halves::Halves;
+use self::ledger::Ledger;
 use self::messages::Messages;
 use self::partition::Sides;
 use self::rect::{Extent, Rect};
@@ -94,12 +99,16 @@ pub(super) struct Composed {
     names: Vec<(Address, Label)>,
     /// It is higher than the stage if the picture does not fit.
     pub size: Point,
+    key_top: f64,
     machines: Vec<Machine>,
+    /// The clients that send from a box on a node's card.
+    guests: Vec<(Address, Area)>,
     open_group: Option<Machine>,
     rows: Vec<(Address, Area)>,
     routes: Routes,
     obstacles: Vec<Area>,
     zones: Vec<Item>,
+    ledger: Ledger,
     sides: Sides,
     walls: Vec<Wall>,
     messages: Messages,
@@ -175,11 +184,16 @@ impl Composed {
         let inner = width - 2.0 * margin;
         let headline = picture.headline.as_ref().filter(|_| view.draws_headline && !picture.omits_headline);
         let top = headline.map_or(0.0, |headline| small_parts::headline(&mut sheet, headline, margin, inner));
-        let height = height - top;
+        let bug = picture.bug.as_ref().filter(|_| view.legend);
+        let bug_height = bug.map_or(0.0, |bug| key::ROW * footer::wrapped_bug(bug, inner).len() as f64);
+        let height = height - top - bug_height;
         let Fit { halves, extent, key_height } = fit(&mut sheet, picture, (inner, height));
-        let room = (height - key_height - TOP_MARGIN - BOTTOM_MARGIN).max(extent.min);
-        let has_room = view.has_controls && room - extent.min >= command_box::ROW_HEIGHT;
-        let row = picture.command_row.as_ref().filter(|_| has_room);
+        let row = picture.command_row.as_ref().filter(|_| view.has_controls);
+        // A figure in someone's docs grows with its picture, so it always has room for the box.
+        let needed =
+            extent.min + row.filter(|_| picture.omits_headline).map_or(0.0, |_| command_box::ROW_HEIGHT);
+        let room = (height - key_height - TOP_MARGIN - BOTTOM_MARGIN).max(needed);
+        let row = row.filter(|_| room - extent.min + 0.01 >= command_box::ROW_HEIGHT);
         let own_room = room - row.map_or(0.0, |_| command_box::ROW_HEIGHT);
         let used = own_room.min(extent.max);
         let rect = Rect::new(margin, top + TOP_MARGIN + (own_room - used) / 2.0, inner, used);
@@ -192,19 +206,23 @@ impl Composed {
             let rect = Rect::new(margin, top + TOP_MARGIN + own_room, inner, command_box::ROW_HEIGHT);
             command_box::draw_row(&mut sheet, row, rect);
         }
-        let key_top = top + TOP_MARGIN + room + BOTTOM_MARGIN;
+        let parts_end = top + TOP_MARGIN + room + BOTTOM_MARGIN;
+        let key_top = parts_end + bug_height;
         let (routes, changes) =
             previous.filter(|it| it.size.0 == width).map(|it| (it.routes, it.changes)).unzip();
         let mut composed = Composed {
             picture: Arc::clone(picture),
             names: frame.annotations.names.clone(),
             size: (width, key_top + key_height),
+            key_top,
             machines: take(&mut sheet.machines),
+            guests: take(&mut sheet.guests),
             open_group: sheet.open_group.take(),
             rows: take(&mut sheet.rows),
-            routes: Routes::new((width, key_top), sheet.obstacles.clone(), routes),
+            routes: Routes::new((width, parts_end), sheet.obstacles.clone(), routes),
             obstacles: take(&mut sheet.obstacles),
             zones: take(&mut sheet.zones),
+            ledger: take(&mut sheet.ledger),
             sides: take(&mut sheet.sides),
             walls: Vec::new(),
             messages: Messages::default(),
@@ -219,6 +237,7 @@ impl Composed {
         };
         super::screen_time::retime(&mut composed.timers, traffic);
         composed.walls = composed.place_walls(&frame.stage, &composed.sides);
+        composed.parts.retain(|part| !composed.walls.iter().any(|wall| wall.displaces(part)));
         if composed.walls.iter().any(Wall::is_long) {
             composed.parts.iter_mut().for_each(machine::remove_side_tag);
             sheet.has_side_tags = false;
@@ -242,11 +261,14 @@ impl Composed {
     }
 
     fn place(&self, address: Address) -> Option<Area> {
-        self.machines.iter().find(|machine| machine.addresses.contains(&address)).map(|machine| machine.area)
+        let own = self.machines.iter().find(|machine| machine.addresses.contains(&address));
+        let host = || self.guests.iter().find(|(guest, _)| *guest == address).map(|(_, card)| *card);
+        own.map(|machine| machine.area).or_else(host)
     }
 
     fn card_or_row(&self, address: Address) -> Option<Area> {
-        self.places().find(|(other, _)| *other == address).map(|(_, area)| area)
+        self.place(address)
+            .or_else(|| self.rows.iter().find(|(other, _)| *other == address).map(|(_, area)| *area))
     }
 
     /// Where a link starts and ends. One that leaves an open group ends at its box, as it does while that is folded.

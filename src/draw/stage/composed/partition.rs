@@ -113,15 +113,18 @@ impl Sides {
 }
 
 #[cfg(test)]
-mod tests {
+pub(super) mod tests {
     use super::Sides;
     use crate::Lang;
     use crate::model::{Cut, Outline, Party, Stage, Tone};
     use crate::protocol::NodeId;
     use crate::sim::Address;
 
-    fn tags(nodes: u16, cuts: &[(u16, u16)]) -> Vec<String> {
-        let node = |index| Address::Node(NodeId(index));
+    pub(crate) fn node(index: u16) -> Address {
+        Address::Node(NodeId(index))
+    }
+
+    pub(crate) fn stage(nodes: u16, cuts: &[(u16, u16)]) -> Stage {
         let party = |index| Party {
             address: node(index),
             name: String::new(),
@@ -141,7 +144,11 @@ mod tests {
             description: String::new(),
         };
         let cuts = cuts.iter().map(|(a, b)| Cut { from: node(*a), to: node(*b), both_ways: true }).collect();
-        let sides = Sides::of(&Stage { parties: (0..nodes).map(party).collect(), cuts, ..Stage::default() });
+        Stage { parties: (0..nodes).map(party).collect(), cuts, ..Stage::default() }
+    }
+
+    fn tags(nodes: u16, cuts: &[(u16, u16)]) -> Vec<String> {
+        let sides = Sides::of(&stage(nodes, cuts));
         (0..nodes)
             .map(|index| sides.tag(node(index), Lang::En).map(|(name, _)| name).unwrap_or_default())
             .collect()

@@ -3,10 +3,10 @@
 use super::machine::{self, Look};
 use super::polyline::intersects;
 use super::rect::{Extent, Rect, within};
-use super::sheet::{BOLD, Sheet, TEXT, line};
+use super::sheet::{BOLD, REMARK, Sheet, TEXT, line};
 use crate::area::Area;
 use crate::kit::picture::{Label, Peer};
-use crate::list::Anchor;
+use crate::list::{Anchor, Item};
 use crate::model::Tone;
 use crate::palette::Paint;
 use crate::path::Point;
@@ -120,7 +120,22 @@ pub(super) fn draw(sheet: &mut Sheet<'_>, peers: &[Peer], rect: Rect) {
 
 fn inscribe(sheet: &mut Sheet<'_>, peer: &Peer, area: Area, lines: u8) {
     let (x, y) = area.centre;
-    let top = y - 7.5 * (f64::from(lines) - 1.0);
+    let mut top = y - 7.5 * (f64::from(lines) - 1.0);
+    match lines {
+        // A peer without a detail has its figure in place of its role.
+        2 if !peer.detail.is_empty() => {
+            let right = x + area.half.0 + 2.0;
+            let is_wide =
+                right - machine::badge_width(sheet, peer.address) < x + BOLD.width(&peer.name.text) / 2.0;
+            machine::badge(sheet, peer.address, (right, y - area.half.1 - if is_wide { 10.0 } else { 1.0 }));
+        }
+        2.. => machine::note_badge(sheet, peer.address),
+        _ if area.half.1 >= 15.0 && machine::badge_width(sheet, peer.address) > 0.0 => {
+            machine::disc_badge(sheet, peer.address, area);
+            top -= 7.0;
+        }
+        _ => {}
+    }
     if lines > 0 {
         // A disc is narrower at its first line than at its center.
         let room = 2.0 * area.half.0 - if lines > 2 { 8.0 } else { 3.0 };
@@ -183,11 +198,10 @@ fn tag(
     taken.push(rect.area(0.0));
     sheet.occupy(rect);
     let fill = if matches!(tone, Tone::Plain | Tone::Absent) { Paint::Soft } else { Paint::soft(tone) };
-    sheet.push(rect.item(5.0).class("tag").fill(fill));
     let mut rest = rect.inset(0.0, 2.0);
-    for text in lines {
-        sheet.push(
-            line(rest.take_top(TAG_LINE).center(), *text, TEXT, Anchor::Middle).fill(Paint::text(tone)),
-        );
-    }
+    let text = |text: &&str| {
+        line(rest.take_top(TAG_LINE).center(), *text, TEXT, Anchor::Middle).fill(Paint::text(tone))
+    };
+    let items = std::iter::once(rect.item(5.0).class("tag").fill(fill)).chain(lines.iter().map(text));
+    sheet.push(Item::group(items.collect()).class(REMARK));
 }

@@ -1,6 +1,7 @@
 //! Geometry of lines through several points.
 
 use super::rect::Rect;
+use crate::area::Area;
 use crate::path::{Point, distance, lerp};
 
 /// Whether a line passes through a box (Liang–Barsky clipping).
@@ -19,6 +20,19 @@ pub(super) fn intersects(rect: Rect, a: Point, b: Point) -> bool {
         (enters, leaves) = (first.min(second).max(enters), first.max(second).min(leaves));
     }
     enters < leaves
+}
+
+/// Whether a line passes through an area. Only a circle keeps its round shape here.
+pub(super) fn touches(line: &[Point], area: Area) -> bool {
+    legs(line).any(|(a, b)| match area.is_circle() {
+        true => distance_to_leg(area.centre, a, b) < area.corner,
+        false => intersects(Rect::of(area), a, b),
+    })
+}
+
+pub(super) fn distance_to_leg(point: Point, start: Point, end: Point) -> f64 {
+    let along = dot(direction(start, end), (point.0 - start.0, point.1 - start.1));
+    distance(point, point_at(&[start, end], along))
 }
 
 pub(super) fn legs(route: &[Point]) -> impl Iterator<Item = (Point, Point)> {

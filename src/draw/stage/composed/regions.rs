@@ -1,7 +1,7 @@
 //! Quorums, as tinted areas behind their members. Where two overlap, the shared members say so.
 
 use super::rect::Rect;
-use super::sheet::{BOLD, Sheet, line, whole};
+use super::sheet::{BOLD, REMARK, Sheet, line, whole};
 use crate::area::Area;
 use crate::kit::picture::Region;
 use crate::list::{Anchor, Item};
@@ -10,6 +10,7 @@ use crate::sim::Address;
 use crate::word;
 
 const LABEL_HEIGHT: f64 = 16.0;
+const SHARED_MAX: usize = 2;
 
 /// Draws the first two, once the machines have their places.
 pub(super) fn draw(sheet: &mut Sheet<'_>, regions: &[Region]) {
@@ -51,7 +52,10 @@ pub(super) fn draw(sheet: &mut Sheet<'_>, regions: &[Region]) {
     {
         let shared = one.members.iter().filter(|member| other.members.contains(member));
         let areas: Vec<Area> = shared.filter_map(|member| own_area(sheet, *member)).collect();
-        areas.into_iter().for_each(|area| mark_shared(sheet, area, &labels));
+        // On many cards, the tag would point to nothing in particular.
+        if areas.len() <= SHARED_MAX {
+            areas.into_iter().for_each(|area| mark_shared(sheet, area, &labels));
+        }
     }
 }
 
@@ -98,7 +102,7 @@ fn label(
     let width = BOLD.width(text);
     let place = Rect { x: if is_left { room.x } else { room.right() - width }, width, ..room };
     let item = line((place.x, place.center().1), text, BOLD, Anchor::Start);
-    sheet.push(item.class("region-label").fill(Paint::text(region.tone)));
+    sheet.push(Item::group(vec![item.class("region-label").fill(Paint::text(region.tone))]).class(REMARK));
     Some(place)
 }
 

@@ -18,7 +18,7 @@ const RING_WIDTH_MAX: f64 = 320.0;
 const ROLE_WIDTH_MAX: f64 = 136.0;
 /// A narrower part shows the roles only by color, crown and cross.
 const ROLES_MIN: f64 = 560.0;
-const STATE_WIDTH_MIN: f64 = 59.0;
+const STATE_WIDTH_MIN: f64 = 56.0;
 const STATE_WIDTH_MAX: f64 = 132.0;
 const GAP: f64 = 8.0;
 
@@ -30,7 +30,7 @@ pub(super) fn draw(sheet: &mut Sheet<'_>, replicas: &Replicas, rect: Rect) {
     let mut rest = rect;
     let has_discs = !replicas.peers.is_empty();
     let has_roles = has_discs && rect.width >= ROLES_MIN;
-    let ring_share = if has_roles { 0.31 } else { 0.37 };
+    let ring_share = if has_roles { 0.31 } else { 0.32 };
     let ring = rest.take_left(if has_discs { RING_WIDTH_MAX.min(ring_share * rect.width) } else { 0.0 });
     let roles = rest.take_left(if has_roles { ROLE_WIDTH_MAX.min(0.16 * rect.width) } else { 0.0 });
     let state_width = if replicas.state_title.is_empty() {
@@ -39,15 +39,23 @@ pub(super) fn draw(sheet: &mut Sheet<'_>, replicas: &Replicas, rect: Rect) {
         (0.24 * rest.width).clamp(STATE_WIDTH_MIN, STATE_WIDTH_MAX)
     };
     let logs = rest.take_left(rest.width - state_width);
-    let states = Rect { x: rest.x + GAP, width: (rest.width - GAP).max(0.0), ..rest };
+    let gap = if has_roles { GAP } else { GAP / 2.0 };
+    let states = Rect { x: rest.x + gap, width: (rest.width - gap).max(0.0), ..rest };
 
     let strips = lanes::strips(&replicas.logs, logs, sheet.is_tight);
+    let radius =
+        strips.first().map_or(0.0, |strip| RADIUS_MAX.min(0.44 * strip.height).min(0.155 * ring.width));
+    // All discs show their details in the same way, so that those can be compared.
+    let has_details = radius >= TWO_LINES_MIN
+        && replicas.peers.iter().all(|peer| TEXT.width(&peer.detail.text) <= detail_width(radius));
     for ((at, peer), strip) in replicas.peers.iter().enumerate().zip(&strips) {
-        let radius = RADIUS_MAX.min(0.44 * strip.height);
         let x = ring.center().0 + (ring.width / 2.0 - radius - 7.0) * offset(at, replicas.peers.len());
         let disc = Area::circle((x, strip.center().1), radius);
         let band = Rect::new(x, strip.y, rect.right() + 4.0 - x, strip.height);
-        draw_server(sheet, peer, disc, band.inset(0.0, (strip.height - 2.0 * radius) / 2.0 + 2.0));
+        let margin =
+            ((strip.height - 2.0 * radius) / 2.0 + 2.0).min((strip.height - 40.0).max(4.0) / 2.0 + 2.0);
+        draw_server(sheet, peer, disc, band.inset(0.0, margin.max((strip.height - 56.0) / 2.0)), has_details);
+        sheet.ledger.lanes.push((peer.address, Rect::new(ring.x, strip.y, rect.width, strip.height)));
         if has_roles {
             role(sheet, peer, Rect::new(roles.x + GAP, strip.y, roles.width - GAP, strip.height));
         }
@@ -87,22 +95,30 @@ fn offset(row: usize, rows: usize) -> f64 {
     side * (1.0 - height * height).sqrt() + shift
 }
 
-fn draw_server(sheet: &mut Sheet<'_>, peer: &Peer, disc: Area, band: Rect) {
+fn detail_width(radius: f64) -> f64 {
+    2.0 * radius - 6.0
+}
+
+fn draw_server(sheet: &mut Sheet<'_>, peer: &Peer, disc: Area, band: Rect, has_details: bool) {
     let is_down = sheet.party(peer.address).is_some_and(|party| !party.up);
     let fill = if is_down { Paint::Soft } else { Paint::Raised };
     sheet.zones.push(band.item(9.0).class("lane").fill(fill).stroke(Paint::Hairline, 1.0));
     let ((x, y), radius) = (disc.centre, disc.half.1);
-    let has_detail = radius >= TWO_LINES_MIN && !peer.detail.is_empty();
+    let has_detail = has_details && !peer.detail.is_empty();
     machine::draw(sheet, &[peer.address], disc, Look::disc(peer.tone), |sheet| {
+        let has_two_lines = has_detail || machine::badge_width(sheet, peer.address) > 0.0;
         sheet.name_disc(
             peer.address,
             &peer.name,
-            (x, if has_detail { y - 7.0 } else { y }),
+            (x, if has_two_lines { y - 7.0 } else { y }),
             2.0 * radius - 4.0,
         );
         if has_detail {
-            let place = Rect::around((x, y + 9.0), 2.0 * radius - 6.0, 14.0);
+            let place = Rect::around((x, y + 9.0), detail_width(radius), 14.0);
             sheet.write(place, &peer.detail, TEXT, Anchor::Middle, Paint::Muted);
+            machine::note_badge(sheet, peer.address);
+        } else {
+            machine::disc_badge(sheet, peer.address, disc);
         }
         if sheet.is_down {
             sheet.push(machine::crash_mark((x + 0.75 * radius, y - 0.75 * radius)));
@@ -113,7 +129,12 @@ fn draw_server(sheet: &mut Sheet<'_>, peer: &Peer, disc: Area, band: Rect) {
     machine::timer(sheet, peer.address, disc, peer.tone);
 }
 
-pub(super) fn crown((x, y): Point) -> Item {
+/// The area of a crown, if this item is one.
+pub(super) fn crown_area(item: &Item) -> Option<Area> {
+    (item.class == "crown").then(|| Area::rect((item.at.0, item.at.1 - 5.5), 18.0, 11.0))
+}
+
+pub(super) fn crown(foot: Point) -> Item {
     let corners = [
         (-8.0, 0.0),
         (-9.0, -9.0),
@@ -124,8 +145,11 @@ pub(super) fn crown((x, y): Point) -> Item {
         (8.0, 0.0),
         (-8.0, 0.0),
     ];
-    let outline = Path::through(corners.map(|(right, down): Point| (x + right, y + down)));
-    Item::path(outline).class("crown").fill(Paint::Amber).stroke(Paint::AmberText, 1.0)
+    Item::path(Path::through(corners))
+        .at(foot)
+        .class("crown")
+        .fill(Paint::Amber)
+        .stroke(Paint::AmberText, 1.0)
 }
 
 /// The role, or the fault that ends it, above a remark.

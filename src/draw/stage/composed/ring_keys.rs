@@ -4,6 +4,7 @@ use super::key_ring::{Geometry, color, turns};
 use super::rect::{Rect, within};
 use super::sheet::{BOLD, Sheet, TEXT, line};
 use crate::area::Area;
+use crate::kit::picture::Subject;
 use crate::kit::picture::key_ring::{KeyRing, KeyState, RingKey, RingWalk, Turn};
 use crate::list::{Anchor, Item};
 use crate::palette::Paint;
@@ -107,6 +108,7 @@ fn beads(sheet: &mut Sheet<'_>, ring: &KeyRing, geometry: Geometry, taken: &mut 
         if let Some(spot) = spots.into_iter().find(is_free).filter(|_| !is_followed) {
             items.push(line(spot.center(), text, font, Anchor::Middle).class("value").fill(ink));
             taken.push(spot.area(0.0));
+            sheet.ledger.add(&Subject::Key(key.name.clone()));
         }
         sheet.push(Item::group(items).key(format!("key {}", key.name)).class("ring-key"));
     }
@@ -143,7 +145,12 @@ fn piles(sheet: &mut Sheet<'_>, keys: &[RingKey], geometry: Geometry) {
 }
 
 /// The followed key's name, the line to its position, and an arrow that shows the direction of the walk.
-pub(super) fn cursor(walk: &RingWalk, geometry: Geometry, taken: &mut Vec<Area>) -> Item {
+pub(super) fn cursor(
+    sheet: &mut Sheet<'_>,
+    walk: &RingWalk,
+    geometry: Geometry,
+    taken: &mut Vec<Area>,
+) -> Item {
     let (start, bead) =
         (geometry.at(walk.from, geometry.radius), geometry.at(walk.from, bead_radius(geometry)));
     let mut items = vec![
@@ -173,8 +180,34 @@ pub(super) fn cursor(walk: &RingWalk, geometry: Geometry, taken: &mut Vec<Area>)
     let tries = [1.5, 1.0, 0.6]
         .into_iter()
         .flat_map(|it| [0.0, -16.0, 16.0].map(|shift| (it * NAME_WIDTH_MAX, shift)));
-    // On a small ring, the name may find no room. The box and the headline have it too.
-    if let Some((text, spot)) = tries.map(place).find(|(_, spot)| is_free(spot)) {
+    // Beside a panel or the stage's edge, the name moves along the ring, or inside it.
+    let farther = [-32.0, 32.0, -48.0, 48.0].map(|shift| (NAME_WIDTH_MAX, shift));
+    let corner = |rise: f64| {
+        let (text, spot) = place((NAME_WIDTH_MAX, 0.0));
+        let x = if bead.0 < geometry.center.0 { bead.0 + 8.0 - spot.width } else { bead.0 - 8.0 };
+        (
+            text,
+            Rect {
+                x: within(x, bounds.x - 4.0, bounds.right() - spot.width),
+                y: bead.1 + rise - 10.0,
+                ..spot
+            },
+        )
+    };
+    let outside =
+        tries.chain(farther).map(place).chain([-17.0, 17.0].map(corner)).find(|(_, spot)| is_free(spot));
+    let inside = || {
+        let text = BOLD.fit(&walk.name, NAME_WIDTH_MAX);
+        let width = BOLD.width(&text) + 14.0;
+        let depths = (2..8).map(|step| geometry.band + 8.0 * f64::from(step));
+        let mut spots =
+            depths.map(|depth| Rect::around(geometry.at(walk.from, geometry.radius - depth), width, 20.0));
+        spots
+            .find(|spot| taken.iter().all(|other| other.gap(spot.area(0.0)) >= -3.0))
+            .map(|spot| (text, spot))
+    };
+    if let Some((text, spot)) = outside.or_else(inside) {
+        sheet.ledger.add(&Subject::Key(walk.name.clone()));
         items.push(spot.item(10.0).fill(Paint::Amber));
         items.push(line(spot.center(), text, BOLD, Anchor::Middle).class("value").fill(Paint::OnAmber));
         taken.push(spot.area(0.0));

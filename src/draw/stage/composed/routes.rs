@@ -17,6 +17,8 @@ const CLEARANCE: f64 = 4.0;
 const CORNER_GAP: f64 = 22.0;
 /// On a shorter path, a message hardly moves.
 const LENGTH_MIN: f64 = 44.0;
+/// The shortest straight path between two cards.
+const HOP_MIN: f64 = 18.0;
 /// What each missing or hidden unit costs, in units of length.
 const SHORT_COST: f64 = 9.0;
 const HIDDEN_COST: f64 = 8.0;
@@ -146,7 +148,10 @@ impl Routes {
                 return centered;
             }
         }
-        if penalty(&direct) == 0.0 {
+        // Between two cards that face each other, a short line is clearer than a detour along the stage's edge.
+        let is_short_hop =
+            !from.is_circle() && !to.is_circle() && length(&direct) >= HOP_MIN && self.hidden(&direct) == 0.0;
+        if is_short_hop || penalty(&direct) == 0.0 {
             return direct;
         }
         let mut candidates = vec![(length(&direct) + penalty(&direct), direct)];

@@ -1,12 +1,13 @@
 //! What the parts draw on, and the text styles that they share.
 
 use super::drawn::Drawn;
+use super::ledger::Ledger;
 use super::partition::Sides;
 use super::rect::Rect;
 use crate::area::Area;
 use crate::frame::Frame;
 use crate::kit::control::{Control, Input, PlacedInput};
-use crate::kit::picture::{Importance, Label, Tile};
+use crate::kit::picture::{Importance, Label, Subject, Tile};
 use crate::list::{Anchor, Font, Item};
 use crate::model::{Party, Tone};
 use crate::palette::Paint;
@@ -21,6 +22,9 @@ pub(super) const TITLE: Font = Font::bold(13.0);
 /// The height of a line of text, and of a title.
 pub(super) const LINE: f64 = 16.0;
 pub(super) const TITLE_LINE: f64 = 20.0;
+
+/// The class of a label that gives way to a wall.
+pub(super) const REMARK: &str = "remark";
 
 /// A place where messages start and end.
 #[derive(Clone, PartialEq, Debug)]
@@ -39,6 +43,7 @@ pub(super) struct Sheet<'a> {
     pub sides: Sides,
     pub has_side_tags: bool,
     pub marks: Drawn,
+    pub ledger: Ledger,
     /// Whether the current part is inside a machine, and whether that machine is down.
     pub is_inside: bool,
     pub is_down: bool,
@@ -54,6 +59,9 @@ pub(super) struct Sheet<'a> {
     pub tokens: Vec<Item>,
     pub trails: Vec<Item>,
     pub machines: Vec<Machine>,
+    /// The clients whose boxes are on the current machine's card, and those on earlier cards, with the card.
+    pub boxes: Vec<Address>,
+    pub guests: Vec<(Address, Area)>,
     /// The box around the members of the group that is open.
     pub open_group: Option<Machine>,
     /// The table rows that stand for a machine. Messages do not go to them.
@@ -83,6 +91,7 @@ impl<'a> Sheet<'a> {
             sides: Sides::of(&frame.stage),
             has_side_tags: false,
             marks: Drawn::default(),
+            ledger: Ledger::default(),
             is_inside: false,
             is_down: false,
             name: None,
@@ -94,6 +103,8 @@ impl<'a> Sheet<'a> {
             tokens: Vec::new(),
             trails: Vec::new(),
             machines: Vec::new(),
+            boxes: Vec::new(),
+            guests: Vec::new(),
             open_group: None,
             rows: Vec::new(),
             obstacles: Vec::new(),
@@ -115,6 +126,10 @@ impl<'a> Sheet<'a> {
             .as_deref()
             .and_then(|picture| picture.own_labels.get(ours))
             .unwrap_or(ours)
+    }
+
+    pub(super) fn cited(&self) -> &'a [Subject] {
+        self.frame.annotations.picture.as_deref().map_or(&[], |picture| &picture.cited)
     }
 
     pub(super) fn party(&self, address: Address) -> Option<&'a Party> {

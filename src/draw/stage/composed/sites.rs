@@ -331,6 +331,10 @@ fn side_header(sheet: &mut Sheet<'_>, site: &Site, rect: Rect) {
 fn header(sheet: &mut Sheet<'_>, site: &Site, rect: Rect, background: Paint) {
     let ((state, font, ink), y) = (state(sheet, site), rect.center().1);
     let button = site.button.as_ref().filter(|_| sheet.view.has_controls);
+    // The name comes first. Of `down · restart`, the action needs less room.
+    let fits = |state: &&str| TITLE.width(&site.name) + font.width(state) + 6.0 <= rect.width;
+    let state =
+        [state, state.rsplit(" · ").next().unwrap_or(state)].into_iter().find(fits).unwrap_or_default();
     let mut rest = Rect { width: rect.width - font.width(state) - 6.0, ..rect };
     let name = TITLE.fit(&site.name, rest.width);
     let place = rest.take_left(TITLE.width(&name) + 8.0);

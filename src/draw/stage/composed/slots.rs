@@ -10,6 +10,7 @@ use crate::path::Path;
 
 const HEADER: f64 = 14.0;
 const GAP: f64 = 3.0;
+const OVERHANG: f64 = 3.0;
 /// The extra space around a threshold.
 const DIVIDE: f64 = 8.0;
 
@@ -38,13 +39,13 @@ pub(super) fn draw(sheet: &mut Sheet<'_>, slots: &Slots, mut rect: Rect) {
     for (at, slot) in slots.slots.iter().enumerate() {
         let next = slots.slots.iter().enumerate().skip(at + 1).find(|(_, other)| other.header.is_some());
         let width = next.map_or(rect.right(), |(next, _)| left(next) - GAP) - left(at);
-        if let Some(text) =
-            slot.header.as_ref().and_then(|header| whole(header, TEXT, width)).filter(|text| !text.is_empty())
-        {
+        // The header of a single slot may reach into its card's padding.
+        let overhang = if slots.slots.len() == 1 && sheet.is_inside { OVERHANG } else { 0.0 };
+        let header = slot.header.as_ref().and_then(|header| whole(header, TEXT, width + 2.0 * overhang));
+        if let Some(text) = header.filter(|text| !text.is_empty()) {
+            let x = left(at) - ((TEXT.width(text) - width) / 2.0).max(0.0);
             sheet.push(
-                line((left(at), headers.y + 5.5), text, TEXT, Anchor::Start)
-                    .class("value")
-                    .fill(Paint::Muted),
+                line((x, headers.y + 5.5), text, TEXT, Anchor::Start).class("value").fill(Paint::Muted),
             );
             headers_end = left(at) + TEXT.width(text);
         }
@@ -86,6 +87,7 @@ fn content(sheet: &mut Sheet<'_>, content: &Content, rect: Rect) {
     match content {
         Content::Nothing => {}
         Content::Empty => {
+            sheet.ledger.add_cell(rect, 0);
             sheet.push(rect.item(4.0).class("slot").fill(Paint::Paper).stroke(Paint::Edge, 1.0))
         }
         Content::Tile(tile) => tiles::tile(sheet, tile, rect),

@@ -2,11 +2,12 @@
 
 use super::rect::Rect;
 use super::sheet::{BOLD, Sheet, TEXT, fit, line, whole};
-use crate::kit::picture::{Fill, Glyph, PointerShape, Tile};
+use crate::kit::picture::{Fill, Glyph, PointerShape, Subject, Tile};
 use crate::list::{Anchor, Font, Item};
 use crate::model::Tone;
 use crate::palette::Paint;
 use crate::path::{Path, Point};
+use crate::say;
 
 const LARGE: Font = Font::regular(14.0);
 /// Lower tiles have no text.
@@ -45,9 +46,17 @@ pub(crate) fn painted(item: Item, fill: Fill, tone: Tone) -> Item {
 }
 
 pub(super) fn tile(sheet: &mut Sheet<'_>, tile: &Tile, rect: Rect) {
+    // A vote still counts after its voter has crashed, but must not look like a sign of life.
+    let is_down = |voter| sheet.party(voter).is_some_and(|party| !party.up);
+    let faded =
+        matches!(tile.subject, Some(Subject::Machine(voter)) if is_down(voter) && tile.tone != Tone::Bad);
+    let faded = faded.then(|| Tile { fill: Fill::Filled, tone: Tone::Absent, ..tile.clone() });
+    let tile = faded.as_ref().unwrap_or(tile);
     let tone = sheet.tone(tile.tone);
     sheet.marks.add_tile(tile, tone);
     sheet.tiles.push((rect, tile.clone()));
+    sheet.ledger.add_cell(rect, 1);
+    tile.subject.iter().for_each(|subject| sheet.ledger.add(subject));
     let tooltip = if tile.hint.is_empty() { &tile.text.text } else { &tile.hint };
     sheet.push(
         painted(rect.item(4.0).class(if sheet.is_tally { "vote" } else { "tile" }), tile.fill, tone)
@@ -65,7 +74,7 @@ pub(super) fn tile(sheet: &mut Sheet<'_>, tile: &Tile, rect: Rect) {
         (Fill::Bare, _) | (_, Tone::Bad | Tone::Absent) => Paint::text(tone),
         _ => Paint::Ink,
     };
-    let mut room = rect.inset(2.0, 0.0);
+    let mut room = rect.inset(if tile.fill == Fill::Bare { -2.0 } else { 2.0 }, 0.0);
     if !tile.corner.is_empty() {
         let (width, paint) = (
             TEXT.width(&tile.corner),
@@ -92,10 +101,30 @@ pub(super) fn tile(sheet: &mut Sheet<'_>, tile: &Tile, rect: Rect) {
     } else {
         TEXT
     };
-    let text = fit(&tile.text, font, room.width);
+    // The margin gives way before the text does.
+    let margin =
+        if tile.corner.is_empty() && tile.fill != Fill::Bare && font.width(&tile.text.text) > room.width {
+            2.5
+        } else {
+            0.0
+        };
+    let text = fit(&tile.text, font, room.width + margin);
     if !text.is_empty() {
         sheet.push(line(room.center(), text, font, Anchor::Middle).class("value").fill(ink).tooltip(tooltip));
     }
+}
+
+/// Stands for the earlier tiles of a row, if there are any.
+pub(super) fn count(sheet: &mut Sheet<'_>, tiles: usize, rect: Rect) {
+    if tiles == 0 {
+        return;
+    }
+    let text = if tiles < 100 { format!("+{tiles}") } else { "99+".to_owned() };
+    let tooltip = say!(sheet.view.lang, "{tiles} earlier, not shown", "此前的 {tiles} 项未显示");
+    sheet.ledger.add_cell(rect, tiles);
+    sheet.push(
+        line(rect.center(), text, TEXT, Anchor::Middle).class("left-out").fill(Paint::Muted).tooltip(tooltip),
+    );
 }
 
 /// A pointer at `x`. A line reaches from `top` to `bottom`, and a triangle has its tip at `top`.

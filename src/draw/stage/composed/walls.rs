@@ -4,13 +4,16 @@
 use super::Composed;
 use super::arrows::arrowhead;
 use super::partition::{Sides, side_band, side_bar};
-use super::polyline::{crossing, direction, dot, heading, legs, length, midway, moved, prefix, right_of};
+use super::polyline::{
+    crossing, distance_to_leg, heading, legs, length, midway, moved, prefix, right_of, touches,
+};
 use super::routes::Route;
+use super::sheet::REMARK;
 use crate::area::Area;
 use crate::list::Item;
 use crate::model::{Cut, Stage};
 use crate::palette::Paint;
-use crate::path::{Path, Point, distance};
+use crate::path::{Path, Point, lerp};
 use crate::sim::Address;
 
 /// More short walls than this would hide the picture.
@@ -29,7 +32,7 @@ const AVOIDED_NODES_MAX: usize = 5;
 pub(super) struct Wall {
     /// The first of the cuts that it stands for.
     pub cut: Cut,
-    line: Route,
+    pub line: Route,
     /// The one link that a short wall blocks.
     link: Option<Route>,
 }
@@ -55,12 +58,14 @@ impl Wall {
         Item::group(parts).class("link is-cut")
     }
 
+    /// Whether it runs through a remark.
+    pub(super) fn displaces(&self, part: &Item) -> bool {
+        let mut areas = part.children().iter().filter_map(Area::placed);
+        part.class == REMARK && areas.any(|area| touches(&self.line, area.grown(THICKNESS / 2.0)))
+    }
+
     pub(super) fn distance_to(&self, point: Point) -> f64 {
-        let to_leg = |(start, end): (Point, Point)| {
-            let along = dot(direction(start, end), (point.0 - start.0, point.1 - start.1));
-            distance(point, midway(&[start, end], along / distance(start, end).max(1.0)))
-        };
-        legs(&self.line).map(to_leg).fold(f64::MAX, f64::min)
+        legs(&self.line).map(|(start, end)| distance_to_leg(point, start, end)).fold(f64::MAX, f64::min)
     }
 
     /// The fractions of a route's length at which it crosses the wall, in no order.
@@ -94,6 +99,7 @@ impl Composed {
                 paths.extend(nodes().filter(|to| *to != from).filter_map(|to| self.route(from, to)));
             }
         }
+        let contents = if others.is_empty() { Vec::new() } else { self.contents() };
         for (cut, route) in others.into_iter().take(SHORT_WALLS_MAX) {
             let is_free = |at: &f64| {
                 let point = midway(&route, *at);
@@ -106,8 +112,12 @@ impl Composed {
             };
             // A wall across another link would seem to cut that too.
             let crossed = |ends: &[Point; 2]| paths.iter().filter_map(|path| crossing(path, *ends)).count();
-            let best = PLACES.into_iter().filter(is_free).map(ends_at).min_by_key(crossed);
-            let ends = best.unwrap_or_else(|| ends_at(0.5));
+            let is_clear = |ends: &[Point; 2]| contents.iter().all(|part| !touches(ends, *part));
+            let best = PLACES.into_iter().filter(is_free).map(ends_at).filter(is_clear).min_by_key(crossed);
+            // In a narrow gap, it covers only the link's own two lanes.
+            let stub = |at: f64| ends_at(at).map(|end| lerp(midway(&route, at), end, 0.5));
+            let ends =
+                best.or_else(|| PLACES.into_iter().map(stub).find(is_clear)).unwrap_or_else(|| stub(0.5));
             walls.push(Wall { cut, line: ends.into(), link: Some(route) });
         }
         walls

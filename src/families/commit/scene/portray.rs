@@ -31,9 +31,22 @@ use crate::describe;
 use crate::protocol::monitor::Member;
 use crate::protocol::server::{self, Server};
 use crate::protocol::{
-    Answer, Command, Duty, Message, Node, OperatorRequest, Reason, Record, Timer, TwoPhaseCommit,
+    Answer, Command, Duty, Message, Node, Operation, OperatorRequest, Reason, Record, Timer, TwoPhaseCommit,
 };
 use crate::scenario::Staged;
+
+/// A command in one or two words.
+pub(super) fn command_label(command: &Command, lang: Lang) -> String {
+    match command {
+        Command::Transfer { amount, .. } => say!(lang, "pay {amount}", "转账 {amount}"),
+        Command::Transaction { operations }
+            if operations.iter().all(|it| matches!(it, Operation::Read { .. })) =>
+        {
+            say!(lang, "read", "读取")
+        }
+        Command::Transaction { .. } => say!(lang, "transaction", "事务"),
+    }
+}
 
 /// The items that depend neither on reasons nor on operations.
 macro_rules! shared_items {
@@ -85,10 +98,8 @@ macro_rules! shared_items {
         }
 
         fn move_label(action: &InterventionOf<Self>, names: &dyn Names) -> Option<String> {
-            let Intervention::Command { command: Command::Transfer { amount, .. }, .. } = action else {
-                return None;
-            };
-            Some(say!(names.lang(), "pay {amount}", "转账 {amount}"))
+            let Intervention::Command { command, .. } = action else { return None };
+            Some(command_label(command, names.lang()))
         }
 
         fn conclusion(made: &Move<'_, Self>, now: &Moment<'_, Self>) -> Option<Conclusion> {

@@ -32,4 +32,5 @@ mod questions;
 mod refusals;
 mod scenarios;
 mod step_checkers;
+mod stills;
 mod tour;

@@ -7,6 +7,7 @@ use lamplight_scene::{Action, Lang, Player};
 use lamplight_sim::Unsynced;
 use lamplight_testkit::moves::make;
 use lamplight_testkit::questions::{crash, restart, send};
+use lamplight_testkit::stills::Drawing;
 use lamplight_testkit::tours::Script;
 
 const BANK_B: NodeId = NodeId(2);
@@ -47,7 +48,7 @@ fn a_second_payment_is_queued_and_the_restart_accounts_for_both() {
         pay(&mut player, 7),
         "Your payment of 7 is queued behind your payment of 42, because the coordinator is down. Bank A and bank B are blocked."
     );
-    assert_shows(&player, &["response: \"queued\""], &[]);
+    assert!(Drawing::on_phone(&player, Lang::En).says("queued"));
     assert_eq!(
         make(&mut player, restart(1)).text(),
         "Transaction 1 had no commit record and aborted. Your retried payment of 42 committed. Your payment of 7 committed, because every bank voted yes. It leaves Alice with 51 and Bob with 149."

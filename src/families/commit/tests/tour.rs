@@ -6,14 +6,14 @@ use lamplight_scene::commentary::Press;
 use lamplight_scene::workbench::Layouts;
 use lamplight_scene::{Action, Command, Lang, Player, registry};
 use lamplight_testkit::moves::{make, play_to_verdict};
+use lamplight_testkit::stills::Drawing;
 use lamplight_testkit::tours::{Script, place, play_out, said, send};
 
 static TOUR: Script = Script { protocols: PROTOCOLS, text: include_str!("../tours/two-phase-commit.lamp") };
-/// The stops at which the banks have voted, only bank A has committed, the reader overdraws, that has aborted, and the banks are blocked.
+/// The stops at which the banks have voted, only bank A has committed, the reader overdraws, and the banks are blocked.
 const VOTED: usize = 3;
 const HALF_DONE: usize = 6;
 const OVERDRAW: usize = 9;
-const ABORTED: usize = 11;
 const BLOCKED: usize = 14;
 
 fn payment(amount: i64) -> String {
@@ -147,17 +147,11 @@ fn an_amount_that_does_not_fit_the_story_gets_its_verdict_and_next_continues() {
         let mut player = TOUR.player_at(stop);
         send(&mut player, 0, &payment(amount));
         assert_eq!(play_to_verdict(&mut player, "").text(), verdict);
-        assert!(picture(&player).contains(&format!("response: \"{card}\"")), "{}", picture(&player));
+        assert!(Drawing::on_phone(&player, Lang::En).says(card), "{card}");
         player.press(Press::Next, Lang::En).unwrap();
         play_out(&mut player);
         assert!(place(&player).is_on_script() && place(&player).stop == stop + 1);
     }
-}
-
-#[test]
-fn an_abort_shows_no_earlier_commit_record() {
-    let picture = picture(&TOUR.player_at(ABORTED));
-    assert!(picture.contains("text: \"abort\"") && !picture.contains("commit T1"), "{picture}");
 }
 
 #[test]

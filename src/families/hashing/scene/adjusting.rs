@@ -9,6 +9,7 @@ use lamplight_scene::circle::ratio_text;
 use lamplight_scene::control::{Adjustment, Value};
 use lamplight_scene::key_value::is_quotable;
 use lamplight_scene::names::Names;
+use lamplight_scene::telling::listed;
 use lamplight_scene::{Lang, say};
 use lamplight_sim::{Cluster, ClusterSetup, Intervention, Scripted, Unsynced};
 
@@ -183,6 +184,21 @@ fn is_settled(cluster: &Cluster<Server>) -> bool {
         && !cluster.nodes().iter().flatten().any(Server::is_recovering)
 }
 
+/// A crashed server's keys become available again only because the new run copies them before it crashes.
+fn after_crashes(setup: &ClusterSetup<Server>, names: &dyn Names) -> Option<String> {
+    let crashed = setup.script.iter().filter_map(|line| match line.act {
+        Intervention::Crash { node, .. } => Some(names.of(node)),
+        _ => None,
+    });
+    let (lang, count) = (names.lang(), setup.options.replicas);
+    let crashed = Some(listed(&Vec::from_iter(crashed), lang)).filter(|it| count > 1 && !it.is_empty())?;
+    Some(say!(
+        lang,
+        "The store has started again with {count} copies of each key, and then lost {crashed}. Replicas help only if they exist before the crash.",
+        "已按每个键 {count} 个副本重新模拟，随后 {crashed} 再次崩溃。副本必须在崩溃之前就存在才有用。"
+    ))
+}
+
 /// What the slider has changed: how many copies have another server, and how even the load is.
 fn compare(
     old: &ServerOptions,
@@ -190,6 +206,9 @@ fn compare(
     adjustment: &Adjustment,
     names: &dyn Names,
 ) -> Option<String> {
+    if adjustment.setting == REPLICAS {
+        return after_crashes(setup, names);
+    }
     let (lang, new) = (names.lang(), Some(&setup.options).filter(|_| adjustment.setting == VIRTUAL_NODES)?);
     let members = Vec::from_iter((0..setup.nodes).map(NodeId).filter(|node| new.is_initial_member(*node)));
     let generated = (0..new.initial_keys).map(key_name);

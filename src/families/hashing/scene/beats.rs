@@ -10,12 +10,22 @@ use crate::protocol::store::{Answer, Command, Message, Reason, Store, StoreOptio
 pub(super) fn cue(message: &Message, from: &Parties, to: &Parties, lang: Lang) -> Cue {
     let cue = Cue::new(action(message, from, to, lang));
     let name = match message {
+        // No paper names these messages, so they are translated.
+        Message::Forward { .. } => word!(lang, "Forward", "转发"),
+        Message::Read { .. } => word!(lang, "Read", "读取"),
+        Message::Write { .. } => word!(lang, "Write", "写入"),
+        Message::Offer { .. } => word!(lang, "Offer", "询问"),
+        Message::Handoff { .. } => word!(lang, "Handoff", "移交"),
+        Message::Fetch { .. } => word!(lang, "Fetch", "拉取"),
+        Message::Range { .. } => word!(lang, "Range", "区间数据"),
+        Message::Tree { .. } => word!(lang, "Tree", "哈希树"),
+        Message::Leaves { .. } => word!(lang, "Leaves", "叶节点"),
         Message::ForwardAnswer { .. } => word!(lang, "Result", "结果"),
         Message::ReadAnswer { .. } => word!(lang, "Read reply", "读响应"),
         Message::WriteAnswer { .. } => word!(lang, "Write reply", "写响应"),
         Message::OfferAnswer { .. } => word!(lang, "Offer reply", "询问响应"),
         Message::HandoffAnswer { .. } => word!(lang, "Handoff reply", "移交响应"),
-        _ => return cue,
+        Message::Gossip { .. } => return cue,
     };
     cue.name(name)
 }

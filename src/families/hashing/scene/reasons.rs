@@ -276,8 +276,8 @@ pub(super) fn text(why: &Reason, node: NodeId, lang: Lang) -> String {
         }
         R::RemovalOfTheLiving { node: other } => say!(
             lang,
-            "{node} refuses to remove {other}, which appears to be up and can leave on its own.",
-            "{node} 拒绝移除 {other}：它似乎仍在运行，可以自行离开。"
+            "{node} refuses to remove {other}, because it heard of {other} too recently to suspect it.",
+            "{node} 拒绝移除 {other}：它不久前还收到过 {other} 的消息，尚未怀疑其已宕机。"
         ),
         R::RemovalRefused { node: other, remaining, needed } => {
             let s = plural(remaining);

@@ -31,6 +31,7 @@ mod released;
 mod ring;
 mod scenarios;
 mod step_rules;
+mod stills;
 mod suspicion;
 mod topology;
 mod tour;

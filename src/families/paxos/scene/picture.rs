@@ -1,9 +1,11 @@
 //! What the pictures of Paxos and Multi-Paxos have in common.
 
 use lamplight_protocol::NodeSet;
+use lamplight_scene::facts::FactValue;
+use lamplight_scene::moment::Moment;
 use lamplight_scene::names::{Names, RunNames};
-use lamplight_scene::picture::Label;
-use lamplight_scene::{Lang, say, word};
+use lamplight_scene::picture::{Label, Subject};
+use lamplight_scene::{Lang, Portray, say, word};
 
 use crate::protocol::{Ballot, Quorums};
 
@@ -13,6 +15,19 @@ pub(super) fn ballot_name(ballot: Ballot, names: Option<&RunNames>) -> String {
         Some(_) => format!("{}.{}", ballot.round, ballot.node.0 + 1),
         None => ballot.to_string(),
     }
+}
+
+pub(super) fn subject_of(Ballot { round, node }: Ballot) -> Subject {
+    Subject::Ballot { round, node }
+}
+
+/// The ballots that the stop's claims give for these facts.
+pub(super) fn claimed_ballots<P: Portray>(moment: &Moment<'_, P>, facts: &[&str]) -> Vec<Subject> {
+    let ballot = |value: &FactValue| match *value {
+        FactValue::Ballot(round, node) => Some(Subject::Ballot { round, node }),
+        _ => None,
+    };
+    moment.claimed(facts).filter_map(ballot).collect()
 }
 
 /// Leaves out the middle of a client's long text, so that a note that cites it still fits.

@@ -26,4 +26,5 @@ mod scenarios_multi;
 mod scenarios_synod;
 mod sentences;
 mod step_checkers;
+mod stills;
 mod tour;

@@ -8,6 +8,7 @@ use lamplight_scene::workbench::Layouts;
 use lamplight_scene::{Action, Command, Lang, Player};
 use lamplight_testkit::moves::{make, play_to_verdict};
 use lamplight_testkit::questions::{crash, restart};
+use lamplight_testkit::stills::Drawing;
 use lamplight_testkit::tours::{Script, place, play_out, said, send};
 
 static TOUR: Script = Script { protocols: PROTOCOLS, text: include_str!("../tours/paxos.lamp") };
@@ -168,21 +169,6 @@ fn a_stuck_proposer_says_why_and_offers_each_restart() {
     );
 }
 
-#[test]
-fn a_value_keeps_its_color_and_equal_quorums_are_one_region() {
-    let tiles = |stop| {
-        let text = picture(&TOUR.player_at(stop));
-        let after = text.split("Tile { text: Label { text: \"coffee\"").skip(1);
-        Vec::from_iter(
-            after.map(|tile| tile.split("tone: ").nth(1).unwrap().split(',').next().unwrap().to_owned()),
-        )
-    };
-    let (before, after) = (tiles(DUEL_OVER - 1), tiles(DUEL_OVER));
-    assert!(!after.is_empty() && after.iter().all(|tone| *tone == before[0]), "{before:?} {after:?}");
-    let frame = TOUR.player_at(DUEL_OVER).frame(Layouts::Picture, Lang::En);
-    assert_eq!(frame.annotations.picture.unwrap().regions.len(), 1);
-}
-
 /// Everything that Watch shows now: the stage as it is drawn, the sentences, and the track.
 fn shown(player: &mut Player) -> String {
     let mut view = View::new(1_352.0, 395.0, Lang::En);
@@ -262,13 +248,8 @@ fn the_inspector_has_the_names_for_a_reader_and_the_addresses_for_a_program() {
     assert_eq!(voters, ["Ada", "n3"]);
 }
 
-/// The texts on a phone's stage.
 fn on_phone(player: &Player) -> Vec<String> {
-    let mut view = View::new(360.0, 350.0, Lang::En);
-    (view.composed, view.has_controls) = (true, true);
-    let frame = player.frame(Layouts::Picture, Lang::En);
-    let drawn = format!("{:?}", StageLayout::default().redraw(&frame, None, &view));
-    drawn.split("text: \"").skip(1).filter_map(|rest| rest.split('"').next()).map(str::to_owned).collect()
+    Drawing::on_phone(player, Lang::En).texts().into_iter().map(str::to_owned).collect()
 }
 
 fn isolate_pat() -> Action {
@@ -343,7 +324,8 @@ fn a_value_that_was_chosen_before_a_crash_is_not_credited_to_later_votes() {
         "“tea” stays chosen, because a majority (Ada, Ben and Cal) had already accepted it. \
          Pat gave no result, so the request went to Quinn automatically."
     );
-    assert_eq!(on_phone(&player).iter().filter(|text| *text == "in both").count(), 3);
+    // Quinn's ballot has replaced every vote, so there is no second quorum to compare.
+    assert!(!Drawing::on_phone(&player, Lang::En).says("in both"));
 }
 
 #[test]

@@ -29,4 +29,5 @@ mod raft_story;
 mod scenarios;
 mod sentences;
 mod step_checkers;
+mod stills;
 mod tour;

@@ -155,7 +155,15 @@ impl<P: Drawn> Case<'_, P> {
         Conclusion::new(State::Stuck, label, outcome)
             .because(self.obstacle_text(obstacle))
             .note(blocked.map_or_else(|| self.losses(), |blocked| self.blocked_text(&blocked)))
-            .about([Address::Client(request.client), obstacle.node.into()])
+            .about(
+                self.now
+                    .moment
+                    .reader()
+                    .filter(|it| *it == request.client)
+                    .map(Address::Client)
+                    .into_iter()
+                    .chain([obstacle.node.into()]),
+            )
             .explained(explanation)
     }
 

@@ -29,7 +29,7 @@ use lamplight_scene::property::Property;
 use lamplight_scene::story::Hints;
 use lamplight_scene::{Lang, Topic, say, word};
 use lamplight_sim::step::Body;
-use lamplight_sim::{Address, Cluster, ClusterSetup};
+use lamplight_sim::{Address, Cluster, ClusterSetup, Intervention, InterventionOf};
 use serde_json::Value;
 
 pub use self::headline::PaxosCommitHeadline;
@@ -51,6 +51,11 @@ impl Portray for PaxosCommit {
 
     fn title(_: Lang) -> &'static str {
         "Paxos Commit"
+    }
+
+    fn move_label(action: &InterventionOf<Self>, names: &dyn Names) -> Option<String> {
+        let Intervention::Command { command, .. } = action else { return None };
+        Some(super::portray::command_label(command, names.lang()))
     }
 
     fn topic() -> Topic {

@@ -3,7 +3,7 @@
 use lamplight_protocol::NodeId;
 use lamplight_scene::model::Tone;
 use lamplight_scene::moment::Moment;
-use lamplight_scene::picture::{Block, Card, CardStyle, Content, Fill, Label, Slots, Tile};
+use lamplight_scene::picture::{Block, Card, CardStyle, Content, Fill, Label, Slots, Subject, Tile};
 use lamplight_scene::{say, word};
 use lamplight_sim::Address;
 
@@ -144,7 +144,10 @@ fn votes<P: Drawn>(moment: &Moment<'_, P>, focus: Option<&Focus<'_>>, is_wide: b
         }
         let named = |tile: Tile| {
             let forms = voter.forms().map(|name| format!("{name} {}", tile.text.text).trim().to_owned());
-            Tile { text: Label::of_forms(forms.collect()).or_else(&tile.text.text), ..tile }
+            Tile {
+                text: Label::of_forms(forms.collect()).or_else(tile.text.forms().last().unwrap_or_default()),
+                ..tile
+            }
         };
         Content::from(tile.map(named)).into()
     };
@@ -171,7 +174,13 @@ fn vote<P: Drawn>(moment: &Moment<'_, P>, focus: &Focus<'_>, site: NodeId) -> Op
         (_, Some(true)) => (word!(lang, "yes", "赞成"), Tone::Good),
         (_, None) => return None,
     };
-    let mut tile = Tile::new(text, Fill::Solid, tone);
+    let text = if is_read_only { Label::or(text, word!(lang, "read", "只读")) } else { text.into() };
+    let mut tile = Tile::new(text, Fill::Solid, tone).about(Subject::Machine(site.into()));
     tile.is_evidence = focus.evidence == Some(Evidence::Votes);
-    is_counted.then_some(tile)
+    // An empty box beside another bank's no would say that this bank never voted.
+    let is_overruled = matches!(focus.abort_cause(moment.cluster), Some(AbortCause::VotedNo { .. }));
+    let hint = word!(lang, "The abort did not wait for this vote.", "中止没有等待这张票。");
+    is_counted
+        .then(|| tile.clone())
+        .or_else(|| is_overruled.then(|| Tile { fill: Fill::Filled, ..tile.hint(hint) }))
 }

@@ -119,7 +119,7 @@ pub(super) fn picture<P: Drawn>(moment: &Moment<'_, P>) -> Picture {
         let mut middle = coordinator::card(moment, focus, false);
         // Two boxes side by side need the room of the phases.
         middle.body.retain(|_| second.is_none());
-        let narrow = above_banks(Block::column(vec![first, middle.block()]).gaps(0, 20));
+        let narrow = above_banks(Block::column(vec![first, middle.block()]).gaps(0, 28));
         root = Block::either(wide(beside, second), narrow).with_controls_or(root);
     }
     explained(Picture::new(root))

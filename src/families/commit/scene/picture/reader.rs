@@ -82,8 +82,8 @@ fn command_box<P: Drawn>(moment: &Moment<'_, P>, client: ClientId, payment: &Pay
             wait.filter(|_| last.is_some()).map(|why| (why.to_owned(), Tone::Bad))
         }
     };
-    if let Some(response) = response {
-        (command_box.response, command_box.tone) = response;
+    if let Some((response, tone)) = response {
+        (command_box.response, command_box.tone) = (response.into(), tone);
     }
     if next.into_iter().chain(last).any(|command| amount_of(command).is_none()) {
         return command_box;
@@ -102,7 +102,7 @@ fn command_box<P: Drawn>(moment: &Moment<'_, P>, client: ClientId, payment: &Pay
     CommandBox {
         suggestion: next.and_then(amount_of).or(paid).or(planned).unwrap_or(payment.usual_amount).to_string(),
         argument: Some(argument),
-        command: paid.map(|amount| say!(lang, "pay {amount}", "转账 {amount}")).unwrap_or_default(),
+        command: paid.map(|amount| say!(lang, "pay {amount}", "转账 {amount}").into()).unwrap_or_default(),
         ..command_box
     }
 }

@@ -45,7 +45,7 @@ pub(super) fn count<P: Drawn>(moment: &Moment<'_, P>, focus: Option<&Focus<'_>>)
     for (name, (now, due)) in balances {
         if owed != 0 && due.signum() == owed.signum() {
             shares.push((
-                word!(moment.lang, "due", "待结算").into(),
+                Label::or(word!(moment.lang, "due", "待结算"), word!(moment.lang, "due", "待结")),
                 std::mem::take(&mut owed),
                 Fill::Outlined,
                 Tone::Good,
@@ -103,7 +103,9 @@ pub(super) fn block<P: Drawn>(
     );
     let share = |(name, amount, fill, tone): (Label, i64, Fill, Tone)| {
         let percent = (amount.saturating_mul(100) / total.max(opening).max(1)).clamp(share_min, 100);
-        let slot = Content::Tile(Tile::new(amount.to_string().replace('-', "−"), fill, tone)).under(name);
+        // A part of a number would be another number. The banks' cards have every amount too.
+        let amount = Label::or(amount.to_string().replace('-', "−"), "");
+        let slot = Content::Tile(Tile::new(amount, fill, tone)).under(name);
         Slots::new(u16::MAX, [slot]).block().weight(percent as u8)
     };
     let unit = match total == opening {

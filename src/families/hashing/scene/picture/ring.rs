@@ -182,7 +182,7 @@ fn notes(spread: &Spread<'_>, name: &str) -> Vec<(Label, Tone)> {
 pub(super) fn response(spread: &Spread<'_>, name: &str) -> Option<(Label, Tone)> {
     let row = spread.moment.command_row(|_| name.to_owned()).filter(|row| !row.stops_load)?;
     let is_for_key = spread.moment.last_command(row.client).is_some_and(|it| **it.key() == *name);
-    let mut forms = vec![format!("{} {}", row.command, row.response), row.response];
+    let mut forms = vec![format!("{} {}", row.command.text, row.response.text), row.response.text];
     // A phone's ring has room only for the reason.
     forms.extend(spread.moment.wait_of(row.client).map(str::to_owned));
     is_for_key.then(|| (Label::of_forms(forms), row.tone))

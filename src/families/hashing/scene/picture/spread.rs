@@ -7,7 +7,7 @@ use lamplight_scene::circle::Placed;
 use lamplight_scene::control::Value;
 use lamplight_scene::model::Tone;
 use lamplight_scene::moment::Moment;
-use lamplight_scene::picture::{Block, Fill, Part, Picture, Symbol};
+use lamplight_scene::picture::{Block, Fill, Part, Picture, Subject, Symbol};
 use lamplight_scene::{say, word};
 use lamplight_sim::Intervention;
 
@@ -89,6 +89,12 @@ pub(super) fn picture(moment: &Moment<'_, Server>) -> Picture {
         false => column([groups(moment), keys]),
     };
     let mut picture = Picture::new(root);
+    // Buckets have only the stored keys.
+    if let Focus::Key { name, is_sent: true } = spread.focus
+        && (!has_buckets || spread.placed.keys.iter().any(|key| *key.name == *name))
+    {
+        picture.cited.push(Subject::Key(name.to_owned()));
+    }
     // Spares gossip too, but only a client that asks them would make them matter.
     if moment.options().clients_ask_members {
         let drawn = if has_buckets { buckets::servers(&spread) } else { spread.drawn() };
@@ -202,7 +208,7 @@ impl<'a> Spread<'a> {
         };
         let algorithm = chosen.or(choices.first()).copied().unwrap_or(self.own.options.algorithm);
         let mut options = self.own.options.clone();
-        (options.algorithm, options.virtual_nodes) = (algorithm, 0);
+        options.algorithm = algorithm;
         (options.topology.tokens, options.topology.key_tokens) = Default::default();
         options
     }

@@ -128,6 +128,7 @@ fn listed(walk: &Walk<'_>, mut ring: KeyRing, hash: Block, side: Vec<Block>) -> 
             status: caption,
             tone: Tone::Owner(colors.get(node.index()).copied().unwrap_or(node.0)),
             cells,
+            earlier: 0,
         }
     };
     let side = [hash].into_iter().chain(side).filter(|_| moment.has_choice());

@@ -24,7 +24,7 @@ pub(in crate::scene) fn assignment(payload: PayloadRef<'_, Store>) -> Option<Str
 pub(super) fn entry(moment: &Moment<'_, Server>, payload: PayloadRef<'_, Store>) -> Label {
     let lang = moment.lang;
     match payload {
-        PayloadRef::NoOp => word!(lang, "no-op", "空操作").into(),
+        PayloadRef::NoOp => Label::or(word!(lang, "no-op", "空操作"), ""),
         PayloadRef::Command(_, command) => command_label(moment, command),
         PayloadRef::Readmit(..) => word!(lang, "readmit", "接纳").into(),
         PayloadRef::Configuration(configuration) if configuration.is_joint() => {

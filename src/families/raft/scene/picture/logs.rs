@@ -5,7 +5,7 @@ use lamplight_scene::draw::Font;
 use lamplight_scene::model::Tone;
 use lamplight_scene::picture::deployment::Host;
 use lamplight_scene::picture::{
-    Block, Fill, Label, Lane, Lanes, Part, Peer, Pointer, PointerShape, Replicas, Tile,
+    Block, Fill, Label, Lane, Lanes, Part, Peer, Pointer, PointerShape, Replicas, Subject, Tile,
 };
 use lamplight_scene::{replicas, say, word};
 use lamplight_sim::Address;
@@ -23,12 +23,20 @@ const NARROW_ROWS_MAX: usize = 5;
 const COMMAND_WIDTH_MIN: u16 = 52;
 const COMMAND_WIDTH_MAX: u16 = 100;
 const COLUMNS: u64 = 8;
-const HOST_COLUMNS: usize = 4;
-const INDEXES_SEARCHED: usize = 64;
+const HOST_COLUMNS: usize = 8;
+const INDEXES_SEARCHED: u64 = 64;
 /// Commands that an author points at get wider cells.
 const COMMAND_COLUMNS: u64 = 6;
 /// Larger clusters have room for the logs of the paper's Figure 7.
 const LARGE_CLUSTER_COLUMNS: u64 = 12;
+
+/// The indexes in the stop's claims, if the logs are shown.
+pub(super) fn cited(now: &Situation<'_>) -> Vec<Index> {
+    let mut indexes =
+        now.moment.claimed_numbers(&["commit_index", "last_log_index", "durable_index", "last_applied"]);
+    indexes.retain(|_| now.moment.shows("log"));
+    indexes
+}
 
 /// The indexes that these nodes' logs show.
 fn window(now: &Situation<'_>, shown: &[NodeId]) -> Window {
@@ -42,7 +50,7 @@ fn window(now: &Situation<'_>, shown: &[NodeId]) -> Window {
         _ => LARGE_CLUSTER_COLUMNS,
     };
     let last = longest.min(focus + columns / 2).max(columns);
-    Window::ending_at(last, columns, ends.filter(|end| *end > 0).min())
+    Window::ending_at(last, columns, ends.filter(|end| *end > 0).chain(cited(now)).min())
 }
 
 /// The many columns of a large cluster have room only for the terms.
@@ -64,24 +72,28 @@ pub(super) fn lanes(now: &Situation<'_>, is_wide: bool) -> Block {
     replicas(now, peers::all(now), logs, &nodes, true)
 }
 
+fn is_no_op(node: &Server, index: Index) -> bool {
+    node.log().get(index).is_some_and(|entry| matches!(entry.payload.view(), PayloadRef::NoOp))
+}
+
+/// Whether the hosts have a column for an index. An author can leave out those at which no log has more than a no-op.
+pub(super) fn has_host_column(now: &Situation<'_>, index: Index) -> bool {
+    let mut nodes = now.moment.node_ids().filter_map(|id| now.moment.state(id));
+    now.moment.shows("no-ops") || nodes.any(|node| index <= node.log().last_index() && !is_no_op(node, index))
+}
+
 /// A node with its last entries.
 pub(super) fn host(now: &Situation<'_>, id: NodeId) -> Host {
     let moment = now.moment;
     let logs = || moment.node_ids().filter_map(|id| moment.state(id)).map(Server::log);
     let last = logs().map(|log| log.last_index()).max().unwrap_or(0);
-    let is_no_op = |node: &Server, index| {
-        node.log().get(index).is_some_and(|entry| matches!(entry.payload.view(), PayloadRef::NoOp))
-    };
-    // An author can leave out the indexes at which no log has anything else.
     let shows_no_ops = moment.shows("no-ops");
-    let has_data = |index: &Index| {
-        let mut nodes = moment.node_ids().filter_map(|id| moment.state(id));
-        nodes.any(|node| *index <= node.log().last_index() && !is_no_op(node, *index))
-    };
-    let searched = (1..=last).rev().take(INDEXES_SEARCHED);
-    let mut indexes =
-        Vec::from_iter(searched.filter(|index| shows_no_ops || has_data(index)).take(HOST_COLUMNS));
-    indexes.reverse();
+    let searched_from = last.saturating_sub(INDEXES_SEARCHED) + 1;
+    let mut indexes = Vec::from_iter((searched_from..=last).filter(|index| has_host_column(now, *index)));
+    let earlier = Vec::from_iter(indexes.drain(..indexes.len().saturating_sub(HOST_COLUMNS)));
+    let own_last = moment.state(id).filter(|_| moment.shows("log")).map_or(0, |node| node.log().last_index());
+    let earlier =
+        earlier.iter().filter(|index| **index <= own_last).count() + own_last.min(searched_from - 1) as usize;
     // An empty log keeps the room for its entries.
     indexes.extend(indexes.is_empty().then_some(last + 1));
     // Released scripts choose this part, which a card always has.
@@ -89,8 +101,8 @@ pub(super) fn host(now: &Situation<'_>, id: NodeId) -> Host {
     let cell = |index| {
         let node = moment.state(id)?;
         let mut tile = tile(now, node, index, now.is_down(id), true)?;
-        if is_no_op(node, index) {
-            tile.text = if shows_no_ops { tile.text.or_else("") } else { Label::default() };
+        if is_no_op(node, index) && !shows_no_ops {
+            tile.text = Label::default();
         }
         // A card shows whether the entry is committed, and not whether this node has learned that.
         let committed_term = now.commitment(node, index).map(|(term, _)| term);
@@ -104,7 +116,7 @@ pub(super) fn host(now: &Situation<'_>, id: NodeId) -> Host {
     };
     let Peer { address, name, role: status, tone, .. } = peers::peer(now, id);
     let cells = indexes.into_iter().filter(|_| moment.shows("log")).map(cell).collect();
-    Host { address, name, status, tone, cells }
+    Host { address, name, status, tone, cells, earlier }
 }
 
 /// The logs alone, for nodes that are on a ring.
@@ -227,7 +239,9 @@ fn lane(now: &Situation<'_>, id: NodeId, window: &Window, has_data: bool) -> Lan
     let is_down = now.is_down(id);
     let durable = if is_down { node.log().last_index() } else { durable_index(now, node) };
     Lane {
-        tiles: window.tiles(|index| marked(now, id, index, tile(now, node, index, is_down, has_data))),
+        tiles: window.tiles(node.log().last_index(), |index| {
+            marked(now, id, index, tile(now, node, index, is_down, has_data))
+        }),
         on_disk: if now.moment.shows("disk") { window.columns_through(durable) } else { 0 },
         ..lane
     }
@@ -243,11 +257,8 @@ fn marked(now: &Situation<'_>, id: NodeId, index: Index, tile: Option<Tile>) -> 
 
 fn tile(now: &Situation<'_>, node: &Server, index: Index, is_down: bool, has_data: bool) -> Option<Tile> {
     if index <= node.log().base_index() {
-        return Some(Tile::new("S", Fill::Filled, Tone::Plain).hint(word!(
-            now.lang,
-            "in the snapshot",
-            "在快照中"
-        )));
+        let hint = word!(now.lang, "in the snapshot", "在快照中");
+        return Some(Tile::new("S", Fill::Filled, Tone::Plain).hint(hint).about(Subject::Entry(index)));
     }
     let entry = node.log().get(index)?;
     // A disk has no commitIndex, so a crashed node's entries show what was committed up to its own term.
@@ -270,5 +281,5 @@ fn tile(now: &Situation<'_>, node: &Server, index: Index, is_down: bool, has_dat
         false => Tile::new(Label::from(marked).or_else(&term), fill, tone),
     };
     let hint = entry_hint(index, entry.term, &entry.payload, is_committed, now.moment.names());
-    Some(tile.hint(hint))
+    Some(tile.hint(hint).about(Subject::Entry(index)))
 }

@@ -13,7 +13,7 @@ mod window;
 
 use lamplight_scene::model::Tone;
 use lamplight_scene::moment::Moment;
-use lamplight_scene::picture::{Block, Fill, Label, Part, Picture, Symbol, Text};
+use lamplight_scene::picture::{Block, Fill, Label, Part, Picture, Subject, Symbol, Text};
 use lamplight_scene::{replicas, word};
 
 pub(super) use self::gist::gist;
@@ -54,7 +54,8 @@ pub(super) fn of(moment: &Moment<'_, Server>) -> Picture {
             ),
             _ => word!(now.lang, "committed", "已提交").into(),
         };
-        return Picture { omits_absent_marks: true, ..picture }
+        let cited = logs::cited(now).into_iter().filter(|index| logs::has_host_column(now, *index));
+        return Picture { omits_absent_marks: true, cited: cited.map(Subject::Entry).collect(), ..picture }
             .explain(Symbol::Tile(Fill::Filled, tone), committed)
             .explain(Symbol::Tile(Fill::Outlined, tone), word!(now.lang, "pending", "待提交"))
             .explain(Symbol::Tile(Fill::Outlined, now.outdated_tone()), word!(now.lang, "conflict", "冲突"))
@@ -88,12 +89,21 @@ pub(super) fn of(moment: &Moment<'_, Server>) -> Picture {
         let narrow = Block::column([vec![reader.clone()], servers].concat()).gaps(0, 6);
         root = Block::either(wide(reader.width(READER_WIDTH)), narrow).with_controls_or(root);
     }
-    replicas::with_command_row(moment, explain(now, Picture::new(root).headline(headline, tone, "")))
+    let picture = Picture { cited: cited(now), badges: peers::terms(now), ..Picture::new(root) };
+    replicas::with_command_row(moment, explain(now, picture.headline(headline, tone, "")))
+}
+
+/// The entries and terms in the stop's claims, unless the author has hidden them.
+fn cited(now: &Situation<'_>) -> Vec<Subject> {
+    let terms = now.moment.claimed_numbers(&["term"]).into_iter().filter(|_| now.moment.shows("terms"));
+    logs::cited(now).into_iter().map(Subject::Entry).chain(terms.map(Subject::Term)).collect()
 }
 
 fn explain(now: &Situation<'_>, picture: Picture) -> Picture {
     let (moment, lang) = (now.moment, now.lang);
     let timer = word!(lang, "timer", "定时器");
+    // A wide stage has room for the word on each disc.
+    let term = Label::or("", if moment.shows("terms") { word!(lang, "term", "任期") } else { "" });
     if !now.has_room_for("log") {
         return picture.explain(Symbol::Timer, timer);
     }
@@ -104,9 +114,15 @@ fn explain(now: &Situation<'_>, picture: Picture) -> Picture {
                 Symbol::Sample("1".to_owned()),
                 Label::or(word!(lang, "an entry's term", "条目的任期"), word!(lang, "term", "任期")),
             ),
-            word!(lang, "committed", "已提交"),
+            word!(lang, "committed", "已提交").into(),
         ),
-        false => (picture, word!(lang, "committed, by term", "已提交（按任期）")),
+        false => (
+            picture.explain(Symbol::Sample("1".to_owned()), term),
+            Label::or(
+                word!(lang, "committed, by term", "已提交（按任期）"),
+                word!(lang, "committed", "已提交"),
+            ),
+        ),
     };
     let mut picture = picture
         .explain(Symbol::Tile(Fill::Filled, Tone::Era(1)), committed)

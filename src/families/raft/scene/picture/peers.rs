@@ -3,7 +3,7 @@
 use lamplight_protocol::NodeId;
 use lamplight_scene::lang::time;
 use lamplight_scene::model::Tone;
-use lamplight_scene::picture::{Label, Peer};
+use lamplight_scene::picture::{Fill, Label, Peer, Subject, Tile};
 use lamplight_scene::{say, word};
 use lamplight_sim::Address;
 
@@ -14,6 +14,16 @@ use crate::scene::{membership, role_text};
 
 pub(super) fn all(now: &Situation<'_>) -> Vec<Peer> {
     now.moment.node_ids().map(|id| peer(now, id)).collect()
+}
+
+/// Each node's term, for a disc that is too small for the word.
+pub(super) fn terms(now: &Situation<'_>) -> Vec<(Address, Tile)> {
+    let badge = |id: NodeId| {
+        let term = now.moment.state(id)?.term();
+        let tile = Tile::new(term.to_string(), Fill::Filled, Tone::Plain).about(Subject::Term(term));
+        Some((id.into(), tile.hint(say!(now.lang, "term {term}", "任期 {term}"))))
+    };
+    now.moment.node_ids().filter(|_| now.moment.shows("terms")).filter_map(badge).collect()
 }
 
 pub(super) fn peer(now: &Situation<'_>, id: NodeId) -> Peer {

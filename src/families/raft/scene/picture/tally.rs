@@ -2,11 +2,11 @@
 
 use lamplight_protocol::{NodeId, NodeSet};
 use lamplight_scene::model::Tone;
-use lamplight_scene::picture::{Block, Content, Fill, Label, Slots, Tile};
+use lamplight_scene::picture::{Block, Content, Fill, Label, Slots, Subject, Tile};
 use lamplight_scene::{say, word};
 
-use super::NARROW_LANES_MAX;
 use super::situation::{Situation, holders};
+use super::{NARROW_LANES_MAX, verdict};
 use crate::Server;
 use crate::group::quorum::majority;
 use crate::group::{MessageOf, Role};
@@ -29,6 +29,7 @@ struct Count {
     no: NodeSet,
     /// The nodes that acknowledged the entry and no longer have it. The leader still counts them.
     lost: NodeSet,
+    asker: NodeId,
 }
 
 /// The three kinds of tally take turns in one place, which stays as long as a lesson has any of them.
@@ -136,6 +137,7 @@ fn count(now: &Situation<'_>, node: &Server) -> Count {
         yes,
         no: NodeSet::EMPTY,
         lost: NodeSet::EMPTY,
+        asker: node.id(),
     };
     let votes_title = if node.role() == Role::PreCandidate {
         word!(lang, "pre-votes", "预选票")
@@ -173,6 +175,10 @@ fn count(now: &Situation<'_>, node: &Server) -> Count {
     {
         return of("reads", word!(lang, "still leader?", "仍是领导者？"), Tone::Good, acknowledged);
     }
+    // The acknowledgments of an entry that is long committed would suggest that the next one can commit too.
+    if node.commit_index() == last && !verdict::reaches_quorum(now, node) {
+        return of("copies", word!(lang, "reaches", "能联系到"), Tone::Good, verdict::reachable(now, node));
+    }
     // Nothing after a joint configuration can commit before it does.
     let is_changing = node.configuration().is_joint() && node.configuration_index() > node.commit_index();
     let index = if is_changing { node.configuration_index() } else { last };
@@ -196,9 +202,19 @@ fn slots(now: &Situation<'_>, count: &Count, voters: NodeSet) -> Slots {
                 "acknowledged, but since lost",
                 "确认后已丢失"
             ))),
-            false => Some(Tile::new(now.moment.name(id).or_else(""), Fill::Solid, count.tone)),
+            false => Some(
+                Tile::new(now.moment.name(id).or_else(""), Fill::Solid, count.tone)
+                    .about(Subject::Machine(id.into())),
+            ),
         });
-    let silent = voters.without(count.yes.union(count.no)).iter().map(|_| None);
+    let silent = voters.without(count.yes.union(count.no));
+    // A candidate counts its own vote only once that is on disk.
+    let own = (count.part == "votes" && silent.contains(count.asker)).then_some(count.asker);
+    let saving = own.map(|id| {
+        let hint = word!(lang, "its own vote, not yet on disk", "自己的选票，尚未落盘");
+        Some(Tile::new(now.moment.name(id).or_else(""), Fill::Outlined, count.tone).hint(hint))
+    });
+    let silent = saving.into_iter().chain(silent.iter().filter(|id| Some(*id) != own).map(|_| None));
     let refused = voters.without(count.yes).iter().filter(|id| count.no.contains(*id));
     let refused = refused.map(|id| {
         let text = now.moment.label(|names| format!("{}×", names.of(id))).or_else("×");

@@ -1,10 +1,11 @@
 //! The log indexes that get a column.
 
-use lamplight_scene::picture::{Fill, Tile};
+use lamplight_scene::model::Tone;
+use lamplight_scene::picture::{Fill, Label, Tile};
 
 use crate::group::Index;
 
-/// The latest indexes. If a log ends before them, the first column is its end, and the second stands for those between.
+/// The latest indexes. If a log ends before them, or the sentence cites an earlier entry, the first column has that, and the second stands for those between.
 pub(super) struct Window {
     indexes: Vec<Index>,
     /// The index in the column that stands for several.
@@ -34,10 +35,15 @@ impl Window {
             .collect()
     }
 
-    pub(super) fn tiles(&self, tile: impl Fn(Index) -> Option<Tile>) -> Vec<Option<Tile>> {
+    /// The folded column counts the entries that it stands for.
+    pub(super) fn tiles(&self, last_index: Index, tile: impl Fn(Index) -> Option<Tile>) -> Vec<Option<Tile>> {
         let column = |index: &Index| {
-            tile(*index)
-                .map(|tile| if self.shows(*index) { tile } else { Tile::new("…", Fill::Bare, tile.tone) })
+            if self.shows(*index) {
+                return tile(*index);
+            }
+            let first = self.indexes.first()? + 1;
+            let count = (last_index.min(*index) + 1).checked_sub(first).filter(|count| *count > 0)?;
+            Some(Tile::new(Label::or(format!("+{count}"), "…"), Fill::Bare, Tone::Plain))
         };
         self.indexes.iter().map(column).collect()
     }

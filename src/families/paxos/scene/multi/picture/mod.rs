@@ -10,13 +10,13 @@ use lamplight_protocol::key_value::Command;
 use lamplight_protocol::{NodeId, NodeSet};
 use lamplight_scene::model::Tone;
 use lamplight_scene::moment::Moment;
-use lamplight_scene::picture::{Block, Fill, Label, Part, Picture, Symbol, Text};
+use lamplight_scene::picture::{Block, Fill, Label, Part, Picture, Subject, Symbol, Text};
 use lamplight_scene::{Lang, replicas, say, word};
 use lamplight_sim::Cluster;
 
 use crate::protocol::multi::{Leading, Message, MultiPaxos, Reason, Role, Slot, Value};
 use crate::protocol::{Ballot, Quorums};
-use crate::scene::picture::clipped;
+use crate::scene::picture::{claimed_ballots, clipped};
 
 const SLOTS: u64 = 4;
 /// A larger cluster has its nodes on a ring beside a table of slots.
@@ -150,7 +150,7 @@ fn short_text(value: &Value, lang: Lang) -> String {
 fn tile_text(value: &Value, log: &Log) -> Label {
     match value {
         Value::Command(command) => replicas::command_label(log.moment, &command.command),
-        Value::NoOp => short_text(value, log.lang).into(),
+        Value::NoOp => Label::or(short_text(value, log.lang), ""),
     }
 }
 
@@ -185,7 +185,9 @@ fn usual(log: &Log) -> Picture {
         let narrow = Block::column([vec![reader.clone()], servers].concat()).gaps(0, 6);
         root = Block::either(wide(reader.width(READER_WIDTH)), narrow).with_controls_or(root);
     }
-    replicas::with_command_row(moment, Picture::new(root))
+    let slots = moment.claimed_numbers(&["applied", "last_slot"]).into_iter().filter(|_| moment.shows("log"));
+    let cited = slots.map(Subject::Entry).chain(claimed_ballots(moment, &["ballot", "promised"])).collect();
+    replicas::with_command_row(moment, Picture { cited, badges: nodes::ballots(log), ..Picture::new(root) })
 }
 
 pub(super) fn picture(moment: &Moment<'_, MultiPaxos>) -> Picture {

@@ -3,7 +3,7 @@
 use lamplight_protocol::{NodeId, NodeSet};
 use lamplight_scene::model::Tone;
 use lamplight_scene::picture::deployment::Host;
-use lamplight_scene::picture::{Block, Fill, Label, Lane, Lanes, Part, Peer, Replicas, Tile};
+use lamplight_scene::picture::{Block, Fill, Label, Lane, Lanes, Part, Peer, Replicas, Subject, Tile};
 use lamplight_scene::{replicas, word};
 use lamplight_sim::Address;
 
@@ -11,7 +11,7 @@ use super::{Log, tile_text};
 use crate::protocol::Ballot;
 use crate::protocol::multi::{MultiPaxos, Role, Slot};
 use crate::scene::multi::slots;
-use crate::scene::picture::others_name;
+use crate::scene::picture::{others_name, subject_of};
 
 /// The most rows of nodes, including the row that summarizes the others.
 const ROWS_MAX: u16 = 5;
@@ -42,6 +42,18 @@ pub(super) fn peer(log: &Log, id: NodeId) -> Peer {
         tag: Label::default(),
         tag_tone: Tone::Plain,
     }
+}
+
+/// Each running node's own ballot, or else its promise, for a disc that has no line for that.
+pub(super) fn ballots(log: &Log) -> Vec<(Address, Tile)> {
+    let badge = |(id, node): (NodeId, &MultiPaxos)| {
+        let ballot = node.role().ballot().or(node.promised())?;
+        Some((id.into(), Tile::new(log.name(ballot), Fill::Filled, Tone::Plain).about(subject_of(ballot))))
+    };
+    let has_ballot = |(id, node): &(NodeId, &MultiPaxos)| {
+        node.role().ballot().is_some() || (log.acceptors.contains(*id) && !node.is_out())
+    };
+    log.up().filter(has_ballot).filter_map(badge).collect()
 }
 
 pub(super) fn table(log: &Log) -> Lanes {
@@ -115,7 +127,15 @@ pub(super) fn host(log: &Log, id: NodeId) -> Host {
         Some(Tile { fill, tone: if tile.tone == Tone::Bad { Tone::Bad } else { Tone::Member }, ..tile })
     };
     let cells = log.window().filter(|_| log.moment.shows("log")).map(cell);
-    Host { address, name, status, tone, cells: cells.collect() }
+    let last = log.moment.state(id).filter(|_| log.moment.shows("log")).map_or(0, |node| node.slots().last());
+    Host {
+        address,
+        name,
+        status,
+        tone,
+        cells: cells.collect(),
+        earlier: last.min(log.window().start() - 1) as usize,
+    }
 }
 
 /// The nodes that get a row. In a large cluster, the last of these rows goes to the node in charge.
@@ -134,7 +154,11 @@ fn tile(log: &Log, id: NodeId, slot: Slot, shown: NodeSet) -> Option<Tile> {
     let node = log.moment.state(id)?;
     let hint = slots::cell(node, slot, log.moment.names()).hint;
     if slot <= node.slots().trimmed() {
-        return Some(Tile::new(word!(lang, "snapshot", "快照"), Fill::Filled, Tone::Plain).hint(hint));
+        return Some(
+            Tile::new(word!(lang, "snapshot", "快照"), Fill::Filled, Tone::Plain)
+                .hint(hint)
+                .about(Subject::Entry(slot)),
+        );
     }
     let state = node.slots().get(slot)?;
     let accepted = state.accepted.as_ref();
@@ -161,7 +185,10 @@ fn tile(log: &Log, id: NodeId, slot: Slot, shown: NodeSet) -> Option<Tile> {
     };
     let fill = if is_known { Fill::Filled } else { Fill::Outlined };
     let is_evidence = log.evidence == Some(slot);
-    Some(Tile { is_evidence, ..Tile::new(text, fill, tone).corner(corner).hint(hint) })
+    Some(Tile {
+        is_evidence,
+        ..Tile::new(text, fill, tone).corner(corner).hint(hint).about(Subject::Entry(slot))
+    })
 }
 
 /// Whether a slot that is not chosen yet waits for this vote to reach the disk.

@@ -2,7 +2,7 @@
 
 use lamplight_protocol::{NodeId, NodeSet};
 use lamplight_scene::model::Tone;
-use lamplight_scene::picture::{Block, Content, Fill, Slots, Tile};
+use lamplight_scene::picture::{Block, Content, Fill, Slots, Subject, Tile};
 use lamplight_scene::{say, word};
 
 use super::Log;
@@ -17,7 +17,8 @@ pub(super) fn both(log: &Log) -> Block {
 }
 
 fn tally(log: &Log, voters: NodeSet, needed: u16, tone: Tone) -> Slots {
-    let mut names = voters.iter().map(|id| Tile::new(log.moment.name(id).or_else(""), Fill::Solid, tone));
+    let tile = |id: NodeId| Tile::new(log.moment.name(id).or_else(""), Fill::Solid, tone);
+    let mut names = voters.iter().map(|id| tile(id).about(Subject::Machine(id.into())));
     let votes = (0..log.acceptors.len()).map(|_| Content::from(names.next()).into());
     // A full tally needs no word for its line.
     let quorum = if voters.len() < needed { quorum_word(needed, log.acceptors.len(), log.lang) } else { "" };

@@ -17,7 +17,7 @@ use self::nodes::Form;
 use super::{ballot_tone, held_by_quorum};
 use crate::protocol::synod::{Message, Proposal, Synod};
 use crate::protocol::{Ballot, Quorums};
-use crate::scene::picture::{ballot_name, quoted};
+use crate::scene::picture::{ballot_name, claimed_ballots, quoted};
 
 /// The most cards in the lower row, including the one that stands for the other nodes.
 const WIDE_CARDS: usize = 7;
@@ -125,6 +125,10 @@ pub(super) fn picture(moment: &Moment<'_, Synod>) -> Picture {
     let is_deployed = moment.has_groups() || (is_plain && moment.is_deployed(&["quorums"]));
     let picture = if is_deployed { deployed(&decree) } else { usual(&decree) };
     let mut picture = picture.headline(headline, tone, detail);
+    if moment.shows("promised") {
+        picture.cited =
+            claimed_ballots(moment, if is_deployed { &["promised"] } else { &["promised", "ballot"] });
+    }
     if moment.shows("accepted") {
         let latest = decree.votes().filter(|(_, by)| !by.is_empty()).last();
         let tone = latest.map_or(Tone::Member, |(proposal, _)| decree.value_tone(proposal));
@@ -148,6 +152,10 @@ fn usual(decree: &Decree) -> Picture {
             true => arranged(true).with_controls_or(arranged(false)),
             false => arranged(false),
         });
+    if decree.moment.shows("promised") || decree.moment.shows("accepted") {
+        picture.badges =
+            main_proposers(decree).into_iter().filter_map(|id| proposer::badge(decree, id)).collect();
+    }
     if decree.moment.shows("quorums") {
         picture.regions = quorums::regions(decree);
     }

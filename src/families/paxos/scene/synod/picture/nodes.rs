@@ -9,8 +9,9 @@ use lamplight_sim::client::Client;
 use lamplight_sim::{Address, Intervention, InterventionOf};
 
 use super::{Decree, Evidence, proposer};
+use crate::protocol::Ballot;
 use crate::protocol::synod::{Command, Phase, Proposal, Synod};
-use crate::scene::picture::{clipped, others_name, quoted};
+use crate::scene::picture::{clipped, others_name, quoted, subject_of};
 use crate::scene::synod::ballot_tone;
 
 /// On a narrower card, the promise is above the accepted proposal.
@@ -42,10 +43,10 @@ pub(super) fn card(decree: &Decree, id: NodeId, form: Form) -> Block {
             let slots = Slots::new(SLOT_WIDTH, [Content::from(tile).under(header)]);
             moment.part(part, Slots { is_tall: true, ..slots }.block())
         };
-        let header = Label::or(word!(lang, "promised", "已承诺"), word!(lang, "promise", "承诺"));
+        let header = Label::or(word!(lang, "promised", "承诺的编号"), word!(lang, "promise", "承诺编号"));
         let slots = vec![
             slot("promised", promised(decree, id), header),
-            slot("accepted", accepted(decree, id), word!(lang, "accepted", "已接受").into()),
+            slot("accepted", accepted(decree, id), word!(lang, "accepted", "接受的值").into()),
         ];
         card = card.with(Block::wrap(SLOT_WIDTH_MIN, slots).gaps(4, 2));
     }
@@ -93,6 +94,7 @@ pub(super) fn host(decree: &Decree, id: NodeId) -> Host {
         status,
         tone,
         cells: cells.map(|(_, cell)| cell).collect(),
+        earlier: 0,
     }
 }
 
@@ -138,10 +140,10 @@ fn status(decree: &Decree, id: NodeId, node: &Synod) -> (Label, Tone) {
             (word!(lang, "acceptor", "接受者").into(), Tone::Plain)
         }
         (Phase::Idle, None) => (Label::default(), Tone::Plain),
-        (Phase::BackingOff, _) => (word!(lang, "backs off", "退避中").into(), Tone::Contender),
+        (Phase::BackingOff, _) => (word!(lang, "backs off", "退避中").into(), Tone::Plain),
         _ => (
             wish.map(|wish| with_value(word!(lang, "wants", "想要"), wish)).unwrap_or_default(),
-            Tone::Contender,
+            ballot_tone(Ballot { round: 1, node: id }),
         ),
     }
 }
@@ -162,7 +164,10 @@ fn promised(decree: &Decree, id: NodeId) -> Option<Tile> {
     let name = decree.name(ballot);
     let hint = say!(lang, "rejects every ballot below {name}", "拒绝低于 {name} 的一切提案");
     let is_evidence = decree.evidence == Some(Evidence::Promises(ballot));
-    Some(Tile { is_evidence, ..Tile::new(name, Fill::Filled, ballot_tone(ballot)).hint(hint) })
+    Some(Tile {
+        is_evidence,
+        ..Tile::new(name, Fill::Filled, ballot_tone(ballot)).hint(hint).about(subject_of(ballot))
+    })
 }
 
 fn accepted(decree: &Decree, id: NodeId) -> Option<Tile> {
@@ -175,11 +180,8 @@ fn accepted(decree: &Decree, id: NodeId) -> Option<Tile> {
     }
     let held = node.acceptor().accepted.as_ref()?;
     let is = |chosen: Option<&Proposal>| chosen.is_some_and(|chosen| chosen.value == held.value);
-    let (fill, tone) = match (is(decree.chosen), is(decree.also_chosen)) {
-        (true, _) => (Fill::Solid, decree.value_tone(held)),
-        (_, true) => (Fill::Solid, Tone::Bad),
-        _ => (Fill::Outlined, decree.value_tone(held)),
-    };
+    let fill = if is(decree.chosen) || is(decree.also_chosen) { Fill::Solid } else { Fill::Outlined };
+    let tone = decree.value_tone(held);
     let ballot = decree.name(held.ballot);
     let hint = say!(decree.lang, "accepted “{}” in ballot {ballot}", "已接受“{}”，编号 {ballot}", held.value);
     let is_evidence = decree.evidence == Some(Evidence::Votes(held.ballot));

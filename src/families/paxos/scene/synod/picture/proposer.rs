@@ -4,13 +4,15 @@ use std::cmp::Reverse;
 
 use lamplight_protocol::{ClientId, NodeId, NodeSet};
 use lamplight_scene::model::Tone;
-use lamplight_scene::picture::{Argument, Block, CommandBox, Content, Fill, Label, Part, Slots, Tile};
+use lamplight_scene::picture::{
+    Argument, Block, CommandBox, Content, Fill, Label, Part, Slots, Subject, Tile,
+};
 use lamplight_scene::{say, word};
-use lamplight_sim::{Intervention, InterventionOf};
+use lamplight_sim::{Address, Intervention, InterventionOf};
 
 use super::{Decree, Evidence};
 use crate::protocol::synod::{Command, Phase, Synod, Tally};
-use crate::scene::picture::{clipped, quorum_word};
+use crate::scene::picture::{clipped, quorum_word, subject_of};
 use crate::scene::synod::ballot_tone;
 
 const VOTE_WIDTH: u16 = 64;
@@ -40,7 +42,8 @@ pub(super) fn tallies(decree: &Decree, id: NodeId, is_wide: bool, has_room: bool
     let promises = counted.map(|tally| promises(decree, tally, is_wide)).unwrap_or_default();
     let votes = counted.map(|tally| votes(decree, tally)).unwrap_or_default();
     // The winning promises stay until there is more to count than the proposer's own vote.
-    let has_votes = votes.len() >= usize::from(decree.quorums.phase_2.min(2));
+    let has_votes = votes.len() >= usize::from(decree.quorums.phase_2.min(2))
+        || !(decree.moment.shows("promises") || decree.moment.is_chosen("promises"));
     let promises =
         row("promises", word!(lang, "promises", "收到的承诺"), decree.quorums.phase_1, promises, is_wide);
     let votes = row("votes", word!(lang, "votes", "收到的投票"), decree.quorums.phase_2, votes, false);
@@ -50,13 +53,25 @@ pub(super) fn tallies(decree: &Decree, id: NodeId, is_wide: bool, has_room: bool
     }
 }
 
-fn names(decree: &Decree, voters: NodeSet, tone: Tone) -> Vec<Tile> {
-    voters.iter().map(|id| Tile::new(decree.moment.name(id).or_else(""), Fill::Solid, tone)).collect()
+/// The ballot that a proposer runs, or has last completed.
+pub(super) fn badge(decree: &Decree, id: NodeId) -> Option<(Address, Tile)> {
+    let proposer =
+        Some(decree.moment.cluster.node(id)?.proposer()).filter(|it| it.phase != Phase::BackingOff)?;
+    let ballot = proposer.ballot().or(proposer.tally.as_ref().map(|tally| tally.ballot))?;
+    let tile = Tile::new(decree.name(ballot), Fill::Filled, ballot_tone(ballot)).about(subject_of(ballot));
+    Some((id.into(), tile.hint(say!(decree.lang, "its ballot", "它的提案编号"))))
+}
+
+fn names(decree: &Decree, voters: NodeSet, fill: Fill, tone: Tone) -> Vec<Tile> {
+    let tile = |id: NodeId| {
+        Tile::new(decree.moment.name(id).or_else(""), fill, tone).about(Subject::Machine(id.into()))
+    };
+    voters.iter().map(tile).collect()
 }
 
 fn votes(decree: &Decree, tally: &Tally) -> Vec<Tile> {
     let tone = decree.proposal(tally.ballot).map_or(ballot_tone(tally.ballot), |it| decree.value_tone(it));
-    names(decree, tally.accepted_by, tone)
+    names(decree, tally.accepted_by, Fill::Solid, tone)
 }
 
 /// Promises with a report come first, from the highest ballot down, each in the color of its value.
@@ -75,7 +90,10 @@ fn promises(decree: &Decree, tally: &Tally, is_tall: bool) -> Vec<Tile> {
             ..Tile::new(text, Fill::Filled, decree.value_tone(report)).corner(corner).hint(both)
         }
     });
-    tiles.chain(names(decree, tally.promised_by.without(reporters), ballot_tone(tally.ballot))).collect()
+    // A promise looks as it does on its acceptor's card, because full color means a vote.
+    tiles
+        .chain(names(decree, tally.promised_by.without(reporters), Fill::Filled, ballot_tone(tally.ballot)))
+        .collect()
 }
 
 /// The client that asks this proposer first, unless a workload keeps it busy.

@@ -17,7 +17,13 @@ pub(super) fn regions(decree: &Decree) -> Vec<Region> {
         decree.votes().filter(|(it, by)| it.ballot < latest && !by.is_empty()).map(|(it, _)| it.ballot);
     let earlier =
         decree.chosen.map(|chosen| chosen.ballot).filter(|chosen| *chosen < latest).or(voted.last());
-    let mut regions: Vec<Region> = earlier.map(|ballot| accepted(decree, ballot)).into_iter().collect();
+    // Once every vote is replaced, the cards would contradict the region's label.
+    let is_held = |ballot: &Ballot| {
+        let mut states = decree.acceptors.iter().filter_map(|id| decree.moment.state(id));
+        states.any(|node| node.acceptor().accepted_ballot() == Some(*ballot))
+    };
+    let mut regions: Vec<Region> =
+        earlier.filter(is_held).map(|ballot| accepted(decree, ballot)).into_iter().collect();
     regions.push(match voters(decree, latest).len() >= decree.quorums.phase_2 {
         true => accepted(decree, latest),
         false => promised(decree, latest),
