@@ -18,7 +18,7 @@ use crate::scene::playback::Tour;
 use crate::scene::script::{Guide, Stop};
 use crate::scene::story::StoryRequest;
 use crate::scene::workbench::Layouts;
-use crate::scene::{Lang, Player, Selection, Workbench, animation, menu};
+use crate::scene::{Lang, Player, Selection, Workbench, animation, menu, stills};
 use crate::sim::{Address, EventId};
 
 /// A poster omits the keys of a layer with more path segments than this, so that it loads before the engine does.
@@ -47,6 +47,7 @@ enum Picture {
     Strip,
     Animation,
     Stills,
+    Warnings,
     Link,
 }
 
@@ -208,6 +209,10 @@ impl Host {
                 let guide = tour.map_or(&self.guide, Tour::guide).in_language(lang);
                 json(&stills(&mut runs, &guide, &view_of(&request, lang)))
             }
+            Picture::Warnings => {
+                let (mut runs, tour) = player.runs();
+                json(&stills::warnings(&mut runs, &tour.map_or(&self.guide, Tour::guide).stops, lang))
+            }
             Picture::Link => self.shared_link().ok_or_else(|| Wrong::NoRun.to_string()),
             Picture::History => json(&bench.accesses()),
             Picture::Sliders => json(&bench.frame(lang).annotations.sliders()),
@@ -246,16 +251,9 @@ fn view_of(request: &Request, lang: Lang) -> View {
 }
 
 fn stills(runs: &mut [Box<dyn Workbench>], guide: &Guide, view: &View) -> Vec<Still> {
-    let mut view = view.clone();
-    view.keeps_machines_clear = true;
     let still = |stop: &Stop| {
-        let bench = runs.get_mut(stop.run)?;
-        bench.seek(stop.step);
-        let mut frame = Parts::of_stop(stop)
-            .map_or_else(|| bench.frame(view.lang), |parts| bench.frame_with(&parts, view.lang));
-        frame.annotations.is_guided = true;
-        view.highlighted.clone_from(&stop.highlighted);
-        let mut list = StageLayout::default().redraw(&frame, bench.circle().as_deref(), &view);
+        let stills::Still { frame, view, layout } = stills::Still::of(runs, stop, view)?;
+        let mut list = layout.draw(&frame, runs.get(stop.run)?.circle().as_deref(), &view);
         list.label.clone_from(&frame.stage.headline);
         let height = list.height * list.scale;
         Some(Still { svg: document(&list, Theme::Light), height, caption: stop.text.clone() })

@@ -12,7 +12,7 @@ import { Output } from "./output.ts";
 import { figuresIn, findSource, pagesIn } from "./pages.ts";
 import { type Span, drawPosters } from "./posters.ts";
 import { type Run, openRun } from "./runs.ts";
-import { repeatedStops, stepsAndStops } from "./stops.ts";
+import { pictureDefects, repeatedStops, stepsAndStops } from "./stops.ts";
 
 class Site {
   readonly problems: Problems = { errors: new Set(), warnings: new Set() };
@@ -58,7 +58,7 @@ class Site {
     try {
       const span = await checkRun(run, desired, scriptEnd);
       if (file && scriptEnd !== undefined) {
-        for (const text of await repeatedStops(run, file)) this.problems.warnings.add(text);
+        for (const text of [...(await repeatedStops(run, file)), ...(await pictureDefects(run, file))]) this.problems.warnings.add(text);
         if (this.#printsSteps) console.log((await stepsAndStops(run, file)).join("\n"));
       }
       this.output.protocols.add(run.state().place.protocol);

@@ -19,6 +19,12 @@ export async function repeatedStops(run: Run, script: Location): Promise<string[
   return repeated.map(({ line }) => located(at(script, line), message("sameStop")));
 }
 
+/** What is cut off, covered or missing in a stop's picture, on a phone, in a docs column or on a wide page. */
+export async function pictureDefects(run: Run, script: Location): Promise<string[]> {
+  const warnings: [line: number, text: string][] = JSON.parse(await run.draw({ picture: "warnings" }));
+  return warnings.map(([line, text]) => located(at(script, line), text));
+}
+
 /** Each stop of the first run, after a sentence for each step that leads to it. */
 export async function stepsAndStops(run: Run, script: Location): Promise<string[]> {
   const [lines, cursor] = [[] as string[], stepOf(run)];
