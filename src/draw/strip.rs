@@ -10,9 +10,11 @@ use crate::path::{Path, Point};
 use crate::track::MARGIN;
 
 const HEIGHT: f64 = 44.0;
-const TOP: f64 = 4.0;
-const BAND_HEIGHT: f64 = 36.0;
+const TOP: f64 = 0.5;
+const BAND_HEIGHT: f64 = 30.0;
 const MARKER_RADIUS: f64 = 9.0;
+/// The marker is smaller once it is placed, because it then runs below the bands, where it covers no label.
+const PLACED_RADIUS: f64 = 7.0;
 /// The room before the bands in which the marker waits.
 const REST_WIDTH: f64 = 42.0;
 /// A track that is at least this wide stays in view above the strip.
@@ -141,29 +143,20 @@ impl<'a> Strip<'a> {
     pub fn list(&self) -> DisplayList {
         let mut items: Vec<Item> = self.stretches().iter().flat_map(|stretch| self.band(stretch)).collect();
         let x = self.marker_x();
-        match self.view.marker {
-            // The labels stay legible.
-            Some(_) => {
-                items.push(Item::line((x, 0.0), (x, TOP + 3.0)).stroke(Paint::Bad, 3.0));
-                items.push(
-                    Item::path(Path::through([(x - 7.0, HEIGHT), (x, HEIGHT - 7.0), (x + 7.0, HEIGHT)]))
-                        .fill(Paint::Bad),
-                );
-            }
-            // The arrows tell it from a button that closes something.
-            None => {
-                let y = TOP + BAND_HEIGHT / 2.0;
-                let arrow = |side: f64| {
-                    Path::through([
-                        (x + 13.0 * side, y - 4.0),
-                        (x + 17.0 * side, y),
-                        (x + 13.0 * side, y + 4.0),
-                    ])
-                };
-                items.extend([-1.0, 1.0].map(|side| Item::path(arrow(side)).stroke(Paint::Bad, 1.5).round()));
-                items.push(marker((x, y)));
+        let (center, radius) = match self.view.marker {
+            Some(_) => ((x.min(self.width - PLACED_RADIUS), HEIGHT - PLACED_RADIUS), PLACED_RADIUS),
+            None => ((x, TOP + BAND_HEIGHT / 2.0), MARKER_RADIUS),
+        };
+        // The arrows tell it from a button that closes something.
+        for side in [-1.0, 1.0] {
+            let (base, tip, y) =
+                (center.0 + (radius + 4.0) * side, center.0 + (radius + 8.0) * side, center.1);
+            if tip < self.width {
+                let arrow = Path::through([(base, y - 4.0), (tip, y), (base, y + 4.0)]);
+                items.push(Item::path(arrow).stroke(Paint::Bad, 1.5).round());
             }
         }
+        items.push(sized_marker(center, radius));
         let mut list = DisplayList::new(self.width, HEIGHT, "");
         list.layers.push(Layer::new("strip", items));
         list
@@ -188,6 +181,10 @@ fn font(row: usize) -> Font {
 
 /// The fault.
 pub(crate) fn marker(center: Point) -> Item {
-    let cross = Item::path(Path::cross(center, 3.6)).stroke(Paint::OnBad, 2.0).round();
-    Item::group(vec![Item::circle(center, MARKER_RADIUS).fill(Paint::Bad), cross]).class("marker")
+    sized_marker(center, MARKER_RADIUS)
+}
+
+fn sized_marker(center: Point, radius: f64) -> Item {
+    let cross = Item::path(Path::cross(center, 0.4 * radius)).stroke(Paint::OnBad, 2.0).round();
+    Item::group(vec![Item::circle(center, radius).fill(Paint::Bad), cross]).class("marker")
 }
