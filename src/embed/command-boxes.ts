@@ -4,12 +4,14 @@ import type { Adjustment, Control, DisplayList } from "./display-list.ts";
 import { html } from "./dom.ts";
 import { place } from "./picture-inputs.ts";
 
+// On a touch screen, Safari zooms into a field whose text is smaller than 16 px.
 export const COMMAND_BOX_STYLE = `
 .command-box { position: absolute; display: flex; box-sizing: border-box; overflow: hidden; border: 1.5px solid var(--lamplight-muted); border-radius: 9px; background: var(--lamplight-raised); direction: ltr; }
 .command-box:focus-within { border-color: var(--lamplight-focus); outline: 1px solid var(--lamplight-focus); }
-.command-box input { flex: 1; min-inline-size: 0; padding: 0 0 0 0.5rem; border: 0; outline: none; background: none; color: var(--lamplight-ink); font: 16px ui-monospace, monospace; }
+.command-box input { flex: 1; min-inline-size: 0; padding: 0 0 0 0.5rem; border: 0; outline: none; background: none; color: var(--lamplight-ink); font: 13px ui-monospace, monospace; }
+@media (any-pointer: coarse) { .command-box input { font-size: 16px; } }
 .command-box input:not([placeholder=""]) { font-family: inherit; }
-.command-box button { min-inline-size: 44px; padding: 0 0.4rem; border: 0; border-radius: 0; background: var(--lamplight-ink); color: var(--lamplight-paper); font-size: 13px; font-weight: 600; }
+.command-box button { min-inline-size: 44px; min-block-size: 0; padding: 0 0.4rem; border: 0; border-radius: 0; background: var(--lamplight-ink); color: var(--lamplight-paper); font-size: 13px; font-weight: 600; }
 .command-box button + button { margin-inline-start: 1px; }
 .command-box.is-stacked { flex-wrap: wrap; }
 .command-box.is-stacked input { flex-basis: 100%; block-size: 48%; }
@@ -28,7 +30,7 @@ class CommandBox {
   readonly #input = html("input", { type: "text", name: "command", autocomplete: "off", autocapitalize: "off", spellcheck: false, enterKeyHint: "send" });
   readonly #button = html("button", { type: "submit" });
   readonly #second = html("button", { type: "submit" });
-  readonly element = html("form", { className: "command-box" }, this.#input, this.#button);
+  readonly element = html("form", { className: "command-box", noValidate: true }, this.#input, this.#button);
   #control: Control | undefined;
   #isEdited = false;
 
@@ -37,6 +39,7 @@ class CommandBox {
     const setText = (setting: string, isFinal: boolean) => adjust({ setting, value: { text: this.#input.value }, is_final: isFinal });
     this.#input.oninput = () => {
       this.#isEdited = true;
+      this.#input.setCustomValidity("");
       if (this.#control?.live) void setText(this.#control.live.setting, false);
     };
     // A key is typed in place of the suggestion, and not into it.
@@ -49,7 +52,7 @@ class CommandBox {
     };
     this.element.onsubmit = async (event) => {
       event.preventDefault();
-      if (!this.#control) return;
+      if (!this.#control || !this.#validate(this.#control)) return;
       const { live, buttons } = this.#control;
       const { before, after } = buttons[event.submitter === this.#second ? 1 : 0];
       const command = before + this.#input.value.trim() + after;
@@ -58,6 +61,13 @@ class CommandBox {
       this.#isEdited = !(await (live?.is_setting ? setText(live.setting, true) : send(this.#control, command)));
       if (!this.#isEdited) this.#input.value = this.#control.suggestion;
     };
+  }
+
+  /** The browser's own message would be in the browser's language. */
+  #validate({ format, label }: Control): boolean {
+    this.#input.setCustomValidity("");
+    if (!this.#input.checkValidity()) this.#input.setCustomValidity(format?.hint.length ? format.hint : label);
+    return this.#input.reportValidity();
   }
 
   show(control: Control, unit: number): void {

@@ -24,6 +24,17 @@ fn adjust(setting: &str, text: String, is_final: bool) -> Ask {
     Ask::Adjust(Adjustment { setting: setting.to_owned(), value: Value::Text(text), is_final })
 }
 
+/// Whether the text has the box's format. If not, it says what the box takes, because the browser's own message would be in
+/// the browser's language.
+fn validate(input: &HtmlInputElement, control: &Control) -> bool {
+    input.set_custom_validity("");
+    if !input.check_validity() {
+        let hint = control.format.as_ref().map(|format| format.hint).filter(|hint| !hint.is_empty());
+        input.set_custom_validity(hint.unwrap_or(&control.label));
+    }
+    input.report_validity()
+}
+
 /// It shows the suggestion until the reader types. Their text stays until a command is accepted, which changes the suggestion.
 #[component]
 pub(super) fn CommandBox(Props { ui, control, scale, is_on_fork }: &Props) -> Html {
@@ -43,6 +54,7 @@ pub(super) fn CommandBox(Props { ui, control, scale, is_on_fork }: &Props) -> Ht
         move |(input, suggestion, _)| {
             if let Some(input) = input.cast::<HtmlInputElement>().filter(|_| !*is_edited.borrow()) {
                 input.set_value(suggestion);
+                input.set_custom_validity("");
             }
         }
     });
@@ -51,7 +63,9 @@ pub(super) fn CommandBox(Props { ui, control, scale, is_on_fork }: &Props) -> Ht
             (is_edited.clone(), ui.clone(), input.clone(), control.live.clone());
         Callback::from(move |_: InputEvent| {
             *is_edited.borrow_mut() = true;
-            if let Some((live, input)) = live.as_ref().zip(input.cast::<HtmlInputElement>()) {
+            let Some(input) = input.cast::<HtmlInputElement>() else { return };
+            input.set_custom_validity("");
+            if let Some(live) = &live {
                 ui.ask(adjust(&live.setting, input.value(), false));
             }
         })
@@ -61,7 +75,9 @@ pub(super) fn CommandBox(Props { ui, control, scale, is_on_fork }: &Props) -> Ht
         let second = second.clone();
         Callback::from(move |event: SubmitEvent| {
             event.prevent_default();
-            let Some(input) = input.cast::<HtmlInputElement>() else { return };
+            let Some(input) = input.cast::<HtmlInputElement>().filter(|it| validate(it, &control)) else {
+                return;
+            };
             *is_edited.borrow_mut() = false;
             // A phone's keyboard would cover the result.
             if dom::matches_media("(pointer: coarse)") {
@@ -85,7 +101,7 @@ pub(super) fn CommandBox(Props { ui, control, scale, is_on_fork }: &Props) -> Ht
     });
     let format = control.format.as_ref();
     html! {
-        <form class={classes!("command-box", control.is_stacked.then_some("is-stacked"))} ref={form} {onsubmit}>
+        <form class={classes!("command-box", control.is_stacked.then_some("is-stacked"))} ref={form} novalidate=true {onsubmit}>
             <input ref={input} type="text" name="command" aria-label={control.label.clone()} {oninput} {onfocus}
                 required={format.is_some()} pattern={format.map(|it| it.pattern)} title={format.map(|it| it.hint)} inputmode={format.map(|it| it.keyboard)}
                 placeholder={control.live.as_ref().map(|live| live.placeholder.clone())} autocomplete="off" autocapitalize="off" spellcheck="false" enterkeyhint="send" />
