@@ -28,6 +28,8 @@ pub(crate) struct TopBarProps {
     pub scenario: AttrValue,
     /// The site's tour that is open.
     pub tour: Option<String>,
+    /// Whether a tour's controls are shown.
+    pub has_tour_bar: bool,
     /// Whether the page is shown to a room.
     pub presents: bool,
     /// Watch or Inspect.
@@ -74,6 +76,12 @@ pub(crate) fn TopBar(props: &TopBarProps) -> Html {
     html! {
         <>
         <header class={classes!("top-bar", props.has_one_picker.then_some("has-one-picker"))}>
+            if props.has_tour_bar {
+                // This bar and every node on the stage come before Next in the tab order.
+                <button type="button" class="strong skip-link" onclick={|_| dom::find(".tour-next").iter().for_each(dom::focus)}>
+                    { word!(lang, "Skip to the tour's controls", "跳到导览的控件") }
+                </button>
+            }
             <h1 class="sign">
                 <a href={word!(lang, "welcome.html", "welcome.zh.html")} title={word!(lang, "Start page", "首页")}>
                     { lamp() }<span>{ "Lamplight" }</span>

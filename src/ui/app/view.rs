@@ -84,7 +84,8 @@ impl Page {
         html! {
             <div {class}>
                 <TopBar ui={ui.clone()} cards={self.cards.clone()} {protocol} scenario={facts.scenario.clone()}
-                    tour={self.tour.clone()} presents={self.presents} mode={self.shown_mode()}
+                    tour={self.tour.clone()} has_tour_bar={self.telling.is_none() && self.shown_tour().is_some()}
+                    presents={self.presents} mode={self.shown_mode()}
                     has_failure={self.has_violation()} shows_story={self.telling.is_some()}
                     has_one_picker={self.layout == Layout::Narrow} way_back={self.way_back()} />
                 { self.failure() }
