@@ -14,9 +14,9 @@ export const COMMENTARY_STYLE = `
 .offers > span, .lead { color: var(--lamplight-muted); font-size: 0.875em; font-style: normal; }
 .offers > span { padding-inline: 0.2rem; background: var(--lamplight-paper); }
 .offers > span:has(~ button ~ button ~ button ~ button) { display: none; }
-.repair { min-block-size: 1.9rem; border-color: var(--lamplight-accent); font-weight: 600; }
-.offers .aside, .offers .why { min-block-size: 1.5rem; margin-inline-start: auto; font-size: 0.875em; }
-.offers .aside { padding-inline: 0.2rem; border-color: transparent; background: var(--lamplight-paper); color: var(--lamplight-muted); text-decoration: underline; }
+.repair { min-block-size: max(1.9rem, var(--_touch)); border-color: var(--lamplight-accent); font-weight: 600; }
+.offers .aside, .offers .why { min-block-size: max(1.5rem, var(--_touch)); margin-inline-start: auto; font-size: 0.875em; }
+.offers .aside { padding-inline: 0.2rem; border-color: transparent; border-block-start-width: max(1px, var(--_touch) - 24px); background: var(--lamplight-paper) padding-box; color: var(--lamplight-muted); text-decoration: underline; }
 .answer { position: absolute; inset: auto 0 0; box-sizing: border-box; min-block-size: 7.2rem; max-block-size: 20rem; padding: 0.5rem 0.9rem; overflow: auto; border-block-start: 2px solid var(--lamplight-accent); background: var(--lamplight-raised); }
 .answer p { margin: 0.2rem 0 0; }
 .answer .close { float: inline-end; margin: -0.4rem -0.7rem 0 0.3rem; border: 0; color: var(--lamplight-muted); font-size: 1.2em; }

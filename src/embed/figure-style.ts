@@ -40,7 +40,7 @@ button[aria-pressed="true"] { border-color: var(--lamplight-accent); box-shadow:
 button svg { inline-size: 1.1rem; block-size: 1.1rem; fill: currentColor; }
 button.play { border-color: var(--lamplight-accent); }
 button:disabled, button[aria-disabled="true"] { color: var(--lamplight-muted); cursor: default; }
-input[type="range"] { flex: 1 1 4rem; min-inline-size: 4rem; accent-color: var(--lamplight-accent); min-block-size: 1.75rem; }
+input[type="range"] { flex: 1 1 4rem; min-inline-size: 4rem; accent-color: var(--lamplight-accent); min-block-size: max(1.75rem, var(--_touch)); }
 .sliders { display: flex; flex-wrap: wrap; gap: 0 1em; padding: 0.3rem 0.9rem 0; border-block-start: 1px solid var(--lamplight-edge); font-size: 0.85em; line-height: 1.25; }
 .sliders label { display: grid; flex: 1 1 6.5em; grid-template-columns: minmax(0, 1fr) auto; column-gap: 0.3em; min-inline-size: 0; max-inline-size: 18em; align-content: end; align-items: end; }
 .sliders span { max-block-size: 2.5em; overflow: hidden; color: var(--lamplight-muted); }

@@ -23,7 +23,7 @@ figure .sentence.guided.on-slide { min-block-size: 2.9em; }
 .previous ~ .open { border-color: transparent; background: none; color: var(--lamplight-muted); font-size: 0.875em; text-decoration: underline; }
 .stops { display: grid; flex: 1 1 4rem; align-items: center; margin-inline: 0.5rem; direction: ltr; }
 .stops > * { grid-area: 1 / 1; }
-.stops input { appearance: none; inline-size: 100%; margin: 0; background: none; cursor: pointer; z-index: 0; touch-action: pan-y; }
+.stops input { appearance: none; min-inline-size: 44px; inline-size: 100%; margin: 0; background: none; cursor: pointer; z-index: 0; touch-action: pan-y; }
 .stops input::-webkit-slider-thumb { ${THUMB} }
 .stops input::-moz-range-thumb { ${THUMB} }
 .dots { display: flex; justify-content: space-between; contain: inline-size; margin-inline: 4px; background: linear-gradient(to right, var(--lamplight-accent) var(--_played), var(--lamplight-edge) 0) center / calc(100% - 8px) 2px no-repeat; }
@@ -46,12 +46,14 @@ figure .sentence.guided.on-slide { min-block-size: 2.9em; }
   .stops { flex-basis: 2rem; margin-inline: 0.1rem; }
   .stops ~ .count { display: none; }
   .bar:has(> .stops) { column-gap: 0.25rem; }
-  .stops ~ .why { padding: 0; font-size: 0; }
-  .stops ~ .why::after { content: "?" / ""; font-size: 1.1rem; }
+  :is(.stops, .replaces-dots) ~ .why { padding: 0; font-size: 0; }
+  :is(.stops, .replaces-dots) ~ .why::after { content: "?" / ""; font-size: 1.1rem; }
   .next:has(~ .track) { flex: 1 1 0; min-inline-size: 4em; }
-  .track ~ .open { flex-basis: 100%; min-block-size: 1.75rem; }
-  .stops ~ .open { min-block-size: 44px; padding: 0; font-size: 0; text-decoration: none; }
-  .stops ~ .open::after { content: "↗" / ""; font-size: 1.1rem; }
+  .track ~ .open { flex-basis: 100%; min-block-size: max(1.75rem, var(--_touch)); }
+  .bar > .replaces-dots { flex: 1 1 calc(100% - 90px - 0.8rem * 1); }
+  .replaces-dots ~ :is(.why, .open) { order: -2; }
+  :is(.stops, .replaces-dots) ~ .open { flex: none; min-inline-size: 44px; min-block-size: 44px; padding: 0; font-size: 0; text-decoration: none; }
+  :is(.stops, .replaces-dots) ~ .open::after { content: "↗" / ""; font-size: 1.1rem; }
 }
 @media print { .detour button { display: none; } }
 `;

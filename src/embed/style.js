@@ -7,11 +7,14 @@ import { BAD, PUBLIC_COLOURS } from "./public-colours.ts";
 // and as little as the parent has. With a height, the stage and the tables shrink.
 // `.stage::before` gives the stage the height that pictures need. A page's own `height` or `aspect-ratio` for the part overrides it.
 // A guided figure's stage is lower, and as high as its highest stop needs. An animated poster has its own captions, so it also takes the sentence's space.
+// `--_touch` is the least size of a control that a finger presses.
 // `--_light` and `--_dark` belong to `withSupportedColours`.
 export const BASE = `${PUBLIC_COLOURS}
 :host {
   --_light: initial;
   --_dark: ;
+  --_touch: 0px;
+  --_control: max(2.25rem, var(--_touch));
   --_font: var(--lamplight-font, system-ui, sans-serif);
   display: block;
   max-inline-size: 46rem;
@@ -20,6 +23,7 @@ export const BASE = `${PUBLIC_COLOURS}
   color: var(--_ink);
   text-align: start;
 }
+@media (pointer: coarse) { :host { --_touch: 44px; } }
 :host::before { content: ""; display: grid; grid-template-columns: minmax(0, calc(46rem * 1)); }
 :host([hidden]) { display: none; }
 :host([theme="light"]) { color-scheme: light; }
@@ -47,12 +51,12 @@ figure.is-animated:has(.load) > .bar { min-block-size: 0; }
 .sentence { margin: 0; padding: 0.6rem 0.9rem; block-size: 4.2em; overflow: auto; border-block-start: 1px solid var(--lamplight-edge); box-sizing: content-box; }
 .challenge { margin: 0; padding: 0.35rem 0.9rem; min-block-size: 1.5em; border-block-start: 1px solid var(--lamplight-edge); }
 @container (inline-size < calc(-2px + 30rem)) { .sentence { block-size: 6em; } .stage { --_sentence: 7.3em; } }
-.bar { display: flex; flex-wrap: wrap; gap: 0.4rem; align-items: center; padding: 0.5rem 0.7rem; border-block-start: 1px solid var(--lamplight-edge); min-block-size: 2.25rem; }
-@container (inline-size < calc(-2px + 30rem)) { figure:not(.has-stops) > [part="bar"], .is-tour > [part="bar"] { min-block-size: 7.3rem; align-content: start; } }
+.bar { display: flex; flex-wrap: wrap; gap: 0.4rem; align-items: center; padding: 0.5rem 0.7rem; border-block-start: 1px solid var(--lamplight-edge); min-block-size: var(--_control); }
+@container (inline-size < calc(-2px + 30rem)) { figure:not(.has-stops) > [part="bar"], .is-tour > [part="bar"] { min-block-size: calc(2.8rem + 2 * var(--_control)); align-content: start; } }
 .has-stops .sentence { block-size: 3.1em; padding-block: 0.45rem; }
 @container (inline-size < calc(-2px + 30rem)) { .has-stops .sentence { block-size: 4.65em; } .has-stops .bar { padding-block: 6px; min-block-size: 44px; } }
 .bar[hidden], .sentence[hidden], .challenge[hidden], .stage[hidden], .more:empty { display: none; }
-button, select, .open { box-sizing: border-box; font: inherit; color: inherit; background: var(--lamplight-raised); border: 1px solid var(--lamplight-edge); border-radius: 7px; min-inline-size: 2.25rem; min-block-size: 2.25rem; padding: 0 0.6rem; cursor: pointer; display: inline-flex; align-items: center; justify-content: center; text-decoration: none; }
+button, select, .open { box-sizing: border-box; font: inherit; color: inherit; background: var(--lamplight-raised); border: 1px solid var(--lamplight-edge); border-radius: 7px; min-inline-size: var(--_control); min-block-size: var(--_control); padding: 0 0.6rem; cursor: pointer; display: inline-flex; align-items: center; justify-content: center; text-decoration: none; }
 :is(button, input, select, .open):focus-visible { outline: 3px solid var(--lamplight-focus); outline-offset: 2px; }
 figcaption { padding: 0.6rem 0.9rem; border-block-start: 1px solid var(--lamplight-edge); color: var(--lamplight-muted); }
 figcaption:empty { display: none; }

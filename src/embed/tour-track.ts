@@ -12,9 +12,9 @@ const THUMB = "appearance: none; inline-size: 24px; block-size: 44px; border: 0;
 export const TRACK_STYLE = `
 .track, .strip { position: relative; contain: size; direction: ltr; }
 .track { order: -2; flex-basis: 100%; block-size: 3.75rem; }
-.strip { block-size: 2.75rem; }
+.strip { block-size: max(2.75rem, var(--_touch)); }
 :is(.track, .strip) input { appearance: none; position: absolute; inset: 0; inline-size: 100%; block-size: 100%; margin: 0; background: none; cursor: pointer; touch-action: pan-y; }
-.track input { inset-block-start: auto; block-size: 2.75rem; }
+.track input { inset-block-start: auto; block-size: max(2.75rem, var(--_touch)); }
 :is(.track, .strip) input::-webkit-slider-thumb { ${THUMB} }
 :is(.track, .strip) input::-moz-range-thumb { ${THUMB} }
 .track svg { pointer-events: none; }
@@ -22,7 +22,7 @@ export const TRACK_STYLE = `
 .what-if:not(.is-relevant) { visibility: hidden; }
 .what-if > p { margin: 0; font-size: 0.93em; font-weight: 600; }
 .what-if > .strip { grid-column: 1 / -1; }
-.what-if > button { min-block-size: 1.5rem; border: 0; background: none; color: var(--lamplight-muted); font-size: 0.875em; text-decoration: underline; }
+.what-if > button { min-block-size: max(1.5rem, var(--_touch)); border: 0; background: none; color: var(--lamplight-muted); font-size: 0.875em; text-decoration: underline; }
 .what-if [popover] { max-inline-size: min(30rem, 100vw - 3rem); padding: 0.25rem 1rem; border: 1px solid var(--lamplight-edge); border-radius: 12px; background: var(--lamplight-raised); color: inherit; }
 .what-if pre { white-space: pre-wrap; }
 `;
