@@ -10,7 +10,7 @@ try {
 
 // Who comes for the first time, and by no link, is asked what for. In a frame somebody else has chosen already, and where
 // nothing can be remembered nobody is asked each time anew.
-const { welcome, engines, home } = document.currentScript.dataset;
+const { welcome, engines, home, chinese } = document.currentScript.dataset;
 if (home && location.hash.length < 2) history.replaceState(null, "", `#${home}`);
 if (welcome && location.hash.length < 2 && !new URLSearchParams(location.search).has("tour") && window.top === window) {
   try {
@@ -32,6 +32,9 @@ function remembered(name) {
     return null;
   }
 }
+
+// A link to the English first page leads a reader of Chinese to the Chinese one. Its link back ends in `#en`, which works without storage.
+if (chinese && location.hash !== "#en" && /^zh/i.test(remembered("lang") ?? navigator.language)) location.replace(chinese + location.search + location.hash);
 
 /** The link to the first run's engine, and that run's scenario, as far as the address or the last visit tells. */
 function firstRun() {

@@ -4,6 +4,7 @@
 import { readFileSync } from "node:fs";
 import { NOT_BUILT, escape, speaker } from "./html.mjs";
 import { labScenarios } from "./labs/content.mjs";
+import { inPhrases } from "./phrases.mjs";
 
 /**
  * @typedef {"en" | "zh"} Lang
@@ -53,7 +54,7 @@ export function catalogueSection(lang, built) {
       const picture = built.includes(name)
         ? `<img src="./learn/posters/${name}.${lang}${THUMBNAIL.suffix}.svg" width="${width}" height="${height}" loading="lazy" alt="">`
         : `<small class="not-built">${NOT_BUILT[lang]}</small>`;
-      return `<li><a href="./#${first}">${picture}<strong>${escape(title[lang])}</strong><span>${escape(summary[lang])}</span></a></li>`;
+      return `<li><a href="./#${first}">${picture}<strong>${inPhrases(escape(title[lang]))}</strong><span>${escape(summary[lang])}</span></a></li>`;
     });
     return `<h3>${escape(title[lang])}</h3>\n<ul>\n${cards.join("\n")}\n</ul>`;
   });
@@ -65,7 +66,7 @@ ${groups.join("\n")}
 <h2 id="labs">${escape(say(lang, "labs"))}</h2>
 <p>${escape(say(lang, "labsText"))}</p>
 <ul>
-${labScenarios().map(({ id, title }) => `<li><a href="./#${id}">${escape(title[lang])}</a></li>`).join("\n")}
+${labScenarios().map(({ id, title }) => `<li><a href="./#${id}">${inPhrases(escape(title[lang]))}</a></li>`).join("\n")}
 </ul>
 </section>`;
 }

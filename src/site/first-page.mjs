@@ -5,9 +5,10 @@ import { readFileSync } from "node:fs";
 import { catalogueSection } from "./catalogue-section.mjs";
 import { unitIcon } from "./course/unit-icons.mjs";
 import { withChecked } from "./guided.mjs";
-import { LAMP, escape, frame, languageLink, otherOf, speaker, suffix, tag } from "./html.mjs";
+import { LAMP, escape, frame, languageLink, speaker, suffix, tag } from "./html.mjs";
 import { searchButton } from "./lessons/lesson-pages.mjs";
 import { MAIN_PROTOCOLS } from "./main-protocols.mjs";
+import { inPhrases } from "./phrases.mjs";
 import { questionHref, topicOf } from "./questions/question-pages.mjs";
 
 /** @import { Lang } from "./course/map.mjs" */
@@ -112,7 +113,7 @@ function questionsHtml({ lang, questions }) {
   const t = escapedIn(lang);
   const items = questions.filter(({ isFeatured }) => isFeatured).map((question) => {
     const { icon, title } = topicOf(question);
-    return `<li><a href="./learn/${questionHref(question, lang)}">${unitIcon(icon)}${escape(question.texts[lang].title)} <small>${escape(title[lang])}</small></a></li>\n`;
+    return `<li><a href="./learn/${questionHref(question, lang)}">${unitIcon(icon)}${inPhrases(escape(question.texts[lang].title))} <small>${escape(title[lang])}</small></a></li>\n`;
   });
   return `<section class="asked" aria-labelledby="questions">
 <div><h2 id="questions">${t("questions")}</h2> ${searchButton(lang)}</div>
@@ -153,7 +154,7 @@ function firstPage(tabs, site) {
   <a class="is-wide" id="workbench" href="./?tour=raft">${t("toWorkbench")}</a>
   <a class="is-wide" href="./gallery.html?lang=${lang}">${t("toEmbed")}</a>
   <a class="is-wide" href="./manual/index${suffix(lang)}">${t("manual")}</a>
-  ${languageLink(lang, `./welcome${suffix(otherOf(lang))}`)}
+  ${languageLink(lang, lang === "en" ? "./welcome.zh.html" : "./welcome.html#en")}
 </header>
 <main>
 <div class="title"><h1>${t("title")}</h1> <p>${t("lead")}</p></div>
@@ -174,7 +175,8 @@ ${catalogueSection(lang, built)}
 </main>
 <footer><a href="./manual/index${suffix(lang)}">${t("manual")}</a></footer>`;
   const scripts = ["embed/lamplight.js", "learn/first.js", "learn/search.js"];
-  return frame({ lang, title: `Lamplight: ${say(lang, "title")}`, summary: say(lang, "summary"), root: "./", style: "learn/first.css", scripts, body });
+  const chinese = lang === "en" ? "./welcome.zh.html" : "";
+  return frame({ lang, title: `Lamplight: ${say(lang, "title")}`, summary: say(lang, "summary"), root: "./", style: "learn/first.css", scripts, body, chinese });
 }
 
 /**

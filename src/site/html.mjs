@@ -1,5 +1,7 @@
 // What all written pages share: how words are chosen, and the frame of a page.
 
+import { withPhrasedHeadings } from "./phrases.mjs";
+
 /** English pages have the plain name. */
 export const suffix = (lang) => (lang === "en" ? ".html" : `.${lang}.html`);
 export const tag = (lang) => (lang === "zh" ? "zh-Hans" : "en");
@@ -37,8 +39,8 @@ function preview({ title, summary, root, image }) {
   return `${tags.map(([name, content]) => `  <meta property="og:${name}" content="${escape(content)}">\n`).join("")}  <meta name="twitter:card" content="summary_large_image">\n`;
 }
 
-/** A whole page. `root` leads from it to the folder of the site, which `image` is relative to; `scripts` are modules. */
-export function frame({ lang, title, summary, root, style, scripts, body, image = "" }) {
+/** A whole page. `root` leads from it to the folder of the site, which `image` is relative to; `scripts` are modules. A Chinese browser goes on to `chinese`. */
+export function frame({ lang, title, summary, root, style, scripts, body, image = "", chinese = "" }) {
   return `<!DOCTYPE html>
 <html lang="${tag(lang)}">
 <head>
@@ -49,12 +51,12 @@ export function frame({ lang, title, summary, root, style, scripts, body, image 
   <meta name="referrer" content="no-referrer">
   <meta name="description" content="${escape(summary)}">
 ${image && preview({ title, summary, root, image })}  <title>${escape(title)}</title>
-  <script src="${root}early.js"></script>
+  <script src="${root}early.js"${chinese && ` data-chinese="${chinese}"`}></script>
   <link rel="icon" type="image/svg+xml" href="${root}favicon.svg">
   <link rel="stylesheet" href="${root}${style}">
 ${scripts.map((script) => `  <script type="module" src="${root}${script}"></script>\n`).join("")}</head>
 <body>
-${body}
+${withPhrasedHeadings(body)}
 </body>
 </html>
 `;

@@ -3,6 +3,7 @@
 
 import { NOT_BUILT, escape, otherOf, speaker, suffix } from "../html.mjs";
 import { page, reviewOffer } from "../lessons/lesson-pages.mjs";
+import { inPhrases } from "../phrases.mjs";
 import { offlineSection, progressSection } from "./device-sections.mjs";
 import { PLAYGROUND, corePath, electivesOf, idOf, labsAfter, lessonHref, lessonsById } from "./map.mjs";
 import { unitIcon } from "./unit-icons.mjs";
@@ -46,7 +47,7 @@ const star = ({ t }) => `<span class="solved" role="img" aria-label="${t("solved
 function labItems(lesson, { map, lang, t }) {
   /** @type {(lab: Entry) => string} */
   const item = ({ id, label }) =>
-    `<li data-lab="${id}"><a href="../#${id}" title="${t("labSummary")}">${station(CODE, t("passed"))} <span class="name"><b>${t("lab")}</b> ${escape(label[lang])}</span></a></li>\n`;
+    `<li data-lab="${id}"><a href="../#${id}" title="${t("labSummary")}">${station(CODE, t("passed"))} <span class="name"><b>${t("lab")}</b> ${inPhrases(escape(label[lang]))}</span></a></li>\n`;
   return labsAfter(map, lesson).map(item).join("");
 }
 
@@ -54,14 +55,14 @@ function labItems(lesson, { map, lang, t }) {
 function pathItem({ id, label }, context) {
   const { core, lessons, lang, t } = context;
   const summary = lessons.get(id)?.texts[lang].head.summary ?? "";
-  const content = `${station(core.indexOf(id) + 1, t("read"))} <span class="name">${escape(label[lang])}</span>${star(context)}`;
+  const content = `${station(core.indexOf(id) + 1, t("read"))} <span class="name">${inPhrases(escape(label[lang]))}</span>${star(context)}`;
   return `<li data-lesson="${id}"><a href="${lessonHref(id, lang)}" title="${escape(summary)}">${content}</a></li>\n${labItems(id, context)}`;
 }
 
 /** @type {(elective: { course: Course, label: Words }, context: Context) => string} */
 function electiveItem({ course, label }, { core, lang }) {
   const count = course.lessons.filter((lesson) => !core.includes(idOf(lesson))).length;
-  const content = `<span class="ring"></span><span class="name">${escape(label[lang])}</span> <small><span class="count">0</span>/${count}</small>`;
+  const content = `<span class="ring"></span><span class="name">${inPhrases(escape(label[lang]))}</span> <small><span class="count">0</span>/${count}</small>`;
   return count ? `<li><a href="#${course.id}" title="${escape(course[lang].summary)}">${content}</a></li>\n` : "";
 }
 
@@ -89,7 +90,7 @@ function courseSection(course, context) {
     const { title, summary, minutes } = lesson.texts[lang].head;
     const number = core.indexOf(id) + 1;
     const facts = `<small>${number ? `<b>${t("core", number)}</b> · ` : ""}${t("minutes", minutes)}</small>`;
-    const text = `<span><strong class="name">${escape(title)}</strong> ${facts} <span class="about">${escape(summary)}</span></span>`;
+    const text = `<span><strong class="name">${inPhrases(escape(title))}</strong> ${facts} <span class="about">${escape(summary)}</span></span>`;
     return `<li data-${number ? "core" : "lesson"}="${id}"><a href="${lessonHref(id, lang)}">${station(at + 1, t("read"))} ${text}${star(context)}</a></li>\n${labItems(id, context)}`;
   });
   const sheet = built.includes(course) ? `<a href="sheet${suffix(lang)}#${course.id}">${t("sheet")}</a>` : NOT_BUILT[lang];
@@ -120,7 +121,7 @@ export function mapPage(site) {
 <p class="tally" hidden><span class="meter">${map.units.map((unit) => `<span class="pips">${"<i></i>".repeat(unit.core.length)}</span>`).join("")}</span> <span>${tally}</span></p>
 </div>
 <a class="resume" href="${lessonHref(first.id, lang)}"><span class="go" data-start="${t("start")}" data-resume="${t("resume")}">${t("start")}</span>
-${unitIcon(map.units[0].id)}<strong>${escape(first.label[lang])}</strong> <small>${escape(lessons.get(first.id)?.texts[lang].head.summary ?? "")}</small></a>
+${unitIcon(map.units[0].id)}<strong>${inPhrases(escape(first.label[lang]))}</strong> <small>${escape(lessons.get(first.id)?.texts[lang].head.summary ?? "")}</small></a>
 </div>
 <div class="units">
 ${map.units.map((unit) => unitCard(unit, context)).join("\n")}

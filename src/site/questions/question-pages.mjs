@@ -8,6 +8,7 @@ import { page } from "../lessons/lesson-pages.mjs";
 import { placeholderPage } from "../lessons/lesson-placeholder.mjs";
 import { LessonError } from "../lessons/lesson-text.mjs";
 import { MAIN_PROTOCOLS } from "../main-protocols.mjs";
+import { inPhrases } from "../phrases.mjs";
 import { STILL_SIZES, playQuestion } from "./questions.mjs";
 
 /** @import { Course, Lang } from "../course/map.mjs" */
@@ -84,7 +85,7 @@ function questionPage(question, still, lang, { questions, courses, render }) {
   const next = questions[questions.indexOf(question) + 1];
   const [wide, narrow] = STILL_SIZES.map(({ width }) => stillName(question, lang, width));
   /** @type {(href: string, key: string, text: string) => string} */
-  const card = (href, key, text) => `<a href="${href}"><small>${say(lang, key)}</small> ${escape(text)}</a>\n`;
+  const card = (href, key, text) => `<a href="${href}"><small>${say(lang, key)}</small> ${inPhrases(escape(text))}</a>\n`;
   const onward = [
     card(`../${lessonHref(question.lesson, lang)}`, "lesson", lesson.texts[lang].head.title),
     next ? card(`../${questionHref(next, lang)}`, "next", next.texts[lang].title) : "",
@@ -114,7 +115,7 @@ ${embedSection(question, lang)}
 /** @type {(questions: Question[], lang: Lang) => string} */
 function listPage(questions, lang) {
   const sections = MAIN_PROTOCOLS.map(({ protocol, family, title, icon }) => {
-    const items = questions.filter((question) => question.family === family).map((question) => `<li><a href="../${questionHref(question, lang)}">${escape(question.texts[lang].title)}</a></li>\n`);
+    const items = questions.filter((question) => question.family === family).map((question) => `<li><a href="../${questionHref(question, lang)}">${inPhrases(escape(question.texts[lang].title))}</a></li>\n`);
     const heading = `<h2>${unitIcon(icon)}${escape(title[lang])}</h2> <a href="../../?tour=${protocol}">${say(lang, "tour")}</a>`;
     return `<section id="${protocol}">\n<div>${heading}</div>\n<ul>\n${items.join("")}</ul>\n</section>\n`;
   });
