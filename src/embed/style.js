@@ -95,7 +95,7 @@ figure:has([part="faults"]:not([hidden])) .stage::before { block-size: 370px; }
 
 /** In a low window, the stage and the sentence fit on one screen. Not for a frame, whose height may follow the figure's. */
 export const IN_WINDOW = `@media screen and (max-height: 30rem) {
-figure:not(.is-animated) .stage::before { block-size: max(160px, 100svh - 8.6rem * 1); }
+figure:not(.is-animated) .stage::before { block-size: max(160px, 100svh - 6.35rem - var(--_control)); }
 }`;
 
 /** Switches to the dark colours where there is no `light-dark()`. */
