@@ -43,6 +43,9 @@ pub struct View {
     /// Whether a still message does without its label rather than touch a machine with it.
     #[doc(hidden)]
     pub keeps_machines_clear: bool,
+    /// Whether the stage will be as high as the picture asks, so that there is always room for a command box.
+    #[doc(hidden)]
+    pub can_grow: bool,
     /// The scales of a stage that this one is compared with. Each chart's axis also covers its counterpart.
     #[doc(hidden)]
     pub scales: Vec<crate::Scale>,

@@ -44,6 +44,14 @@ function rewrite(element: HTMLElement, content: unknown, children: () => Node[])
   element.replaceChildren(...children());
 }
 
+const isRepair = (offer: Button) => typeof offer.press === "object";
+
+/** How many layout units at the bottom of the stage a verdict's repairs cover. */
+export function repairsHeight(commentary: Commentary | null | undefined): number {
+  if (!commentary?.offers.some(isRepair)) return 0;
+  return matchMedia("(pointer: coarse)").matches ? 51 : 37;
+}
+
 export class CommentaryView {
   /** A guided figure has it in its bar, and any other among the offers. */
   readonly whyButton = html("button", { type: "button", className: "why", onclick: () => this.#press({ why: this.whyButton.ariaExpanded !== "true" }) });
@@ -79,7 +87,7 @@ export class CommentaryView {
     this.#offers.ariaLabel = say(lang, "offers");
     rewrite(this.#offers, [lead, offers, hasWhy], () => [
       ...(lead ? [html("span", {}, lead)] : []),
-      ...offers.map((offer) => this.#button(offer, typeof offer.press === "object" ? "repair" : "aside")),
+      ...offers.map((offer) => this.#button(offer, isRepair(offer) ? "repair" : "aside")),
       ...(hasWhy ? [this.whyButton] : []),
     ]);
     this.#place(this.#goals, "afterend", this.#bar, isShown && goals.length > 0, lang);

@@ -4,6 +4,7 @@ import { interventionsOf, nameOf, slidersOf } from "./actions.js";
 import { Beats } from "./beats.ts";
 import { Cluster } from "./cluster.js";
 import { CommandBoxes } from "./command-boxes.ts";
+import { repairsHeight } from "./commentary.ts";
 import { DiagramFilters } from "./diagram-filters.ts";
 import { html } from "./dom.ts";
 import { Drawing } from "./drawing.ts";
@@ -794,8 +795,10 @@ export class Figure {
     }
     const show = (picture, drawing) =>
       drawing?.show(say(this.#lang, picture), async (view) => {
-        const list = JSON.parse(await this.cluster.draw({ picture, filter, composed, parts, in_beat: inBeat, has_controls: hasControls, scales: this.#sharedScales, ...view, ...marks }));
+        const covered = picture === "stage" && composed ? repairsHeight(this.#guide.place?.commentary) : 0;
+        const list = JSON.parse(await this.cluster.draw({ picture, filter, composed, parts, in_beat: inBeat, has_controls: hasControls, scales: this.#sharedScales, ...view, height: view.height - covered, ...marks }));
         if (picture !== "stage") return list;
+        list.height += covered / list.scale;
         this.#noteScales(list.scales ?? []);
         this.#commandBoxes.show(list);
         this.#inputs.show(list);

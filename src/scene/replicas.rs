@@ -19,7 +19,7 @@ pub fn command_label<P: Portray<Command = Command>>(moment: &Moment<'_, P>, comm
     }
     match command {
         Command::Put { key, value } if is_quotable(value) => {
-            Label::or(format!("{key}={value}"), format!("={value}"))
+            Label::or(format!("{key}={value}"), value.to_string())
         }
         Command::Put { key, .. } => Label::or(format!("put {key}"), "put"),
         Command::Get { key } => format!("get {key}").into(),
@@ -39,7 +39,7 @@ pub fn state<P: Portray<Command = Command>>(moment: &Moment<'_, P>, store: Optio
     let others = others.filter(|(key, _)| own.as_ref().is_none_or(|(own, _)| own != key));
     let pairs = own.clone().into_iter().chain(others).take(KEYS_MAX).filter(|(_, value)| is_quotable(value));
     let (pairs, values): (Vec<String>, Vec<String>) =
-        pairs.map(|(key, value)| (format!("{key}={value}"), format!("={value}"))).unzip();
+        pairs.map(|(key, value)| (format!("{key}={value}"), value.to_string())).unzip();
     let count = store.entries().len();
     let more = |shown: usize| if shown < count { format!(" +{}", count - shown) } else { String::new() };
     let listing = |shown: usize| pairs.get(..shown).unwrap_or_default().join(", ") + &more(shown);

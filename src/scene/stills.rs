@@ -42,6 +42,7 @@ impl Still {
 pub fn figure_view((width, height): (f64, f64), lang: Lang) -> View {
     let mut view = View::new(width, height, lang);
     (view.composed, view.draws_headline, view.has_controls) = (true, true, true);
+    view.can_grow = true;
     view
 }
 

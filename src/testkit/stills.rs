@@ -23,7 +23,7 @@ const PHONE: (f64, f64) = (371.0, 401.0);
 
 fn phone(lang: Lang) -> View {
     let mut view = figure_view(PHONE, lang);
-    view.draws_headline = false;
+    (view.draws_headline, view.can_grow) = (false, false);
     view
 }
 

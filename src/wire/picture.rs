@@ -207,7 +207,9 @@ impl Host {
             Picture::Stills => {
                 let (mut runs, tour) = player.runs();
                 let guide = tour.map_or(&self.guide, Tour::guide).in_language(lang);
-                json(&stills(&mut runs, &guide, &view_of(&request, lang)))
+                let mut view = view_of(&request, lang);
+                view.can_grow = true;
+                json(&stills(&mut runs, &guide, &view))
             }
             Picture::Warnings => {
                 let (mut runs, tour) = player.runs();

@@ -20,6 +20,8 @@ const LABELS_MAX: usize = 60;
 /// How many consecutive drops stay in view. Each costs a replay.
 const DROPS_MAX: usize = 4;
 const LEG_DROPS_MAX: usize = 8;
+/// An earlier loss is marked near its receiver, clear of the messages that are in flight now.
+const EARLIER_DROP_AT: Progress = 620;
 
 /// Where a message rests: clear of its sender, and on that side of any wall.
 pub(super) fn position(sent_us: u64, due_us: u64, now_us: u64) -> Progress {
@@ -64,7 +66,7 @@ pub(crate) fn traffic<P: Portray>(
     });
     for token in earlier.filter_map(|entry| token(&entry)) {
         if lost.iter().all(|known| (known.from, known.to) != (token.from, token.to)) {
-            lost.push(Token { travel: Travel::resting(position(0, 1, 0)), ..token });
+            lost.push(Token { travel: Travel::resting(EARLIER_DROP_AT), ..token });
         }
     }
     tokens.extend(lost.into_iter().map(|token| Token {

@@ -104,7 +104,11 @@ fn chart(sheet: &mut Sheet<'_>, bars: &Bars, mut rect: Rect) {
             let center = (x, plot.bottom() - height - NUMBER_HEIGHT / 2.0);
             let ground = if sheet.is_inside || plot.height > 90.0 { Paint::Raised } else { Paint::Paper };
             // The line of the mean passes behind it.
-            labels.push(Rect::around(center, TEXT.width(&count) + 2.0, 11.0).item(2.0).fill(ground));
+            labels.push(
+                Rect::around(center, (TEXT.width(&count) + 10.0).min(pitch - 1.0), 12.0)
+                    .item(2.0)
+                    .fill(ground),
+            );
             labels.push(line(center, count, TEXT, Anchor::Middle).class("count").fill(Paint::Ink));
         }
     }

@@ -109,6 +109,12 @@ pub(super) fn draw(sheet: &mut Sheet<'_>, ring: &KeyRing, rect: Rect) {
     let discs: Vec<Area> =
         ring.servers.iter().map(|server| place(ring, server, geometry, &mut taken)).collect();
     virtual_nodes(sheet, ring, geometry, &mut taken);
+    let removers = Vec::from_iter(ring.servers.iter().zip(&discs).map(|(server, disc)| {
+        let angle = remover_angle(ring, server, *disc, geometry, &taken);
+        let has_button = server.button.is_some() && server.is_member && sheet.view.has_controls;
+        taken.extend(has_button.then(|| remover(*disc, angle)));
+        angle
+    }));
     hits(sheet, ring, geometry, &taken);
     ring_labels::tokens(sheet, &ring.tokens, geometry, &mut taken);
     let cursor = ring.walk.as_ref().map(|walk| ring_keys::cursor(sheet, walk, geometry, &mut taken));
@@ -121,8 +127,8 @@ pub(super) fn draw(sheet: &mut Sheet<'_>, ring: &KeyRing, rect: Rect) {
     }
     ring_keys::draw(sheet, ring, geometry, &mut taken);
     sheet.items.extend(cursor);
-    for (server, disc) in ring.servers.iter().zip(discs) {
-        draw_server(sheet, server, disc, geometry, ring);
+    for ((server, disc), angle) in ring.servers.iter().zip(discs).zip(removers) {
+        draw_server(sheet, server, (disc, angle), geometry, ring);
     }
 }
 
@@ -240,10 +246,7 @@ fn place(ring: &KeyRing, server: &RingServer, geometry: Geometry, taken: &mut Ve
             .map(|at| Area::circle(geometry.at(server.position.wrapping_add(shift), at), radius))
     });
     let usual = Area::circle(geometry.at(server.position, geometry.radius), radius);
-    // The lines below the client come and go, and must not move a server.
-    let below = if ring.key_box.is_some() && !geometry.fits_two_buttons() { LINE } else { 0.0 };
-    let (x, y) = geometry.center;
-    let middle = Area::rect((x, y + below / 2.0), 1.3 * geometry.radius, 78.0 + below);
+    let middle = middle(ring, geometry);
     let is_free = |spot: &Area| {
         let is_clear = ring.clients.is_empty() || spot.gap(middle) >= 0.0;
         (is_clear || *spot == usual)
@@ -254,7 +257,43 @@ fn place(ring: &KeyRing, server: &RingServer, geometry: Geometry, taken: &mut Ve
     disc
 }
 
-fn draw_server(sheet: &mut Sheet<'_>, server: &RingServer, disc: Area, geometry: Geometry, ring: &KeyRing) {
+/// The client and the lines below it. Those come and go, and must not move a server.
+fn middle(ring: &KeyRing, geometry: Geometry) -> Area {
+    let below = if ring.key_box.is_some() && !geometry.fits_two_buttons() { LINE } else { 0.0 };
+    let (x, y) = geometry.center;
+    Area::rect((x, y + below / 2.0), 1.3 * geometry.radius, 78.0 + below)
+}
+
+/// The − that removes a server. The disc itself opens the server's menu, so this is beside it.
+fn remover(disc: Area, angle: f64) -> Area {
+    Area::circle(turn::at(disc.centre, disc.half.0 + 5.0, angle), 8.0)
+}
+
+/// Inside the ring if it covers nothing there, which includes the place of the cross of a crash.
+fn remover_angle(ring: &KeyRing, server: &RingServer, disc: Area, geometry: Geometry, taken: &[Area]) -> f64 {
+    let cross = Area::circle(turn::at(disc.centre, disc.half.0, 0.125), 3.0);
+    let others = || {
+        taken
+            .iter()
+            .copied()
+            .filter(|other| other.is_circle() && *other != disc)
+            .chain([middle(ring, geometry).grown(2.0), cross])
+    };
+    let angles =
+        [0.11, -0.11, 0.18, -0.18, 0.25, -0.25, 0.33, -0.33].map(|by| turns(server.position) + 0.5 + by);
+    angles
+        .into_iter()
+        .find(|angle| others().all(|other| other.gap(remover(disc, *angle)) >= 0.0))
+        .unwrap_or(angles[0])
+}
+
+fn draw_server(
+    sheet: &mut Sheet<'_>,
+    server: &RingServer,
+    (disc, angle): (Area, f64),
+    geometry: Geometry,
+    ring: &KeyRing,
+) {
     let name = sheet.given_name(&[server.node.into()]).map(|name| &name.text);
     let is_token = ring.is_listed && ring.tokens.iter().any(|(_, token)| Some(token) == name);
     let (address, tone) = (server.node.into(), tone(sheet, server.node));
@@ -297,11 +336,10 @@ fn draw_server(sheet: &mut Sheet<'_>, server: &RingServer, disc: Area, geometry:
     if is_plus {
         return sheet.place_input(key, Rect::around(center, TARGET, TARGET), button);
     }
-    // The disc itself opens the server's menu, so this is beside it.
-    let badge = turn::at(center, radius + 5.0, turns(server.position) + 0.5 + 0.11);
+    let badge = remover(disc, angle).centre;
     sheet.push(Item::circle(badge, 8.0).fill(Paint::Raised).stroke(Paint::Muted, 1.0));
     sheet.push(Item::line((badge.0 - 3.5, badge.1), (badge.0 + 3.5, badge.1)).stroke(Paint::Ink, 1.6));
-    let target = turn::at(center, radius + TARGET / 2.0 - 4.0, turns(server.position) + 0.5 + 0.11);
+    let target = turn::at(center, radius + TARGET / 2.0 - 4.0, angle);
     sheet.place_input(key, Rect::around(target, TARGET, TARGET), button);
 }
 
@@ -316,18 +354,25 @@ fn hits(sheet: &mut Sheet<'_>, ring: &KeyRing, geometry: Geometry, taken: &[Area
     }
 }
 
-/// One that would hide behind another steps inside the ring. Without room there, only its range shows it.
+/// One that would hide behind another steps inside the ring, or else outside. Without room, only its range shows it.
 fn virtual_nodes(sheet: &mut Sheet<'_>, ring: &KeyRing, geometry: Geometry, taken: &mut Vec<Area>) {
     let is_in = |turns: fn(&RingWalk) -> &Vec<Turn>, position| {
         ring.walk.as_ref().is_some_and(|walk| turns(walk).contains(&position))
     };
     for &(position, node) in &ring.virtual_nodes {
-        let radii = (0..14).map(|steps| geometry.radius - 3.0 * f64::from(steps));
+        let radii = (0..14).chain((-9..0).rev()).map(|steps| geometry.radius - 3.0 * f64::from(steps));
         let mut spots = radii.map(|radius| Area::circle(geometry.at(position, radius), VIRTUAL_RADIUS));
-        let Some(disc) = spots.find(|spot| taken.iter().all(|other| other.gap(*spot) >= 0.0)) else {
+        let is_free = |spot: &Area| {
+            spot.centre.1 >= geometry.bounds.y && taken.iter().all(|other| other.gap(*spot) >= 0.0)
+        };
+        let Some(disc) = spots.find(is_free) else {
             continue;
         };
         let (is_skipped, tone) = (is_in(|walk| &walk.skips, position), tone(sheet, node));
+        let home = geometry.at(position, geometry.radius);
+        sheet.zones.extend(
+            (home != disc.centre).then(|| Item::line(home, disc.centre).stroke(Paint::line(tone), 2.0)),
+        );
         if is_in(|walk| &walk.hits, position) {
             sheet.push(disc.grown(2.0).item().stroke(Paint::Amber, 4.0));
         }

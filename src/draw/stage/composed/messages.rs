@@ -12,7 +12,7 @@ use super::tokens::{CROSS_LEAD, HIT_RADIUS, Placed, described, dot, is_selected,
 use crate::area::Area;
 use crate::kit::traffic::{ARRIVED, Obstacle, Stream, Token, TokenState, Traffic};
 use crate::list::{Anchor, Item, Layer, Shape};
-use crate::model::{Cut, Stage};
+use crate::model::{Cut, Stage, Tone};
 use crate::motion::{Effect, Motion};
 use crate::palette::Paint;
 use crate::path::{Path, Point};
@@ -307,7 +307,10 @@ impl Composed {
             .iter()
             .rev()
             .filter(|it| self.ends(it.token.from, it.token.to).is_none_or(|(from, to)| from != to));
-        let between_cards = between_cards.filter(|it| !is_selected(it.token, view));
+        // The label of an empty message would seem to speak for the others too.
+        let is_empty =
+            |it: &Placed<'_>| it.token.label.as_ref().is_some_and(|label| label.tone == Tone::Absent);
+        let between_cards = between_cards.filter(|it| !is_selected(it.token, view) && !is_empty(it));
         for it in selected.chain(between_cards).take(4 * STILL_PILLS_MAX) {
             // Three pills would hide their arrows, and two of three would read as a count.
             let is_pair =

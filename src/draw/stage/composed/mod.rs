@@ -187,12 +187,17 @@ impl Composed {
         let bug = picture.bug.as_ref().filter(|_| view.legend);
         let bug_height = bug.map_or(0.0, |bug| key::ROW * footer::wrapped_bug(bug, inner).len() as f64);
         let height = height - top - bug_height;
-        let Fit { halves, extent, key_height } = fit(&mut sheet, picture, (inner, height));
         let row = picture.command_row.as_ref().filter(|_| view.has_controls);
-        // A figure in someone's docs grows with its picture, so it always has room for the box.
-        let needed =
-            extent.min + row.filter(|_| picture.omits_headline).map_or(0.0, |_| command_box::ROW_HEIGHT);
-        let room = (height - key_height - TOP_MARGIN - BOTTOM_MARGIN).max(needed);
+        let reserved = row.filter(|_| view.can_grow).map_or(0.0, |_| command_box::ROW_HEIGHT);
+        let Fit { halves, extent, mut key_height } = fit(&mut sheet, picture, (inner, height));
+        let (needed, free) = (extent.min + reserved, height - TOP_MARGIN - BOTTOM_MARGIN);
+        // Watch's stage cannot grow, and half a key is of no use.
+        let omits_key =
+            !view.draws_headline && picture.bug.is_none() && needed <= free && needed > free - key_height;
+        if omits_key {
+            key_height = 0.0;
+        }
+        let room = (free - key_height).max(needed);
         let row = row.filter(|_| room - extent.min + 0.01 >= command_box::ROW_HEIGHT);
         let own_room = room - row.map_or(0.0, |_| command_box::ROW_HEIGHT);
         let used = own_room.min(extent.max);
@@ -252,7 +257,7 @@ impl Composed {
         composed.messages.layer.items.append(&mut sheet.tokens);
         // That layer moves too, and is behind the events.
         composed.timers.append(&mut sheet.trails);
-        if view.legend && picture.has_footer() {
+        if view.legend && picture.has_footer() && !omits_key {
             let footer = composed.footer(&sheet, inner);
             composed.size.1 = composed.size.1.max(key_top + footer.height);
             composed.key = vec![Item::group(footer.items).class("key").at((margin, key_top))];

@@ -1,6 +1,7 @@
 //! The short sentences of playback.
 
 use lamplight_scene::key_value::{is_quotable, value_cue};
+use lamplight_scene::model::Tone;
 use lamplight_scene::playback::{Cue, Parties};
 use lamplight_scene::{Lang, say, word};
 use lamplight_sim::step::Body;
@@ -27,7 +28,10 @@ pub(super) fn cue(message: &Message, from: &Parties, to: &Parties, lang: Lang) -
         Message::HandoffAnswer { .. } => word!(lang, "Handoff reply", "移交响应"),
         Message::Gossip { .. } => return cue,
     };
-    cue.name(name)
+    match message {
+        Message::Range { items, .. } if items.is_empty() => cue.name(name).tone(Tone::Absent),
+        _ => cue.name(name),
+    }
 }
 
 fn action(message: &Message, from: &Parties, to: &Parties, lang: Lang) -> String {

@@ -6,7 +6,7 @@ use lamplight_scene::control::{Adjustment, Value};
 use lamplight_scene::picture::{Block, Part};
 use lamplight_scene::workbench::Layouts;
 use lamplight_testkit::moves::play_to_verdict;
-use lamplight_testkit::stills;
+use lamplight_testkit::stills::{self, Drawing};
 use lamplight_testkit::tours::Script;
 
 use crate::tour::TOUR;
@@ -57,4 +57,20 @@ fn more_replicas_after_a_crash_say_that_the_run_has_started_again() {
     player.adjust(adjustment, Lang::En).unwrap();
     let text = play_to_verdict(&mut player, "").text();
     assert!(text.contains("started again with 3 copies of each key, and then lost n4"), "{text}");
+}
+
+#[test]
+fn a_phone_shows_the_position_that_the_walk_skips() {
+    let drawing = Drawing::on_phone(&TOUR.player_at(18), Lang::En);
+    assert_eq!(drawing.shapes("virtual-node").iter().filter(|disc| disc.style.dash.is_some()).count(), 1);
+}
+
+#[test]
+fn a_join_is_not_labeled_with_an_empty_transfer() {
+    for lang in [Lang::En, Lang::Zh] {
+        let drawing = Drawing::on_phone(&TOUR.player_at(8), lang);
+        let texts = drawing.texts();
+        assert!(!texts.iter().any(|text| text.starts_with("0 ")), "{texts:?}");
+        assert!(lang == Lang::En || !texts.contains(&"Range"), "{texts:?}");
+    }
 }
