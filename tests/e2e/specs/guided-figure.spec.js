@@ -10,7 +10,8 @@ test.use({ hasTouch: true });
 const markup = (attributes = "", script = SCRIPT) => `<lamplight-cluster ${attributes}><script type="text/lamplight">${script}</script></lamplight-cluster>`;
 const button = (page, name) => page.getByRole("button", { name, exact: true });
 const expectAt = (page, index) => expect(page.locator(".captions > :last-child:not(.is-ahead)")).toHaveText(CAPTIONS[index]);
-const expectAhead = (page, index) => expect(page.locator(".captions .is-ahead")).toHaveText(CAPTIONS[index]);
+/** On the way to a stop, the previous caption stays. */
+const expectAhead = (page, index) => expect(page.locator(".captions .is-ahead")).toHaveText(CAPTIONS[index - 1]);
 
 async function open(page, attributes, script) {
   await openMarkup(page, LOADER + markup(attributes, script));

@@ -10,7 +10,7 @@ use crate::kit::picture::{CommandBox, Glyph, Label, Symbol};
 use crate::list::{Anchor, Font, Item};
 use crate::model::Tone;
 use crate::palette::Paint;
-use crate::path::{Path, Point};
+use crate::path::{Path, Point, distance, lerp};
 use crate::protocol::NodeId;
 use crate::sim::Address;
 use crate::{turn, word};
@@ -339,7 +339,9 @@ fn draw_server(
     let badge = remover(disc, angle).centre;
     sheet.push(Item::circle(badge, 8.0).fill(Paint::Raised).stroke(Paint::Muted, 1.0));
     sheet.push(Item::line((badge.0 - 3.5, badge.1), (badge.0 + 3.5, badge.1)).stroke(Paint::Ink, 1.6));
-    let target = turn::at(center, radius + TARGET / 2.0 - 4.0, angle);
+    // It reaches inward, so that a finger on a key outside the ring does not remove a server.
+    let inward = (TARGET / 2.0 - 8.0) / distance(badge, geometry.center).max(TARGET);
+    let target = lerp(badge, geometry.center, inward);
     sheet.place_input(key, Rect::around(target, TARGET, TARGET), button);
 }
 

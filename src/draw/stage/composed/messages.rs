@@ -10,7 +10,7 @@ use super::routes::{Route, SIDES};
 use super::sheet::{TEXT, line};
 use super::tokens::{CROSS_LEAD, HIT_RADIUS, Placed, described, dot, is_selected, pill_body};
 use crate::area::Area;
-use crate::kit::traffic::{ARRIVED, Obstacle, Stream, Token, TokenState, Traffic};
+use crate::kit::traffic::{ARRIVED, Obstacle, Stream, Token, TokenLabel, TokenState, Traffic};
 use crate::list::{Anchor, Item, Layer, Shape};
 use crate::model::{Cut, Stage, Tone};
 use crate::motion::{Effect, Motion};
@@ -311,6 +311,19 @@ impl Composed {
         let is_empty =
             |it: &Placed<'_>| it.token.label.as_ref().is_some_and(|label| label.tone == Tone::Absent);
         let between_cards = between_cards.filter(|it| !is_selected(it.token, view) && !is_empty(it));
+        // A cross says enough, and its label would seem to belong to a message that is still on its way.
+        let is_lost = |it: &Placed<'_>| it.token.state == TokenState::Lost;
+        let mut between_cards =
+            Vec::from_iter(between_cards.filter(|it| !is_lost(it) || placed.iter().all(is_lost)));
+        // Among replies of one kind, the one that differs gets its label, and the others' must not speak for it.
+        let count = |label: &Option<TokenLabel>| placed.iter().filter(|it| it.token.label == *label).count();
+        let has_exception = |it: &Placed<'_>| {
+            let name = |it: &Placed<'_>| it.token.label.as_ref().map(|label| label.name.clone());
+            placed
+                .iter()
+                .any(|other| name(other) == name(it) && count(&other.token.label) < count(&it.token.label))
+        };
+        between_cards.retain(|it| labels_all || !has_exception(it));
         for it in selected.chain(between_cards).take(4 * STILL_PILLS_MAX) {
             // Three pills would hide their arrows, and two of three would read as a count.
             let is_pair =

@@ -191,9 +191,9 @@ impl Composed {
         let reserved = row.filter(|_| view.can_grow).map_or(0.0, |_| command_box::ROW_HEIGHT);
         let Fit { halves, extent, mut key_height } = fit(&mut sheet, picture, (inner, height));
         let (needed, free) = (extent.min + reserved, height - TOP_MARGIN - BOTTOM_MARGIN);
-        // Watch's stage cannot grow, and half a key is of no use.
-        let omits_key =
-            !view.draws_headline && picture.bug.is_none() && needed <= free && needed > free - key_height;
+        // The stage of Watch or of a guided figure keeps its height, and half a key is of no use.
+        let is_fixed = !view.draws_headline || (picture.omits_headline && !view.can_grow);
+        let omits_key = is_fixed && picture.bug.is_none() && needed <= free && needed > free - key_height;
         if omits_key {
             key_height = 0.0;
         }

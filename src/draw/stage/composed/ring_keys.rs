@@ -180,33 +180,26 @@ pub(super) fn cursor(
     let tries = [1.5, 1.0, 0.6]
         .into_iter()
         .flat_map(|it| [0.0, -16.0, 16.0].map(|shift| (it * NAME_WIDTH_MAX, shift)));
-    // Beside a panel or the stage's edge, the name moves along the ring, or inside it.
-    let farther = [-32.0, 32.0, -48.0, 48.0].map(|shift| (NAME_WIDTH_MAX, shift));
-    let corner = |rise: f64| {
-        let (text, spot) = place((NAME_WIDTH_MAX, 0.0));
-        let x = if bead.0 < geometry.center.0 { bead.0 + 8.0 - spot.width } else { bead.0 - 8.0 };
-        (
-            text,
-            Rect {
-                x: within(x, bounds.x - 4.0, bounds.right() - spot.width),
-                y: bead.1 + rise - 10.0,
-                ..spot
-            },
-        )
-    };
-    let outside =
-        tries.chain(farther).map(place).chain([-17.0, 17.0].map(corner)).find(|(_, spot)| is_free(spot));
-    let inside = || {
-        let text = BOLD.fit(&walk.name, NAME_WIDTH_MAX);
-        let width = BOLD.width(&text) + 14.0;
-        let depths = (2..8).map(|step| geometry.band + 8.0 * f64::from(step));
+    // On a crowded ring, the name takes the nearest free place, and a line leads there.
+    let elsewhere = || {
+        let (text, usual) = place((NAME_WIDTH_MAX, 0.0));
+        let directions =
+            |steps: u8| (0..16).map(move |at| turn::at(bead, 14.0 * f64::from(steps), f64::from(at) / 16.0));
         let mut spots =
-            depths.map(|depth| Rect::around(geometry.at(walk.from, geometry.radius - depth), width, 20.0));
-        spots
-            .find(|spot| taken.iter().all(|other| other.gap(spot.area(0.0)) >= -3.0))
-            .map(|spot| (text, spot))
+            (1..8).flat_map(directions).map(|center| Rect::around(center, usual.width, usual.height));
+        let is_inside = |it: &Rect| {
+            bounds.x <= it.x
+                && it.right() <= bounds.right()
+                && bounds.y <= it.y
+                && it.bottom() <= bounds.bottom()
+        };
+        let spot = spots.find(|spot| is_inside(spot) && is_free(spot))?;
+        Some((text, spot))
     };
-    if let Some((text, spot)) = outside.or_else(inside) {
+    let beside = tries.map(place).find(|(_, spot)| is_free(spot));
+    let needs_line = beside.is_none();
+    if let Some((text, spot)) = beside.or_else(elsewhere) {
+        items.extend(needs_line.then(|| Item::line(bead, spot.center()).stroke(Paint::Amber, 2.0)));
         sheet.ledger.add(&Subject::Key(walk.name.clone()));
         items.push(spot.item(10.0).fill(Paint::Amber));
         items.push(line(spot.center(), text, BOLD, Anchor::Middle).class("value").fill(Paint::OnAmber));

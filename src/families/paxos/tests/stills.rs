@@ -47,3 +47,9 @@ fn empty_boxes_say_in_chinese_what_they_will_hold() {
     let says = |text| stops(Lang::Zh).any(|drawing| drawing.says(text));
     assert!(says("接受的值") && says("承诺的编号"));
 }
+
+#[test]
+fn the_promises_without_a_value_do_not_speak_for_the_one_with_tea() {
+    let drawing = Drawing::on_phone(&TOUR.player_at(10), Lang::En);
+    assert!(!drawing.texts().iter().any(|text| text.contains("no value")), "{:?}", drawing.texts());
+}
