@@ -62,8 +62,10 @@ pub enum Goal {
     End { from: u32, to: u32 },
     /// A lesson's next paragraph, which must not keep its reader waiting.
     Paragraph { from: u32, to: u32 },
-    /// A guided figure's next stop, or the next paragraph of a lesson without captions. Its beats need no reading time.
+    /// A story's next stop, or the next paragraph of a lesson without captions. Its beats need no reading time.
     Stop { from: u32, to: u32 },
+    /// The same in a figure, whose reader wants to get on with the page. The beats speed up if they would take too long.
+    FigureStop { from: u32, to: u32 },
     /// The same in a tour, which has so many stops that each must come soon.
     TourStop { from: u32, to: u32 },
     /// The verdict on a reader's move. The beats speed up if they would take too long.
@@ -77,7 +79,10 @@ impl Goal {
     }
 
     fn is_stop(self) -> bool {
-        matches!(self, Goal::Stop { .. } | Goal::TourStop { .. } | Goal::Verdict { .. })
+        matches!(
+            self,
+            Goal::Stop { .. } | Goal::FigureStop { .. } | Goal::TourStop { .. } | Goal::Verdict { .. }
+        )
     }
 
     pub(crate) fn is_at(self, cursor: u32) -> bool {
@@ -90,6 +95,7 @@ impl Goal {
             Goal::End { from, to }
             | Goal::Paragraph { from, to }
             | Goal::Stop { from, to }
+            | Goal::FigureStop { from, to }
             | Goal::TourStop { from, to }
             | Goal::Verdict { from, to } => from..to,
         }

@@ -21,6 +21,9 @@ const TOUR_STOP_US: u64 = 5_500_000;
 /// The way to a verdict has as many beats as would take the longer time, and speeds up to take the shorter one.
 const VERDICT_BEATS_US: u64 = 8_000_000;
 const VERDICT_US: u64 = 4_800_000;
+/// The same for a figure's next stop.
+const FIGURE_BEATS_US: u64 = 5_000_000;
+const FIGURE_US: u64 = 3_000_000;
 
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub(super) enum Topic {
@@ -89,8 +92,13 @@ impl Plan {
             plan.shorten(&mut told, goal);
         }
         plan.beats = plan.with_fast_forwards(0, told);
-        if matches!(goal, Some(Goal::Verdict { .. })) {
-            plan.speed_percent = (100 * plan.motion_us()).div_ceil(VERDICT_US).max(100);
+        let limit_us = match goal {
+            Some(Goal::Verdict { .. }) => Some(VERDICT_US),
+            Some(Goal::FigureStop { .. }) => Some(FIGURE_US),
+            _ => None,
+        };
+        if let Some(limit_us) = limit_us {
+            plan.speed_percent = (100 * plan.motion_us()).div_ceil(limit_us).max(100);
         }
         // Under load, the queues and charts change although the messages do not.
         if goal.is_none() && !plan.log.shows_load {
@@ -250,6 +258,7 @@ impl Plan {
         let budget_us = match goal {
             Goal::Point(_) | Goal::End { .. } => STORY_US,
             Goal::Paragraph { .. } | Goal::Stop { .. } => PARAGRAPH_US,
+            Goal::FigureStop { .. } => FIGURE_BEATS_US,
             Goal::TourStop { .. } => TOUR_STOP_US,
             Goal::Verdict { .. } => VERDICT_BEATS_US,
         };

@@ -39,6 +39,7 @@ pub struct Tour {
     pub(crate) is_resumed: bool,
     /// Whether the first stop follows the last.
     pub(crate) loops: bool,
+    pub(crate) is_figure: bool,
 }
 
 impl Tour {
@@ -66,6 +67,7 @@ impl Tour {
             has_moves: false,
             is_resumed: false,
             loops: false,
+            is_figure: false,
         }
     }
 
@@ -217,6 +219,7 @@ impl Tour {
         let Range { start: from, end: to } = self.leg();
         match self.guide.chapters.is_empty() {
             _ if self.has_moves => Goal::Verdict { from, to },
+            true if self.is_figure => Goal::FigureStop { from, to },
             true => Goal::Stop { from, to },
             false => Goal::TourStop { from, to },
         }

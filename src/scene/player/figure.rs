@@ -32,7 +32,7 @@ impl Player {
     /// Takes up a figure's request. `is_fresh` says that the figure shows no beat.
     pub fn attend(&mut self, setting: Setting, is_fresh: bool, lang: Lang) {
         (self.figure, self.beats, self.glides) = (Some(setting), Some(lang), setting.glides);
-        self.tour.iter_mut().for_each(|tour| tour.loops = setting.loops);
+        self.tour.iter_mut().for_each(|tour| (tour.loops, tour.is_figure) = (setting.loops, true));
         if is_fresh || !self.playback.is_at(self.bench.cursor()) {
             self.playback.reset();
             self.end = None;
