@@ -32,10 +32,12 @@ export interface Manner {
 }
 
 /** A symbol keeps the method out of the public API of `Cluster`. */
-const ADVANCE = Symbol.for("lamplight.advance");
+export const ADVANCE = Symbol.for("lamplight.advance");
+
+export type Reply = Place & { shot: Shot | null };
 
 export interface Engine {
-  [ADVANCE](request: object): Promise<Place & { shot: Shot | null }>;
+  [ADVANCE](request: object): Promise<Reply>;
 }
 
 export class Beats {

@@ -5,11 +5,13 @@ import { ATTRIBUTES, type AttributeName, type Desired, SOURCES, type SourceName,
 import type { ProgramEditor } from "./editor.ts";
 import type { Figure } from "./figure.js";
 import { guardKeys } from "./keys.ts";
+import { posterUrl } from "./poster-url.js";
 import { inlineProgram } from "./program.ts";
 import { retryImport } from "./retry-import.js";
 import { scriptProtocol } from "./script-source.ts";
 import { Shell } from "./shell.ts";
 import { SourceFile } from "./source-file.ts";
+import type { RecordingHost } from "./takeover.ts";
 
 /** How far outside the window a figure begins to load. */
 const NEAR = "200px";
@@ -157,8 +159,15 @@ export class LamplightCluster extends Base {
     this.#queueUpdate();
   }
 
-  /** Loads the figure if it is not there, and resolves when it shows what the element asks for. */
-  ready(): Promise<Figure> {
+  /** Loads the figure and its engine if they are not there, and resolves when it shows what the element asks for. */
+  async ready(): Promise<Figure> {
+    const figure = await this.#show();
+    if (figure.isRecorded) await figure.takeOver();
+    return figure;
+  }
+
+  /** The same, but a recording will do. */
+  #show(): Promise<Figure> {
     if (!this.isConnected) return Promise.reject(new Error("the figure is not in a document"));
     this.#isWanted = true;
     return (this.#reconciling ??= this.#reconcile(this.#life));
@@ -192,7 +201,7 @@ export class LamplightCluster extends Base {
   }
 
   get stop(): { index: number; count: number } | undefined {
-    return this.#figure?.stop;
+    return this.#liveFigure?.stop;
   }
 
   /** Moves to a step, or to the first step at which a condition holds. */
@@ -232,7 +241,7 @@ export class LamplightCluster extends Base {
 
   /** The current state as plain data; undefined until the figure has loaded. */
   state(): { place: object } | undefined {
-    return this.#figure?.cluster.state();
+    return this.#liveFigure?.cluster.state();
   }
 
   /** The exact run as the fragment of a link. */
@@ -243,6 +252,24 @@ export class LamplightCluster extends Base {
   /** The stage as a standalone SVG. */
   async exportSvg(): Promise<string> {
     return (await this.ready()).cluster.exportSvg();
+  }
+
+  get #liveFigure(): Figure | undefined {
+    return this.#figure?.isRecorded ? undefined : this.#figure;
+  }
+
+  #recordingHost(desired: Desired): RecordingHost {
+    const shell = this.#shell as Shell;
+    return {
+      file: () => shell.recording(desired),
+      fetch: async ({ path }) => fetch((this.dataset.recordings ? undefined : await posterUrl(path)) ?? path),
+      showProgress: () => shell.showProgress(desired.run.lang),
+      tookOver: () => this.#tell("ready", { ...this.state() }),
+    };
+  }
+
+  #tell(type: string, detail: object): void {
+    this.dispatchEvent(new CustomEvent(type, { composed: true, detail: { ...this.state()?.place, ...detail } }));
   }
 
   #prefer(source: SourceName): void {
@@ -333,10 +360,12 @@ export class LamplightCluster extends Base {
       if (!this.isConnected) return;
       const desired = this.#desired();
       // The script may set `loading`.
-      if (!this.#download()) this.#isWanted ||= desired.loading === "eager" || (desired.loading === "lazy" && this.#isInView);
       this.#writeShell();
+      const isRecorded = Boolean(this.#shell?.recording(desired));
+      const isManual = desired.loading === "manual" || (isRecorded && "recordings" in this.dataset);
+      if (!this.#download()) this.#isWanted ||= desired.loading === "eager" || (this.#isInView && (!isManual || isRecorded));
       // A state that has failed is tried again only when it changes, or on request.
-      if (this.#isWanted && this.#keysOf(desired).all !== this.#applied?.all) this.ready().catch(ignore);
+      if (this.#isWanted && this.#keysOf(desired).all !== this.#applied?.all) (isManual ? this.#show() : this.ready()).catch(ignore);
     });
   }
 
@@ -395,7 +424,7 @@ export class LamplightCluster extends Base {
       else {
         this.#shell?.toggleStyle(FIGURE_STYLE, true);
         // An element that was removed and inserted again may already be opening another figure in the same shadow tree.
-        const figure: Figure | undefined = await Figure.open(this, this.#shell?.parts, desired, () => life === this.#life);
+        const figure: Figure | undefined = await Figure.open(this, this.#shell?.parts, desired, () => life === this.#life, this.#recordingHost(desired));
         if (life === this.#life) this.#figure = figure;
         else figure?.close();
       }
@@ -411,11 +440,10 @@ export class LamplightCluster extends Base {
   /** Shows and announces the outcome. */
   #settle(isFirst: boolean): void {
     const [figure, refusal] = [this.#figure, this.#refusal];
-    const tell = (type: string, detail: object) => this.dispatchEvent(new CustomEvent(type, { composed: true, detail: { ...this.state()?.place, ...detail } }));
     this.#shell?.clearFailure();
     this.#writeShell();
     if (figure && isFirst) {
-      tell("ready", { ...this.state() });
+      if (!figure.isRecorded) this.#tell("ready", { ...this.state() });
       if (this.#isOnHiddenSlide()) figure.seen(false);
       figure.begin();
     }
@@ -426,7 +454,7 @@ export class LamplightCluster extends Base {
       this.#reloads += 1;
       this.ready().catch(ignore);
     });
-    tell("error", { message: refusal.message });
+    this.#tell("error", { message: refusal.message });
   }
 
   #close(): void {

@@ -22,7 +22,7 @@ button[aria-pressed="true"] { border-color: var(--lamplight-accent); box-shadow:
 @media (pointer: coarse) { .stage-menu button { min-block-size: 44px; } }
 [name="undo"] { margin-inline-start: auto; border-color: var(--lamplight-accent); }
 .knife { position: absolute; transform-origin: 0 0; border-block-start: 2px dashed ${BAD}; pointer-events: none; }
-.scroller { position: absolute; inset: 0; }
+.scroller { position: absolute; inset: 0; margin: auto; }
 .scroller:focus-visible { outline: 3px solid var(--lamplight-focus); outline-offset: -3px; }
 @media screen {
   .scrolls { overflow: hidden auto; scrollbar-width: thin; }

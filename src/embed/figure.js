@@ -25,6 +25,7 @@ import { StageScroller } from "./stage-scroller.ts";
 import { Stills } from "./stills.ts";
 import { StoryView } from "./story.ts";
 import { styleSheet } from "./style.js";
+import { Takeover } from "./takeover.ts";
 import { say } from "./words.js";
 
 // The element uses these only once it loads a figure, so they are in this chunk instead of the loader.
@@ -76,6 +77,8 @@ export class Figure {
   #story;
   #guide;
   #stills;
+  /** Set if the figure has opened with a recording, until that no longer decides the stage's size. */
+  #takeover;
   #history;
   #isClosed = false;
   #diagramBox = html("div", { className: "diagram" });
@@ -137,7 +140,7 @@ export class Figure {
   #onVisibility = () => this.#wake();
 
   /** Resolves to undefined, without touching `parts`, if `isWanted()` has become false by the time the run is open. */
-  static async open(host, parts, asked, isWanted) {
+  static async open(host, parts, asked, isWanted, recordingHost) {
     const figure = new Figure();
     figure.#host = host;
     figure.#parts = parts;
@@ -150,7 +153,8 @@ export class Figure {
       redraw: () => figure.#redraw(),
       tell: (name, detail) => figure.#tell(name, detail),
     });
-    figure.cluster = await Cluster.open(asked.run);
+    figure.#takeover = await Takeover.open(recordingHost, asked.run, { replace: (engine) => figure.#useEngine(engine), fail: () => figure.#missEngine() });
+    figure.cluster = figure.#takeover?.run ?? (await Cluster.open(asked.run));
     const { adoptedStyleSheets: sheets } = host.shadowRoot;
     if (!sheets.includes(panelStyles())) host.shadowRoot.adoptedStyleSheets = [...sheets, panelStyles()];
     try {
@@ -167,6 +171,46 @@ export class Figure {
     }
     document.addEventListener("visibilitychange", figure.#onVisibility);
     return figure;
+  }
+
+  /** @internal Whether a recording stands in for the engine. */
+  get isRecorded() {
+    return this.#takeover?.isDone === false;
+  }
+
+  /** @internal Loads the engine while the recording goes on, and then lets it continue from the same place. */
+  async takeOver() {
+    const takeover = this.#takeover;
+    await takeover.load().catch((error) => {
+      this.#host.dispatchEvent(new CustomEvent("error", { composed: true, detail: { message: error.message } }));
+      throw error;
+    });
+    const done = this.#wishes.then(() => takeover.finish());
+    this.#wishes = done.catch(() => {});
+    await done;
+  }
+
+  /** The page has had no event so far, so it learns the state now. */
+  #useEngine(engine) {
+    this.cluster = engine;
+    this.#notices.remove();
+    this.#tell("step");
+    this.#guide.announce(engine.state().place.step);
+    if (this.#isPlaying) this.#tell("play");
+  }
+
+  #missEngine() {
+    if (this.#isClosed) return;
+    this.#chosen = undefined;
+    Object.assign(this.#notices, { textContent: say(this.#lang, "no_engine"), lang: this.#lang });
+    this.#parts.challenge.before(this.#notices);
+  }
+
+  /** Lets the stage have its own size again. */
+  #leaveRecording() {
+    this.#takeover?.unpin(this.#scroller.element);
+    this.#takeover = undefined;
+    this.#stage?.remeasure();
   }
 
   get #isInLesson() {
@@ -201,6 +245,7 @@ export class Figure {
   /** Other attributes, and perhaps another run. */
   async change(asked, isAnotherRun) {
     this.#picked = undefined;
+    if (this.isRecorded) await this.takeOver();
     const apartFromPoint = (one) => JSON.stringify({ ...one, point: [] });
     if (!isAnotherRun && apartFromPoint(asked) === apartFromPoint(this.#asked)) {
       this.#asked = asked;
@@ -215,6 +260,7 @@ export class Figure {
   }
 
   async #change(asked, isAnotherRun) {
+    this.#leaveRecording();
     this.#beats.leave();
     const isAnotherChallenge = asked.challenge !== this.#asked.challenge;
     const isAnotherEnd = JSON.stringify(asked.end) !== JSON.stringify(this.#asked.end);
@@ -708,6 +754,8 @@ export class Figure {
     this.#shown = place.step;
     this.shownUs = place.now_us;
     this.#horizon = Math.max(this.#horizon, place.step);
+    // A recording's size depends on the room that the captions leave.
+    if (this.isRecorded) await this.#writeCaption();
     await this.#draw();
     await this.#writeCaption();
     this.#parts.sentence.lang = this.#lang;
@@ -782,8 +830,14 @@ export class Figure {
       this.#areFiltersOld = false;
       this.#filters.reset(JSON.parse(await this.cluster.draw({ picture: "filters" })), this.#lang);
     }
+    // The reader's own run has other pictures, which the recording's size may not suit.
+    if (this.#takeover && (!this.#takeover.fits(this.#parts.stage) || this.isChanged)) {
+      if (this.isRecorded) this.takeOver().then(() => this.#redraw(), () => {});
+      else this.#leaveRecording();
+    }
+    this.#takeover?.pin(this.#scroller.element, this.#parts.stage);
     this.#chooseDrawing();
-    const [{ filter }, composed] = [this.#filters, this.#isPicture];
+    const [{ filter }, composed] = [this.#filters, this.#isPicture || Boolean(this.#takeover)];
     // A lesson chooses the picture's optional parts. The engine knows those of a stop.
     const parts = this.#host[Symbol.for("lamplight.parts")];
     const inBeat = this.#beats.shot !== undefined;
@@ -791,12 +845,14 @@ export class Figure {
     const hasControls = this.#isInLesson ? Boolean(parts?.shown.includes("controls")) : this.#asked.controls === "faults";
     if (this.#stage && this.#guide.view) {
       this.#stills ??= new Stills(this.#parts.stage, (request) => this.cluster.draw(request));
-      if (await this.#stills.update({ composed, has_controls: hasControls, lang: this.#lang })) this.#stage?.remeasure();
+      const { run } = this.#takeover ?? {};
+      this.#stills.recorded = run && (() => run.printed());
+      if (run || await this.#stills.update({ composed, has_controls: hasControls, lang: this.#lang })) this.#stage?.remeasure();
     }
     const show = (picture, drawing) =>
       drawing?.show(say(this.#lang, picture), async (view) => {
         const covered = picture === "stage" && composed ? repairsHeight(this.#guide.place?.commentary) : 0;
-        const list = JSON.parse(await this.cluster.draw({ picture, filter, composed, parts, in_beat: inBeat, has_controls: hasControls, scales: this.#sharedScales, ...view, height: view.height - covered, ...marks }));
+        const list = JSON.parse(await this.cluster.draw({ picture, filter, composed, parts, in_beat: inBeat, has_controls: hasControls, scales: this.#sharedScales, ...view, height: view.height - covered, ...this.#takeover?.size, ...marks }));
         if (picture !== "stage") return list;
         list.height += covered / list.scale;
         this.#noteScales(list.scales ?? []);
@@ -887,6 +943,7 @@ export class Figure {
   }
 
   #tell(name, detail) {
+    if (this.isRecorded) return;
     this.#host.dispatchEvent(new CustomEvent(name, { composed: true, detail: { ...this.cluster.state().place, ...detail } }));
   }
 
@@ -934,7 +991,7 @@ export class Figure {
     this.#decidedFor = undefined;
     if (views.includes("stage")) {
       if (!scroller.parentNode) this.#parts.stage.append(scroller);
-      this.#stage ??= new Drawing(scroller, "group", { ...handlers, drawn: (ratio) => this.#scroller.fit(ratio, say(this.#lang, "scroller")) });
+      this.#stage ??= new Drawing(scroller, "group", { ...handlers, drawn: (ratio) => this.#scroller.fit(this.#takeover ? 1 : ratio, say(this.#lang, "scroller")) });
     } else {
       scroller.remove();
       this.#stage?.close();
@@ -1153,6 +1210,7 @@ export class Figure {
     this.#history?.close();
     this.#guide.close();
     this.#stills?.close();
+    this.#takeover?.close();
     this.#scroller.element.remove();
     this.#parts.stage.querySelector(".stage-menu")?.remove();
     this.#notices.remove();

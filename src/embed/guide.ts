@@ -165,6 +165,12 @@ export class Guide {
     if (this.#told !== undefined && this.#told !== before) this.#figure.tell("stop", { index: view.stop, count: view.stops });
   }
 
+  /** Emits `stop` for the stop that shows, even if that is no arrival. */
+  announce(step: number): void {
+    this.#told = undefined;
+    this.drawn(step);
+  }
+
   close(): void {
     this.#script = this.place = undefined;
     this.paused();

@@ -9,7 +9,16 @@ export interface Poster {
   isAnimated: boolean;
 }
 
+/** A recording, and the size of its stage in layout units. */
+export interface RecordingFile {
+  path: string;
+  width: number;
+  height: number;
+}
+
 export interface Prepared {
+  /** By `recordingKey`, widest first. */
+  recordings: Map<string, RecordingFile[]>;
   /** By `posterKey`, widest first. */
   posters: Map<string, Poster[]>;
   /** The attributes in each fence's info string, by `textKey`. */
@@ -27,3 +36,5 @@ export function textKey(text: string): string {
 
 export const posterKey = ({ run, start, end, drawing }: Desired) =>
   textKey(JSON.stringify([{ ...run, file: textKey(run.file ?? ""), lang: /^zh/i.test(run.lang) }, start, end, drawing]));
+
+export const recordingKey = (desired: Desired) => textKey(JSON.stringify([posterKey(desired), desired.controls, desired.views, desired.point, desired.challenge]));

@@ -4,10 +4,10 @@ import type { Desired } from "./desired.ts";
 import { html } from "./dom.ts";
 import { posterSuffix } from "./poster-sizes.js";
 import { PREPARED, posterUrl } from "./poster-url.js";
-import { type Poster, posterKey } from "./prepared.ts";
+import { type Poster, type RecordingFile, posterKey, recordingKey } from "./prepared.ts";
 import { stopTexts } from "./script-source.ts";
 import { say } from "./shell-words.ts";
-import { showsPicture } from "./stage-room.ts";
+import { fontScale, showsPicture } from "./stage-room.ts";
 import { BASE, DARK, IN_WINDOW, ON_SLIDE, hasLightDark, styleSheet, withSupportedColours } from "./style.js";
 
 /** The height of the lowest posters. A lower stage still takes the one that suits its width. */
@@ -18,6 +18,10 @@ const PROSE_MIN = 15;
 const PROSE_MAX = 40;
 /** An animation of this project stands still if its URL ends with this. */
 const STILL = "#still";
+
+/** A recording fills at least this much of the stage's width, and shrinks at most this far. */
+const RECORDING_SHARE_MIN = 0.78;
+const RECORDING_ZOOM_MIN = 0.88;
 
 const POSTERS_MAX = 64;
 const posters = new Map<string, Promise<string>>();
@@ -131,6 +135,21 @@ export class Shell {
     this.#pause.textContent = say(this.#lang, plays ? "pause" : "play");
   }
 
+  /** The widest recording that is neither too wide nor much too narrow. Only the project's own pages have the attribute. */
+  #widestRecording(desired: Desired): RecordingFile | undefined {
+    const own = this.#host.dataset.recordings;
+    const files = own ? (JSON.parse(own) as RecordingFile[]) : PREPARED?.recordings.get(recordingKey(desired));
+    const { stage } = this.parts;
+    const room = files ? stage.offsetWidth / fontScale(stage) : 0;
+    return files?.find(({ width }) => width <= room && width >= RECORDING_SHARE_MIN * room);
+  }
+
+  /** The same, unless the page makes the stage too low for it. */
+  recording(desired: Desired): RecordingFile | undefined {
+    const [file, { stage }] = [this.#widestRecording(desired), this.parts];
+    return file && stage.offsetHeight >= RECORDING_ZOOM_MIN * file.height * fontScale(stage) ? file : undefined;
+  }
+
   /** `isWanted` says whether the figure has been asked to load, and `isLive` whether it is there. */
   write(desired: Desired, isWanted: boolean, isLive: boolean): void {
     const { stage, sentence, challenge, bar, faults, caption } = this.parts;
@@ -152,16 +171,19 @@ export class Shell {
 
     const story = stopTexts(run.file).join(" ");
     const hasImage = desired.poster || this.#host.querySelector("img, svg");
-    const prepared = isLive || hasImage ? undefined : preparedPoster(desired, stage);
-    const isAnimated = prepared?.isAnimated ?? Boolean(!isLive && story && hasImage);
     this.#figure.classList.toggle("has-stops", Boolean(story));
+    const widest = this.#widestRecording(desired);
+    stage.style.setProperty("--_recorded", `${widest ? widest.height * fontScale(stage) : 0}px`);
+    const recording = this.recording(desired);
+    const prepared = isLive || hasImage || recording ? undefined : preparedPoster(desired, stage);
+    const isAnimated = prepared?.isAnimated ?? Boolean(!isLive && story && hasImage && !recording);
     this.#figure.classList.toggle("is-tour", /^\s*(chapter\s+["“]|whatif\b)/im.test(run.file ?? ""));
     this.#figure.classList.toggle("is-animated", isAnimated);
     this.#figure.style.setProperty("--_poster", `${prepared?.height ?? 0}px`);
     this.#load.textContent = say(run.lang, isAnimated ? "explore" : "load");
     // On the stage, the button would cover an animation's captions.
     const holder = isAnimated && !bar.hidden ? bar : stage;
-    if (desired.loading !== "manual" || isWanted) this.#load.remove();
+    if (desired.loading !== "manual" || isWanted || recording) this.#load.remove();
     else if (this.#load.parentNode !== holder) holder.append(this.#load);
     this.#lang = run.lang;
     if (!isAnimated || !this.#load.parentNode) this.#pause.remove();

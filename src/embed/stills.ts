@@ -10,9 +10,16 @@ export interface Still {
   caption: string;
 }
 
+export interface Printed {
+  picture: Element;
+  caption: string;
+}
+
 const TOUR_DELAY_MS = 1_500;
 
 export class Stills {
+  /** A recording's pictures, while it decides the stage's size. They take the place of `update`. */
+  recorded: (() => Printed[]) | undefined;
   readonly #stage: HTMLElement;
   readonly #draw: (request: object) => Promise<string>;
   readonly #printed = html("ol", { className: "stills" });
@@ -65,9 +72,10 @@ export class Stills {
   }
 
   #print(): void {
-    if (!this.#stills.length) return;
-    const picture = (svg: string) => document.importNode(new DOMParser().parseFromString(svg, "image/svg+xml").documentElement, true);
-    this.#printed.replaceChildren(...this.#stills.map(({ svg, caption }) => html("li", {}, caption, picture(svg))));
+    const parsed = (svg: string) => document.importNode(new DOMParser().parseFromString(svg, "image/svg+xml").documentElement, true);
+    const stops = this.recorded?.() ?? this.#stills.map(({ svg, caption }) => ({ picture: parsed(svg), caption }));
+    if (!stops.length) return;
+    this.#printed.replaceChildren(...stops.map(({ picture, caption }) => html("li", {}, caption, picture)));
     this.#stage.before(this.#printed);
   }
 }

@@ -32,7 +32,7 @@ figure { --lamplight-font: var(--_font); container-type: inline-size; display: f
 figure > * { flex: none; }
 .stage { position: relative; flex: 1 1 auto; min-block-size: 4rem; inline-size: 100%; overflow: clip; }
 .stage::before { --_stage: max(72cqi, 440px, 27.5rem); content: ""; float: left; block-size: var(--_stage); }
-:where(.has-stops) .stage::before { block-size: max(var(--_guided, 22.5rem * 1), var(--_stops, 0px), var(--_picture, 0px)); }
+:where(.has-stops) .stage::before { block-size: max(var(--_guided, 22.5rem * 1), var(--_stops, 0px), var(--_recorded, 0px), var(--_picture, 0px)); }
 @container (inline-size < calc(-2px + 30rem)) { .stage { --_guided: 25.5rem; } }
 :where(.has-stops.is-tour) .stage { --_guided: max(440px, 27.5rem); }
 :where(.is-animated) .stage::before { block-size: max(var(--_stage) + var(--_sentence, 5.5em), var(--_poster)); }
@@ -78,7 +78,7 @@ figcaption:empty { display: none; }
   figure:has(.stills) { block-size: auto !important; border: 0; background: none; overflow: visible; }
   figure:has(.stills) > :is(.stage, .sentence, .more) { display: none; }
   .stills li { break-inside: avoid; margin-block-end: 1rem; }
-  .stills svg { display: block; max-inline-size: 100%; block-size: auto; }
+  .stills svg { position: static; inline-size: auto; display: block; max-inline-size: 100%; block-size: auto; }
 }
 @media screen { .stills { display: none; } }
 `;

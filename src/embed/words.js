@@ -16,6 +16,7 @@ const WORDS = {
   goals: ["Things to try", "试一试"],
   previous: ["Previous", "上一个讲解点"],
   stop_of: ["Stop {0} of {1}", "第 {0} 个讲解点，共 {1} 个"],
+  no_engine: ["The simulation could not be loaded. You can step through this figure, but not change it.", "无法加载模拟程序。你仍可逐步查看此图示，但不能改动它。"],
   left: ["You have left the story, and this run is yours.", "你已离开讲解，现在这次运行由你掌控。"],
   return: ["Back to the story", "回到讲解"],
   assumptions: ["Assumptions", "假设条件"],

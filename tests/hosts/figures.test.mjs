@@ -1,31 +1,15 @@
 // `npx lamplight figures` and `npx lamplight render`.
 
 import assert from "node:assert/strict";
-import { spawnSync } from "node:child_process";
 import { copyFileSync, existsSync, mkdirSync, readFileSync, writeFileSync } from "node:fs";
 import { dirname, join } from "node:path";
 import { test } from "node:test";
 import { gzipSync } from "node:zlib";
-import { COMMAND, STORY, checkStory, expectPoster, fence, indented } from "./story.mjs";
+import { FIGURES, HEAD, lamplight, project } from "./project.mjs";
+import { STORY, checkStory, expectPoster, fence, indented } from "./story.mjs";
 import { PACKAGE, expect, filesIn, host, stepFigure, temporary, visit } from "./support.mjs";
 
 const FALSE = "protocol raft\nexpect now n1 leads\n";
-const HEAD = '<!doctype html><meta charset="utf-8"><script type="module" src="out/lamplight.js"></script>';
-const FIGURES = ["figures", ".", "--out", "out"];
-
-function project(files, folder = temporary()) {
-  for (const [path, text] of Object.entries(files)) {
-    mkdirSync(dirname(join(folder, path)), { recursive: true });
-    writeFileSync(join(folder, path), text);
-  }
-  return folder;
-}
-
-function lamplight(cwd, args, status = 0, locale = "en_US.UTF-8") {
-  const result = spawnSync(process.execPath, [COMMAND, ...args], { cwd, encoding: "utf8", env: { ...process.env, LC_ALL: locale } });
-  assert.equal(result.status, status, result.stderr);
-  return result;
-}
 
 test("the packaged guide's first task works as it is written", async (t) => {
   const guide = readFileSync(join(PACKAGE, "docs/guides/FIGURES.md"), "utf8");
@@ -79,8 +63,8 @@ test("figures warns about a name that a phone cuts off, with its stop and the wi
   assert.doesNotMatch(warnings("orders"), /Stop 1/);
 });
 
-test("a reader can pause a poster that loops", async (t) => {
-  const folder = project({ "index.html": `${HEAD}<lamplight-cluster src="a.lamp"></lamplight-cluster>`, "a.lamp": STORY });
+test("a reader can pause the poster of a figure that has no recording", async (t) => {
+  const folder = project({ "index.html": `${HEAD}<lamplight-cluster src="a.lamp" views="stage sentence diagram"></lamplight-cluster>`, "a.lamp": STORY });
   lamplight(folder, FIGURES);
   await visit(await host(t, folder), async (page) => {
     const figure = page.locator("lamplight-cluster");
@@ -105,7 +89,8 @@ test("figures copies only what is used, and leaves other files alone", () => {
 });
 
 test("a moving poster costs under 90 KB, and is not shrunk on a phone", async (t) => {
-  const folder = project({ "index.html": `${HEAD}<body style="width: 343px"><pre><code class="language-lamplight">${STORY.replaceAll("<", "&lt;")}</code></pre>` });
+  const script = STORY.replace("figure ", 'figure views="stage sentence diagram" ');
+  const folder = project({ "index.html": `${HEAD}<body style="width: 343px"><pre><code class="language-lamplight">${script.replaceAll("<", "&lt;")}</code></pre>` });
   lamplight(folder, FIGURES);
   await visit(await host(t, folder), async (page) => {
     const figure = page.locator("lamplight-cluster");

@@ -19,11 +19,11 @@ await reference.seek((await reference.runScript(STORY)).steps);
 
 export const expectPoster = (figure) => expect.poll(() => figure.locator(".is-animated img, :scope > img").evaluate((image) => image.naturalWidth)).toBeGreaterThan(0);
 
-/** Goes from the poster to the last stop, and compares the digest with that of the script in Node. */
+/** Goes from the poster or the recording to the last stop, and compares the digest with that of the script in Node. */
 export async function checkStory(figure, next = () => figure.evaluate((element) => element.next())) {
   await figure.page().emulateMedia({ reducedMotion: "reduce" });
   await figure.scrollIntoViewIfNeeded();
-  await expectPoster(figure);
+  await expect.poll(() => figure.locator(".is-animated img, :scope > img, .scroller > svg").evaluateAll((all) => all.some((one) => one.naturalWidth ?? one.childElementCount))).toBe(true);
   await expect(figure.page().locator("pre:visible", { hasText: "crash east" })).toHaveCount(0);
   await expect(figure.locator("figcaption")).toHaveText("One <b>story</b> & one run");
   await figure.locator(".stage").click();

@@ -1,6 +1,7 @@
 // @ts-check
 // `learn/questions/`: a page for each question, and the list of all.
 
+import { createHash } from "node:crypto";
 import { lessonHref, lessonsById } from "../course/map.mjs";
 import { unitIcon } from "../course/unit-icons.mjs";
 import { escape, otherOf, speaker, suffix, tag } from "../html.mjs";
@@ -75,9 +76,9 @@ function embedSection({ protocol, script }, lang) {
 
 /**
  * `data-scenario` tells `src/offline/page.ts` which engine to store.
- * @type {(question: Question, still: Still, lang: Lang, site: Site) => string}
+ * @type {(question: Question, still: Still, recordings: object[], lang: Lang, site: Site) => string}
  */
-function questionPage(question, still, lang, { questions, courses, render }) {
+function questionPage(question, still, recordings, lang, { questions, courses, render }) {
   const { title, answer, task } = question.texts[lang];
   const lesson = lessonsById(courses).get(question.lesson);
   if (!lesson) throw new LessonError(question.file, 1, `Unknown lesson ${question.lesson}`);
@@ -97,7 +98,7 @@ function questionPage(question, still, lang, { questions, courses, render }) {
 <h1>${escape(title)}</h1>
 <p>${render.renderInline(answer)}</p>
 </div>
-<lamplight-cluster data-scenario="${question.protocol}" drawing="picture" controls="faults" lang="${tag(lang)}" site="../../"><script type="text/lamplight">${question.script.text}</script>
+<lamplight-cluster data-scenario="${question.protocol}" data-recordings="${escape(JSON.stringify(recordings))}" drawing="picture" controls="faults" lang="${tag(lang)}" site="../../"><script type="text/lamplight">${question.script.text}</script>
 <picture><source media="(max-width: 40rem)" srcset="${narrow}"><img src="${wide}" alt="${escape(plainText(still.caption))}"></picture></lamplight-cluster>
 <div class="onward">
 <h2>${say(lang, "try")}</h2>
@@ -134,11 +135,17 @@ export async function writeQuestions(site) {
       for (const lang of langs) write(questionHref(question, lang), placeholderPage({ head: { title: texts[lang].title, summary: plainText(texts[lang].answer) }, slug, family, lang }));
       continue;
     }
-    const { stills, preview } = await cached({ name: `questions/${slug}`, family, inputs: [script.text, still] }, () => playQuestion(question, Cluster));
+    const { stills, recordings, preview } = await cached({ name: `questions/${slug}`, family, inputs: [script.text, still] }, () => playQuestion(question, Cluster));
     write(`questions/${slug}.png`, preview);
     for (const lang of langs) {
       for (const [at, { width }] of STILL_SIZES.entries()) write(`questions/${stillName(question, lang, width)}`, stills[lang][at].svg);
-      write(questionHref(question, lang), questionPage(question, stills[lang][0], lang, site));
+      const files = recordings[lang].map(({ bytes, ...size }) => {
+        // A cache must not pair an old recording with a new engine.
+        const path = `${slug}.${createHash("sha256").update(bytes).digest("hex").slice(0, 12)}.bin`;
+        write(`questions/${path}`, bytes);
+        return { path, ...size };
+      });
+      write(questionHref(question, lang), questionPage(question, stills[lang][0], files, lang, site));
     }
   }
 }

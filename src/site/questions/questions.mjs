@@ -8,6 +8,7 @@ import { protocolOf, stillsOf, withChecked } from "../guided.mjs";
 import { LessonError, readFields } from "../lessons/lesson-text.mjs";
 import { png } from "../png.mjs";
 import { readTour } from "../tours.mjs";
+import { recorder } from "../recorder.mjs";
 
 /** @import { Lang } from "../course/map.mjs" */
 /** @import { Engine, Script, Still } from "../guided.mjs" */
@@ -19,6 +20,8 @@ const SECTION = /^# (.+)\n\n((?:.+\n)+)\n((?:> .+\n)+)/gm;
 
 /** The stage of a laptop and of a phone. */
 export const STILL_SIZES = [{ width: 720, height: 380 }, { width: 340, height: 400 }];
+/** The stages that `styles/question.css` gives on a laptop and on two phones, in layout units. */
+const RECORDED_SIZES = [{ width: 690, height: 419 }, { width: 375, height: 400 }, { width: 360, height: 375 }];
 const PREVIEW_WIDTH = 1200;
 
 /** @param {string} file */
@@ -62,6 +65,7 @@ export function readQuestions() {
 
 /**
  * Checks the figure's claims, and draws the stop that answers the question: in each language and size, and as a preview.
+ * It also records the figure.
  * @param {Question} question
  * @param {Engine} Cluster
  */
@@ -77,6 +81,13 @@ export function playQuestion({ file, script, still }, Cluster) {
         drawn.push(all[still - 1]);
       }
     }
-    return { stills, preview: await png(stills.en[0].svg, PREVIEW_WIDTH) };
+    const { record } = await recorder();
+    /** @type {(lang: Lang) => ReturnType<typeof record>} */
+    const recordIn = async (lang) => {
+      await run.speak(lang);
+      await run.load({ file: script.text, carrier: "thread" });
+      return record(/** @type {any} */ (run), RECORDED_SIZES, { hasFaults: true, canGrow: false });
+    };
+    return { stills, recordings: { en: await recordIn("en"), zh: await recordIn("zh") }, preview: await png(stills.en[0].svg, PREVIEW_WIDTH) };
   });
 }

@@ -1,5 +1,6 @@
 // The pages that each answer one question.
 
+import { readdirSync } from "node:fs";
 import { expect, expectNoAxeViolations, openPage, test } from "../support/lamplight.js";
 
 const PAGE = "./learn/questions/majority-of-all.html";
@@ -70,3 +71,35 @@ test("the search finds a question by a newcomer's words, in both languages", asy
     }
   }
 });
+
+const SLUGS = readdirSync(new URL("../../../static/questions", import.meta.url)).flatMap((name) => /^\d+-(.+)\.md$/.exec(name)?.[1] ?? []);
+
+for (const [suffix, viewport] of [[".html", { width: 1366, height: 650 }], [".zh.html", { width: 375, height: 667 }]]) {
+  test(`each recording shows what the engine shows at every stop, at ${viewport.width} px`, async ({ page }) => {
+    test.slow();
+    await page.setViewportSize(viewport);
+    const recorded = [];
+    for (const slug of SLUGS) {
+      await page.goto(`./learn/questions/${slug}${suffix}`);
+      const figure = page.locator("lamplight-cluster");
+      await expect(figure.locator(".scroller > svg > *").first()).toBeAttached();
+      await expect(figure).not.toHaveAttribute("aria-busy");
+      if (await figure.evaluate((one) => Boolean(one.state()))) continue;
+      recorded.push(slug);
+      const scrubber = figure.locator(".stops input");
+      const stops = async () => {
+        const seen = [];
+        for (let stop = Number(await scrubber.getAttribute("max")); stop > 0; stop--) {
+          await scrubber.fill(String(stop));
+          await expect(figure.locator(".count")).toHaveText(new RegExp(`^${stop} /`));
+          seen.push(await figure.evaluate(({ shadowRoot }) => Array.from(shadowRoot.querySelectorAll(".sentence, .scroller > svg *"), (one) => [one.localName, one.textContent, ...one.getAttributeNames().sort().map((name) => one.getAttribute(name))].join())));
+        }
+        return seen;
+      };
+      const before = await stops();
+      await figure.evaluate((one) => one.ready().then(() => undefined));
+      expect(await stops(), slug).toEqual(before);
+    }
+    expect(recorded.length, recorded.join()).toBeGreaterThanOrEqual(SLUGS.length - 4);
+  });
+}

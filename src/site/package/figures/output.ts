@@ -8,7 +8,7 @@ const ROOT = new URL("../", import.meta.url);
 const ALWAYS = ["lamplight.js", "lamplight.css", "LICENSE-MIT", "LICENSE-APACHE", "third-party-licenses.txt"];
 
 export class Output {
-  readonly prepared: Prepared = { posters: new Map(), fences: new Map(), sources: new Map() };
+  readonly prepared: Prepared = { recordings: new Map(), posters: new Map(), fences: new Map(), sources: new Map() };
   readonly protocols = new Set<string>();
   /** Whether some figure's protocol is unknown. */
   needsAll = false;
@@ -16,9 +16,9 @@ export class Output {
   readonly #files = new Map<string, Buffer>();
 
   /** Adds a file under a name that changes with its content, and returns its path. */
-  add(text: string, extension: string): string {
-    const path = `figures/${createHash("sha256").update(text).digest("hex").slice(0, 16)}.${extension}`;
-    this.#files.set(path, Buffer.from(text));
+  add(content: string | Buffer, extension: string): string {
+    const path = `figures/${createHash("sha256").update(content).digest("hex").slice(0, 16)}.${extension}`;
+    this.#files.set(path, Buffer.from(content));
     return path;
   }
 

@@ -3,7 +3,7 @@
 import { existsSync } from "node:fs";
 import { dirname, join } from "node:path";
 import type { Desired } from "../../../embed/desired.ts";
-import { posterKey, textKey } from "../../../embed/prepared.ts";
+import { posterKey, recordingKey, textKey } from "../../../embed/prepared.ts";
 import { message } from "../npx/messages.mjs";
 import { type Problems, type Text, checkAttributes, checkRun, checkText } from "./check.ts";
 import type { Found } from "./found.ts";
@@ -11,6 +11,7 @@ import { isFile, located, readText, reason } from "./input.ts";
 import { Output } from "./output.ts";
 import { figuresIn, findSource, pagesIn } from "./pages.ts";
 import { type Span, drawPosters } from "./posters.ts";
+import { DOCS_SIZES, record, showsOnlyStops } from "./record.ts";
 import { type Run, openRun } from "./runs.ts";
 import { pictureDefects, repeatedStops, stepsAndStops } from "./stops.ts";
 
@@ -62,8 +63,12 @@ class Site {
         if (this.#printsSteps) console.log((await stepsAndStops(run, file)).join("\n"));
       }
       this.output.protocols.add(run.state().place.protocol);
-      if (this.problems.errors.size || found.hasImage || desired.poster || !desired.views.includes("stage")) return;
-      for (const variant of variants) await this.#addPosters(run, span, variant, variant === desired ? warn : () => undefined);
+      if (this.problems.errors.size || !desired.views.includes("stage")) return;
+      for (const variant of variants) {
+        const isRecorded = scriptEnd !== undefined && showsOnlyStops(variant) && (await this.#addRecordings(variant));
+        // A recording moves by itself. The still is for a stage that is too narrow for it.
+        if (!found.hasImage && !desired.poster) await this.#addPosters(run, isRecorded ? { from: span.from } : span, variant, variant === desired ? warn : () => undefined);
+      }
     } finally {
       run.close();
     }
@@ -93,6 +98,17 @@ class Site {
     const key = textKey(inline.text);
     if (String(fences.get(key) ?? attributes) !== String(attributes)) throw new Error(message("sameFence"));
     fences.set(key, attributes);
+  }
+
+  /** Resolves to whether the figure has any. */
+  async #addRecordings(desired: Desired): Promise<boolean> {
+    const { recordings } = this.output.prepared;
+    const key = recordingKey(desired);
+    if (recordings.has(key)) return true;
+    const run = await openRun(desired.run, desired.run.lang);
+    const recorded = await record(run, DOCS_SIZES, { hasFaults: desired.controls === "faults", canGrow: true }).finally(() => run.close());
+    if (recorded.length) recordings.set(key, recorded.map(({ bytes, ...size }) => ({ ...size, path: this.output.add(bytes, "bin") })));
+    return recorded.length > 0;
   }
 
   async #addPosters(run: Run, span: Span, desired: Desired, warn: (text: string) => void): Promise<void> {

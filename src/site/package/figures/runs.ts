@@ -9,13 +9,13 @@ import { type Location, located, reason } from "./input.ts";
 /** `src/wire/picture.rs` defines the requests. */
 export type Run = Cluster & { draw(request: object): Promise<string> };
 
-export async function openRun(source: object): Promise<Run> {
+export async function openRun(source: object, language = lang): Promise<Run> {
   const library = await import(new URL("../package.js", import.meta.url).href);
   // A cluster logs its notices, which the commands report with their location.
   const { warn } = console;
   console.warn = () => undefined;
   try {
-    return await library.Cluster.open({ ...source, lang });
+    return await library.Cluster.open({ ...source, lang: language });
   } finally {
     console.warn = warn;
   }

@@ -1,0 +1,109 @@
+// A figure that opens with a recording: how it gets its size, and how the engine takes its place.
+
+import { Cluster } from "./cluster.js";
+import type { RecordingFile } from "./prepared.ts";
+import { type LiveRun, RecordedRun } from "./recorded-run.ts";
+import type { Recording } from "./recording.ts";
+import { fontScale } from "./stage-room.ts";
+
+/** What the element knows and does. */
+export interface RecordingHost {
+  /** The recording that suits the stage now. */
+  file(): RecordingFile | undefined;
+  fetch(file: RecordingFile): Promise<Response>;
+  /** Shows a progress indicator until the returned function is called. */
+  showProgress(): () => void;
+  tookOver(): void;
+}
+
+type Engine = Cluster & LiveRun;
+
+interface Handlers {
+  /** The engine is at the recording's place, and answers from now on. */
+  replace(engine: Engine): void;
+  fail(): void;
+}
+
+/** A recording is stored with gzip, because it shrinks to a twelfth and many hosts do not compress it. */
+const unpack = ({ body }: Response) => new Response(body?.pipeThrough(new DecompressionStream("gzip"))).json() as Promise<Recording>;
+
+export class Takeover {
+  readonly run: RecordedRun;
+  isDone = false;
+  readonly #host: RecordingHost;
+  readonly #file: RecordingFile;
+  readonly #source: object;
+  readonly #handlers: Handlers;
+  #engine: Promise<Engine> | undefined;
+  #stageSize = "";
+  #isClosed = false;
+
+  /** Resolves to undefined if there is no recording, or it cannot be read. */
+  static async open(host: RecordingHost, source: object, handlers: Handlers): Promise<Takeover | undefined> {
+    const file = host.file();
+    const recording = file && (await host.fetch(file).then(unpack).catch(() => undefined));
+    return file && recording && new Takeover(host, file, recording, source, handlers);
+  }
+
+  private constructor(host: RecordingHost, file: RecordingFile, recording: Recording, source: object, handlers: Handlers) {
+    this.#host = host;
+    this.#file = file;
+    this.#source = source;
+    this.#handlers = handlers;
+    this.run = new RecordedRun(recording, () => this.#forReader());
+  }
+
+  /** The size at which the stage is drawn, in layout units. */
+  get size(): { width: number; height: number } {
+    return { width: this.#file.width, height: this.#file.height };
+  }
+
+  /** Whether the recording still suits the stage. The engine keeps its size until the stage changes, so that nothing jumps. */
+  fits(stage: HTMLElement): boolean {
+    const size = [stage.offsetWidth, stage.offsetHeight].join();
+    if (!this.isDone) this.#stageSize = size;
+    return !stage.offsetWidth || (size === this.#stageSize && this.#host.file()?.width === this.#file.width);
+  }
+
+  /** Gives the box of the drawing the recording's size. In a stage that is a little too low, it shrinks. */
+  pin(box: HTMLElement, stage: HTMLElement): void {
+    const { width, height } = this.#file;
+    const scale = Math.min(fontScale(box), (stage.offsetHeight || Infinity) / height);
+    Object.assign(box.style, { maxInlineSize: `${String(width * scale)}px`, maxBlockSize: `${String(height * scale)}px` });
+  }
+
+  unpin(box: HTMLElement): void {
+    Object.assign(box.style, { maxInlineSize: "", maxBlockSize: "" });
+  }
+
+  /** Starts the download, and tries again after a failure. */
+  load(): Promise<Engine> {
+    this.#engine ??= (Cluster.open(this.#source) as Promise<Engine>).catch((error: unknown) => {
+      this.#engine = undefined;
+      this.#handlers.fail();
+      throw error;
+    });
+    return this.#engine;
+  }
+
+  /** Nothing else may use the figure's run until this resolves. */
+  async finish(): Promise<Engine> {
+    const engine = await this.load();
+    if (this.isDone || this.#isClosed) return engine;
+    await this.run.replayIn(engine);
+    this.isDone = true;
+    this.#handlers.replace(engine);
+    this.#host.tookOver();
+    return engine;
+  }
+
+  async #forReader(): Promise<Engine | undefined> {
+    const hideProgress = this.#host.showProgress();
+    return this.finish().catch(() => undefined).finally(hideProgress);
+  }
+
+  close(): void {
+    this.#isClosed = true;
+    if (!this.isDone) void this.#engine?.then((engine) => engine.close(), () => undefined);
+  }
+}
