@@ -3,7 +3,9 @@
 use std::cell::{Cell, RefCell};
 use std::ops::Range;
 
+use lamplight_draw::kit::traffic::Traffic;
 use lamplight_scenario::condition::Claim;
+use lamplight_scenario::script::{HEADLINE, KEY};
 use lamplight_scenario::script::{Stop, StopParts};
 use serde::Deserialize;
 
@@ -77,6 +79,20 @@ impl Parts {
     /// The whole picture of a stop in the script's own run.
     pub fn at_stop(stop: &Stop) -> Parts {
         Parts::of_stop(stop).unwrap_or_else(Parts::all).leading_to(stop)
+    }
+
+    /// The label of a message between nodes would bring back a term or an entry that the author has hidden.
+    pub(crate) fn hide_words(&self, traffic: &mut Traffic) {
+        let hides_state = self.hidden.iter().any(|part| part != HEADLINE && part != KEY);
+        for token in
+            traffic.tokens.iter_mut().filter(|token| token.from.node().and(token.to.node()).is_some())
+        {
+            if self.quiet_at.is_some() {
+                token.label = None;
+            } else if let Some(label) = token.label.as_mut().filter(|_| hides_state) {
+                label.face.clear();
+            }
+        }
     }
 
     pub(crate) fn leading_to(self, stop: &Stop) -> Parts {

@@ -1,5 +1,7 @@
 //! The player in Watch, where time passes in beats.
 
+use std::sync::Arc;
+
 use super::{Action, Change, Motion, Notice, Player, Shown, initial_slowdown};
 use crate::Lang;
 use crate::draw::Frame;
@@ -59,13 +61,19 @@ impl Player {
     /// The same without what is shown below the picture. `chosen` applies unless a stop chooses the parts itself.
     #[doc(hidden)]
     pub fn picture(&self, chosen: Option<Parts>, layouts: Layouts, in_beat: bool, lang: Lang) -> Frame {
-        let mut frame = match self.parts(chosen) {
-            Some(parts) => self.bench.frame_with(&parts, lang),
+        let parts = self.parts(chosen);
+        let mut frame = match &parts {
+            Some(parts) => self.bench.frame_with(parts, lang),
             None => self.bench.frame_for(layouts, lang),
         };
         frame.annotations.is_guided = self.tour.is_some();
         if in_beat {
             self.playback.animate(&mut frame, self.bench.cursor());
+            let is_figure = self.figure.is_some() && self.tour.is_some();
+            parts
+                .iter()
+                .filter(|_| is_figure)
+                .for_each(|parts| parts.hide_words(Arc::make_mut(&mut frame.annotations.traffic)));
         }
         frame
     }

@@ -5,6 +5,8 @@ use lamplight_raft::PROTOCOLS;
 use lamplight_scene::commentary::Press;
 use lamplight_scene::draw::palette::Paint;
 use lamplight_scene::picture::Subject;
+use lamplight_scene::player::figure::{Reach, Setting};
+use lamplight_scene::workbench::Layouts;
 use lamplight_scene::{Lang, Player};
 use lamplight_testkit::stills::{self, Drawing};
 use lamplight_testkit::tours::{Script, place, said};
@@ -131,4 +133,44 @@ when n1 leads: c1 put a 1
 expect c1 was answered
 say "Five servers in three zones.""#;
     assert!(Drawing::in_figures(&figure(script, 0), Lang::En).iter().all(Drawing::has_command_box));
+}
+
+/// Presses Next in a figure. Returns the screen time until the stop, and the labels of the nodes' messages on the way.
+fn leg(hidden: &str) -> (u64, Vec<String>) {
+    let text = format!(
+        "protocol raft\nnodes 5\nset options.pre_vote = off\n{hidden}\nsay \"Start.\"\nfire election timer of n1\nexpect every node.term = 1\nsay \"Done.\""
+    );
+    let mut player = figure(text.leak(), 0);
+    player.attend(
+        Setting { reach: Reach::Paused, glides: true, loops: false, holds_moves: false },
+        true,
+        Lang::En,
+    );
+    player.press(Press::Next, Lang::En).unwrap();
+    let (mut elapsed_us, mut labels) = (0, Vec::new());
+    while player.is_moving() {
+        let traffic = player.picture(None, Layouts::Picture, true, Lang::En).annotations.traffic;
+        let between_nodes =
+            traffic.tokens.iter().filter(|token| token.from.node().and(token.to.node()).is_some());
+        labels.extend(between_nodes.filter_map(|token| Some(token.label.as_ref()?.text())));
+        player.play_for(50_000);
+        elapsed_us += 50_000;
+    }
+    (elapsed_us, labels)
+}
+
+#[test]
+fn a_figure_reaches_its_next_stop_in_about_three_seconds() {
+    let (elapsed_us, _) = leg("");
+    assert!((2_000_000..3_500_000).contains(&elapsed_us), "{elapsed_us}");
+}
+
+#[test]
+fn what_the_author_hides_stays_hidden_between_the_stops() {
+    let has_term = |labels: &[String]| labels.iter().any(|label| label.contains("term"));
+    let (_, labels) = leg("");
+    assert!(has_term(&labels), "{labels:?}");
+    let (_, labels) = leg("hide terms");
+    assert!(!labels.is_empty() && !has_term(&labels), "{labels:?}");
+    assert_eq!(leg("hide messages").1, [""; 0]);
 }
