@@ -63,9 +63,11 @@ export function call<Name extends keyof Calls>(worker: ServiceWorker, name: Name
 
 /** The protocols that the page names. Engines load in workers, so the page's resource timeline does not list them. */
 function protocols(): string[] {
-  const scenarios = [...document.querySelectorAll("lamplight-cluster[scenario], article [data-scenario]")].map(
-    (element) => element.getAttribute("scenario") ?? element.getAttribute("data-scenario") ?? "",
-  );
+  // A figure with a recording downloads no engine until its reader needs one.
+  const needsEngine = (element: Element) => !element.hasAttribute("data-recordings") || Boolean((element as { state?: () => unknown }).state?.());
+  const scenarios = [...document.querySelectorAll("lamplight-cluster[scenario], article [data-scenario]")]
+    .filter(needsEngine)
+    .map((element) => element.getAttribute("scenario") ?? element.getAttribute("data-scenario") ?? "");
   const picked = document.querySelector<HTMLSelectElement>(".protocol-picker select")?.value;
   return [...scenarios.map((id) => id.split("/")[0]), ...(picked ? [picked] : [])];
 }
@@ -124,7 +126,7 @@ export function workOffline() {
   const start = () => {
     container.addEventListener("controllerchange", schedule);
     addEventListener("online", schedule);
-    addEventListener("change", () => protocols().some((protocol) => !used.has(protocol)) && schedule());
+    for (const type of ["change", "ready"]) addEventListener(type, () => protocols().some((protocol) => !used.has(protocol)) && schedule(), true);
     // Requests that began before the worker took control may finish after the first report.
     new PerformanceObserver((list) => {
       if ((list.getEntries() as PerformanceResourceTiming[]).some(({ workerStart }) => !workerStart)) schedule();
