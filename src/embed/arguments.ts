@@ -1,7 +1,7 @@
 // Checks the arguments of `Cluster`. The WebAssembly glue checks nothing: it turns "n3" into 0, wraps numbers around, and reads
 // a number in place of a string as an address in the engine's memory.
 
-import { knownProtocol, protocols } from "./source.js";
+import { knownProtocol, protocolAdvice } from "./source.js";
 
 /** The last step that an engine records. */
 const STEP_MAX = 4_000_000;
@@ -150,7 +150,7 @@ function checkSettings(value: unknown): object | undefined {
 function checkProtocol(value: unknown): string | undefined {
   if (isAbsent(value)) return undefined;
   const protocol = knownProtocol(text("protocol", value));
-  if (!protocol) throw new RangeError(`Unknown protocol ${describe(value)}. Use one of: ${protocols().join(", ")}.`);
+  if (!protocol) throw new RangeError(`Unknown protocol ${describe(value)}. ${protocolAdvice()}`);
   return protocol;
 }
 

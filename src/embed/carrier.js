@@ -30,13 +30,20 @@ async function start(name) {
   // An address, or what gives the bytes where they came with the script.
   const wasm = typeof place.wasm === "function" ? await place.wasm() : place.wasm;
   const inNode = typeof process === "object" && Boolean(process.versions?.node) && wasm.protocol === "file:";
-  // The lab engine cannot start synchronously.
-  if (inNode && glue.initSync) {
+  // The small package stores its engines with gzip. The lab engine cannot start synchronously.
+  if (wasm.pathname?.endsWith(".bin")) {
+    await glue.default({ module_or_path: await unpacked(inNode ? new Response(await readFile(wasm)) : await fetch(wasm)) });
+  } else if (inNode && glue.initSync) {
     glue.initSync({ module: await readFile(wasm) });
   } else {
     await glue.default({ module_or_path: inNode ? await readFile(wasm) : wasm });
   }
   return glue;
+}
+
+function unpacked(response) {
+  if (!response.ok) throw new Error(`Cannot load ${response.url}: HTTP status ${response.status}.`);
+  return new Response(response.body.pipeThrough(new DecompressionStream("gzip"))).arrayBuffer();
 }
 
 /** Calls one method of an engine. A trap of the WebAssembly is a fault; anything else that is thrown is a refusal. */

@@ -8,7 +8,7 @@ import { EngineFault, inThread, inWorker } from "./carrier.js";
 import { ENGINES } from "./engines.js";
 import { findEngine, sourceFor } from "./own-engine.ts";
 import { scriptProtocol } from "./script-source.ts";
-import { protocolOf, protocols } from "./source.js";
+import { protocolAdvice, protocolOf, protocols } from "./source.js";
 
 export { EngineFault, protocols };
 
@@ -79,7 +79,7 @@ export class Cluster {
     const source = own ? sourceFor(own, checked.source) : checked.source;
     const of = own?.script ?? (await protocolOf(source)) ?? protocol;
     if (!of) {
-      throw new RangeError(`Unknown protocol in ${JSON.stringify(source.slice(0, 80))}. Use one of: ${protocols().join(", ")}.`);
+      throw new RangeError(`Unknown protocol in ${JSON.stringify(source.slice(0, 80))}. ${protocolAdvice()}`);
     }
     const run = await open(of, !own && source.endsWith("/") && !scriptProtocol(source) ? ENGINES[of].first : source, seed, { settings, carrier, lang: this.#lang });
     if (closes !== this.#closes) {

@@ -17,6 +17,9 @@ const CHECKSUM_BYTES = 4;
 /** The names of the protocols that there are. The lab engine has no protocol of its own. */
 export const protocols = () => Object.keys(ENGINES).filter((name) => name !== "lab");
 
+/** Says which protocols there are. Only the whole package has the labs. */
+export const protocolAdvice = () => `Use one of: ${protocols().join(", ")}.${ENGINES.lab ? "" : " The package lamplight has the others."}`;
+
 /** The protocol of this name or alias, whatever its case and word separators; undefined if there is none. */
 export const knownProtocol = (name) => Object.keys(ENGINES).find((protocol) => letters(protocol) === letters(resolveAlias(name)));
 

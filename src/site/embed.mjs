@@ -74,7 +74,7 @@ export const readFile = async (url) => (await import(/* webpackIgnore: true */ /
  * is where the page is, as an expression, for the link "Open in Lamplight". The modules in `external` stay imports, and the
  * caller writes them.
  */
-export async function bundleEmbed({ outdir, engines: places, site, entries = ["lamplight", "cluster", "engine-worker", "frame", "gallery"], minify = true, external = [] }) {
+export async function bundleEmbed({ outdir, engines: places, site, entries = ["lamplight", "cluster", "engine-worker", "frame", "gallery"], minify = true, external = /** @type {string[]} */ ([]), hasSourceMaps = minify }) {
   const { build } = createRequire(join(process.env.NODE_TOOLS_DIR, "package.json"))("esbuild");
   await import("../embed/words.js");
   const engines = enginesModule(places, site);
@@ -93,7 +93,7 @@ export async function bundleEmbed({ outdir, engines: places, site, entries = ["l
     legalComments: "none",
     chunkNames: "part-[hash]",
     // Names are read by whoever looks at a page's scripts; a source map says the rest.
-    sourcemap: minify ? "linked" : false,
+    sourcemap: hasSourceMaps ? "linked" : false,
     logLevel: "warning",
     plugins: [
       {

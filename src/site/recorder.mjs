@@ -7,6 +7,7 @@ import { join } from "node:path";
 /** @type {Promise<typeof import("./package/figures/record.ts")> | undefined} */
 let bundled;
 
+/** @returns {Promise<typeof import("./package/figures/record.ts")>} */
 export function recorder() {
   const { buildSync } = createRequire(join(process.env.NODE_TOOLS_DIR ?? "", "package.json"))("esbuild");
   const bundle = () => buildSync({ entryPoints: ["src/site/package/figures/record.ts"], bundle: true, platform: "node", format: "esm", write: false }).outputFiles[0].text;

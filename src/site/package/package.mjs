@@ -1,4 +1,4 @@
-// Puts the npm package together: `target/package/`, from the site of the last build and `src/embed/`.
+// Puts the npm packages together: `target/package/` and `target/package-figures/`, from the site of the last build and `src/embed/`.
 //
 //   node src/site/package/package.mjs [--partial] [FOLDER OF THE PAGE [OUTPUT FOLDER]]
 
@@ -11,6 +11,7 @@ import { LICENSES_FILE } from "../labs/licenses.mjs";
 import { packDocs } from "./package-docs.mjs";
 import { BROWSER_FIELD, LOCATORS, writeLocators } from "./package-locators.mjs";
 import { packSite } from "./package-site.mjs";
+import { writeSmallPackage } from "./small-package.mjs";
 
 /** A released export of `lamplight/engines/*`. */
 const LOAD_REST = "/** @deprecated An engine is a single module, so nothing is left to load. */\nexport async function loadRest() {}\n";
@@ -83,5 +84,6 @@ await packDocs(out);
 if (isPartial) writeFileSync(join(out, "README.md"), `> **${partialNotice}**\n\n${readFileSync(join(out, "README.md"), "utf8")}`);
 // What it was made of, for whoever has to tell one build from another.
 json("provenance.json", { version, commit: commit(), rust: readFileSync("rust-toolchain.toml", "utf8").match(/channel = "(.+)"/)?.[1], protocols });
+await writeSmallPackage(out, `${out}-figures`, engines);
 console.log(`${out}: ${protocols.length} protocols, version ${version}`);
 if (isPartial) console.log(partialNotice);

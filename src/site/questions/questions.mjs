@@ -82,7 +82,7 @@ export function playQuestion({ file, script, still }, Cluster) {
       }
     }
     const { record } = await recorder();
-    /** @type {(lang: Lang) => ReturnType<typeof record>} */
+    /** @param {Lang} lang */
     const recordIn = async (lang) => {
       await run.speak(lang);
       await run.load({ file: script.text, carrier: "thread" });

@@ -24,10 +24,12 @@ export class Output {
 
   files(): Map<string, Buffer> {
     for (const name of ALWAYS) this.#copyText(name);
-    for (const name of readdirSync(new URL("engines", ROOT))) {
+    const names = readdirSync(new URL("engines", ROOT));
+    for (const name of names) {
       const protocol = /^engine-(.+)-[0-9a-f]{16}\.js$/.exec(name)?.[1];
       if (!protocol || !(this.needsAll || this.protocols.has(protocol))) continue;
-      for (const path of [`engines/${name}`, `engines/${protocol}_bg.wasm`]) this.#files.set(path, readFileSync(new URL(path, ROOT)));
+      const wasm = names.find((other) => other.startsWith(`${protocol}_bg.wasm`));
+      for (const path of [`engines/${name}`, `engines/${wasm}`]) this.#files.set(path, readFileSync(new URL(path, ROOT)));
     }
     const tables = Object.entries(this.prepared).map(([name, table]) => `  ${name}: new Map(${JSON.stringify([...table])}),\n`);
     const locator = String(this.#files.get("poster-url.js")).replace("PREPARED = undefined", () => `PREPARED = {\n${tables.join("")}}`);

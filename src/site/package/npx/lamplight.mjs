@@ -3,7 +3,7 @@
 // `npx lamplight`: serves or copies the site that the npm package includes, prepares or draws figures, builds an engine, or grades a lab.
 // It runs from the package's `bin/`, on Node 20.9 or later.
 
-import { readFileSync, readdirSync, statSync } from "node:fs";
+import { existsSync, readFileSync, readdirSync, statSync } from "node:fs";
 import { join } from "node:path";
 import { fileURLToPath } from "node:url";
 import { parseArgs } from "node:util";
@@ -182,6 +182,7 @@ if (values.version) console.log(`lamplight ${readJson("../package.json").version
 else if (values.help || command === undefined || command === "help") console.log(message("usage"));
 else if (!COMMANDS.has(command)) fail(BAD_USAGE, message("unknown", command));
 else if (Object.keys(values).some((option) => !COMMANDS.get(command)?.includes(option))) fail(BAD_USAGE, message("arguments", args.join(" ")));
+else if (command !== "figures" && command !== "render" && !existsSync(join(bin, "site.json"))) fail(FAILED, message("small", command));
 else if ((command === "grade" || values.students || values.engine) && siteFiles().has("partial.json")) fail(FAILED, message("partial"));
 else if (command === "grade") await runGrade(operands, values);
 else if (command === "serve" && operands.length === 0) await runServe(values.port ?? "8080", values.engine ?? []).catch(refuse);

@@ -40,6 +40,7 @@ To read the manual, run \`npx lamplight serve\` and open manual/ at the address 
 Download that from a release, or run \`cargo install --git URL lamplight\`. Then call it without npx.
 For the steps, run \`npx lamplight serve\` and open manual/reference/cli.html#installing.`,
   arguments: "Invalid arguments: {}",
+  small: 'The package lamplight-figures has no command "{}". Install the package lamplight in its place.',
   partial: "This is a partial package. `grade`, `--students` and `--engine` need the whole one, which `make package` builds without FAMILY.",
   port: 'Invalid port "{}". Use a number from 0 to 65535.',
   serving: "Lamplight is at {} (Ctrl-C stops it)",
@@ -141,6 +142,7 @@ run、check、search、test 等命令属于原生命令行工具（manual/refere
 请从发布页下载该工具，或运行 \`cargo install --git URL lamplight\`，之后直接调用，不要加 npx。
 安装步骤：运行 \`npx lamplight serve\`，再打开 manual/reference/cli.zh.html#installing。`,
   arguments: "参数无效：{}",
+  small: "lamplight-figures 包没有“{}”命令。请改为安装 lamplight 包。",
   partial: "这是只含部分协议的包。`grade`、`--students` 和 `--engine` 需要完整的包；运行 `make package` 时不指定 FAMILY 即可构建。",
   port: "端口“{}”无效。请使用 0 到 65535 之间的整数。",
   serving: "Lamplight 已启动：{} （按 Ctrl-C 停止）",
