@@ -1,13 +1,13 @@
 // `npx lamplight figures` and `npx lamplight render`.
 
 import assert from "node:assert/strict";
-import { copyFileSync, existsSync, mkdirSync, readFileSync, writeFileSync } from "node:fs";
-import { dirname, join } from "node:path";
+import { copyFileSync, existsSync, readFileSync } from "node:fs";
+import { join } from "node:path";
 import { test } from "node:test";
 import { gzipSync } from "node:zlib";
 import { FIGURES, HEAD, lamplight, project } from "./project.mjs";
 import { STORY, checkStory, expectPoster, fence, indented } from "./story.mjs";
-import { PACKAGE, expect, filesIn, host, stepFigure, temporary, visit } from "./support.mjs";
+import { PACKAGE, expect, filesIn, host, stepFigure, visit } from "./support.mjs";
 
 const FALSE = "protocol raft\nexpect now n1 leads\n";
 
