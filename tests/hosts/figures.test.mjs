@@ -56,10 +56,10 @@ test("figures warns about a repeated stop, and prints the steps between stops", 
   assert.match(stdout, /a\.md:7: Again\.\n[^]*\d+ {2}.*vote[^]*a\.md:9: Elected\./);
 });
 
-test("figures warns about a name that a phone cuts off, with its stop and the width", () => {
+test("figures warns about a label that a long name cuts off, with its stop and the width", () => {
   const script = (name) => `protocol two-phase-commit\nformat 2\nnodes 3\nname n2 "${name}"\nsay n2 "Start."\n`;
   const warnings = (name) => lamplight(project({ "a.md": fence("", script(name)) }), FIGURES).stderr;
-  assert.match(warnings("WWWWWWWWWWWWWWWWWWWW"), /a\.md:7: Stop 1 at 343[\d, ]* px: “W+…” is cut off/);
+  assert.match(warnings("WWWWWWWWWWWWWWWWWWWW"), /a\.md:7: Stop 1 at 688 px: “.+…” is cut off/);
   assert.doesNotMatch(warnings("orders"), /Stop 1/);
 });
 

@@ -21,9 +21,10 @@ const TOUR_STOP_US: u64 = 5_500_000;
 /// The way to a verdict has as many beats as would take the longer time, and speeds up to take the shorter one.
 const VERDICT_BEATS_US: u64 = 8_000_000;
 const VERDICT_US: u64 = 4_800_000;
-/// The same for a figure's next stop.
-const FIGURE_BEATS_US: u64 = 5_000_000;
+/// The same for a figure's next stop. It speeds up only so far, because a faster message cannot be followed.
+const FIGURE_BEATS_US: u64 = 8_000_000;
 const FIGURE_US: u64 = 3_000_000;
+const FIGURE_SPEED_PERCENT_MAX: u64 = 200;
 
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub(super) enum Topic {
@@ -92,14 +93,13 @@ impl Plan {
             plan.shorten(&mut told, goal);
         }
         plan.beats = plan.with_fast_forwards(0, told);
-        let limit_us = match goal {
-            Some(Goal::Verdict { .. }) => Some(VERDICT_US),
-            Some(Goal::FigureStop { .. }) => Some(FIGURE_US),
-            _ => None,
+        plan.speed_percent = match goal {
+            Some(Goal::Verdict { .. }) => (100 * plan.motion_us()).div_ceil(VERDICT_US).max(100),
+            Some(Goal::FigureStop { .. }) => {
+                (100 * plan.motion_us()).div_ceil(FIGURE_US).clamp(100, FIGURE_SPEED_PERCENT_MAX)
+            }
+            _ => 100,
         };
-        if let Some(limit_us) = limit_us {
-            plan.speed_percent = (100 * plan.motion_us()).div_ceil(limit_us).max(100);
-        }
         // Under load, the queues and charts change although the messages do not.
         if goal.is_none() && !plan.log.shows_load {
             plan.quiet = repetition::end_of_news(&plan.log, &plan.beats);

@@ -162,7 +162,7 @@ fn leg(hidden: &str) -> (u64, Vec<String>) {
 #[test]
 fn a_figure_reaches_its_next_stop_in_about_three_seconds() {
     let (elapsed_us, _) = leg("");
-    assert!((2_000_000..3_500_000).contains(&elapsed_us), "{elapsed_us}");
+    assert!((2_000_000..4_200_000).contains(&elapsed_us), "{elapsed_us}");
 }
 
 #[test]
