@@ -73,7 +73,7 @@ async function planMoments(stills) {
           const before = places();
           await window.frame(100);
           now += 100;
-          if (!isWanted || now - from < 300 || !places().some(({ e, f }, at) => Math.hypot(e - before[at].e, f - before[at].f) > 4)) continue;
+          if (!isWanted || now - from < 200 || !places().some(({ e, f }, at) => Math.hypot(e - before[at].e, f - before[at].f) > 4)) continue;
           isWanted = false;
           yield { name: `flight to stop ${index + 2}`, ms: end + now };
         }

@@ -91,7 +91,7 @@ for (const [suffix, viewport] of [[".html", { width: 1366, height: 650 }], [".zh
         const seen = [];
         for (let stop = Number(await scrubber.getAttribute("max")); stop > 0; stop--) {
           await scrubber.fill(String(stop));
-          await expect(figure.locator(".count")).toHaveText(new RegExp(`^${stop} /`));
+          await expect(figure.locator(".bar > .count")).toHaveText(new RegExp(`^${stop} /`));
           seen.push(await figure.evaluate(({ shadowRoot }) => Array.from(shadowRoot.querySelectorAll(".sentence, .scroller > svg *"), (one) => [one.localName, one.textContent, ...one.getAttributeNames().sort().map((name) => one.getAttribute(name))].join())));
         }
         return seen;
