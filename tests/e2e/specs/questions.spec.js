@@ -1,6 +1,7 @@
 // The pages that each answer one question.
 
 import { readdirSync } from "node:fs";
+import { openInFirefox } from "../support/firefox.js";
 import { expect, expectNoAxeViolations, openPage, test } from "../support/lamplight.js";
 
 const PAGE = "./learn/questions/majority-of-all.html";
@@ -103,3 +104,24 @@ for (const [suffix, viewport] of [[".html", { width: 1366, height: 650 }], [".zh
     expect(recorded.length, recorded.join()).toBeGreaterThanOrEqual(SLUGS.length - 4);
   });
 }
+
+test("in Firefox, the engine takes over from a recording in the middle of a leg", async ({ firefox, site, problems }) => {
+  const page = await openInFirefox(firefox, new URL(PAGE, site.url).href, problems);
+  const read = (selector) => page.evaluate((it) => document.querySelector("lamplight-cluster").shadowRoot?.querySelector(it)?.textContent, selector);
+  await expect.poll(() => read(".next")).toBe("Next");
+  const [wasRecorded, before, after] = await page.evaluate(async () => {
+    const figure = document.querySelector("lamplight-cluster");
+    const find = (selector) => figure.shadowRoot.querySelector(selector);
+    find(".next").click();
+    while (!find(".captions .is-ahead") || !find(".message")) await new Promise(requestAnimationFrame);
+    find(".play").click();
+    await new Promise(requestAnimationFrame);
+    const [state, before] = [figure.state(), find(".scroller").textContent];
+    await figure.ready();
+    const after = find(".scroller").textContent;
+    find(".next").click();
+    return [state === undefined, before, after];
+  });
+  expect([wasRecorded, after]).toEqual([true, before]);
+  await expect.poll(() => read(".captions > :last-child:not(.is-ahead)")).toContain("still commits");
+});
