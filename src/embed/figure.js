@@ -499,7 +499,8 @@ export class Figure {
       this.#parts.sentence.replaceChildren(error.message);
       return false;
     }
-    return true;
+    // Without an engine, nothing has happened, and the box keeps its text.
+    return !this.isRecorded;
   }
 
   /** What a fault button or a drawn line asks for. */

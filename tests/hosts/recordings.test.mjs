@@ -134,6 +134,9 @@ test("without an engine, the recording still steps, and says what does not work"
     release(false);
     await figure.getByRole("button", { name: "Why?" }).click();
     await expect(figure.locator(".notices")).toContainText("You can step through this figure, but not change it.");
+    await figure.getByRole("textbox").fill("put mine 1");
+    await figure.getByRole("textbox").press("Enter");
     await next.click();
     await says(1);
+    await expect(figure.getByRole("textbox")).toHaveValue("put mine 1");
   }));
