@@ -323,7 +323,8 @@ impl Composed {
                 .iter()
                 .any(|other| name(other) == name(it) && count(&other.token.label) < count(&it.token.label))
         };
-        between_cards.retain(|it| labels_all || !has_exception(it));
+        // The comparison is cubic, and no reader matches a label to one of so many messages.
+        between_cards.retain(|it| labels_all || placed.len() > SPARSE_MAX || !has_exception(it));
         for it in selected.chain(between_cards).take(4 * STILL_PILLS_MAX) {
             // Three pills would hide their arrows, and two of three would read as a count.
             let is_pair =
