@@ -173,7 +173,7 @@ export class Figure {
     return figure;
   }
 
-  /** @internal Whether a recording stands in for the engine. */
+  /** @internal Whether a recording plays, and the engine has not taken over yet. */
   get isRecorded() {
     return this.#takeover?.isDone === false;
   }

@@ -1,4 +1,4 @@
-// Stands in for a figure's `Cluster` until the engine runs. It answers from a recording while the reader only steps, and
+// Replaces a figure's `Cluster` until the engine runs. It serves requests from a recording while the reader only steps, and
 // hands everything else to the engine. `src/scene/player/touring.rs` has the rules that it follows.
 
 import { ADVANCE, type Engine, type Reply } from "./beats.ts";

@@ -19,7 +19,7 @@ export interface RecordingHost {
 type Engine = Cluster & LiveRun;
 
 interface Handlers {
-  /** The engine is at the recording's place, and answers from now on. */
+  /** The engine is at the recording's place, and serves all later requests. */
   replace(engine: Engine): void;
   fail(): void;
 }
