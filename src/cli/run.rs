@@ -87,6 +87,7 @@ pub(super) fn run_with(args: &RunArgs, more: &MoreArgs, output: &mut dyn Write) 
     let input = Input { scenario: args.scenario.clone(), seed: args.seed, changes: more.changes.clone() };
     let (mut bench, report) = input.open(lang)?;
     let first_run_expectations = report.as_ref().map_or(0, |report| report.first_run_expectations);
+    let outcome = report.as_ref().and_then(|report| report.guide.outcomes.label(lang)).map(str::to_owned);
     let expectations = report.map(|report| report.expectations);
     // A changed run may fail later than the saved one did.
     let may_differ = expectations.is_none() && input.is_varied();
@@ -111,8 +112,9 @@ pub(super) fn run_with(args: &RunArgs, more: &MoreArgs, output: &mut dyn Write) 
         (None, None, None) => None,
     };
     let holds = matches!(stop, Some(Stop::Condition));
-    let tally =
+    let mut tally =
         Tally::of(&expectations.unwrap_or_default(), first_run_expectations, bench.cursor(), args.until_us);
+    tally.outcome = outcome.filter(|_| stop.is_none());
     let failures = tally.failed;
     let written =
         write_results(args, more, lang, bench, holds, &tally, output).and_then(|()| Ok(output.flush()?));
@@ -142,6 +144,8 @@ struct Tally {
     failed: usize,
     /// One sentence for each expectation that is decided only after the run has stopped.
     not_reached: Vec<String>,
+    /// The label of the script's outcome, if the run stops at the script's end.
+    outcome: Option<String>,
 }
 
 impl Tally {
@@ -282,6 +286,9 @@ fn write_summary(
     if tally.met + tally.failed > 0 {
         summary.field("expectations_met", tally.met)?;
         summary.field("expectations_failed", tally.failed)?;
+    }
+    if let Some(outcome) = &tally.outcome {
+        summary.field("outcome", outcome.as_str())?;
     }
     if !tally.not_reached.is_empty() {
         summary.field("expectations_not_reached", tally.not_reached.len())?;

@@ -416,6 +416,12 @@ export class Figure {
     return this.#guide.press({ stop });
   }
 
+  /** @internal Plays from the first stop to the last. */
+  async replay() {
+    await this.showStop(0);
+    await this.#guide.press("play");
+  }
+
   /** To a step, or to the first one at which a condition holds. */
   seek(where) {
     return this.#wish(async () => {
@@ -823,7 +829,7 @@ export class Figure {
       hasControls: this.#isInLesson ? Boolean(parts?.shown.includes("controls")) : this.#asked.controls === "faults",
       covered: repairsHeight(this.#guide.place?.commentary),
       clock: this.#beats.shot && (() => this.#beats.screenUs),
-      request: { parts, scales: this.#sharedScales, ...marks },
+      request: { parts, omits_headline: this.#host[Symbol.for("lamplight.cropped")], scales: this.#sharedScales, ...marks },
     });
     await Promise.all([stage, this.#extras?.drawDiagram(marks.selected)]);
   }

@@ -7,6 +7,8 @@ import { html } from "./dom.ts";
 import { DeckFragments } from "./guide-deck.ts";
 import { type GuideHandlers, GuideView, returnButton } from "./guide-view.ts";
 import type { Address } from "./lamplight.d.ts";
+import { retryImport } from "./retry-import.js";
+import type { ScriptControls } from "./script-controls.ts";
 import { scriptProtocol } from "./script-source.ts";
 import { spansOf } from "./spans.ts";
 import type { FigureAction, Place, Press, TourView } from "./tour-place.ts";
@@ -32,12 +34,14 @@ interface Script {
 export class Guide {
   place: Place | undefined;
   readonly #host: HTMLElement;
+  readonly #stage: HTMLElement;
   readonly #sentence: HTMLElement;
   readonly #figure: GuidedFigure;
   readonly #commentary: CommentaryView;
   #script: Script | undefined;
   #captions: string[] = [];
   #view: GuideView | undefined;
+  #controls: ScriptControls | undefined;
   #deck: DeckFragments | undefined;
   /** A script without stops has no track to show that the reader has left it. */
   readonly #detour = html("div", { className: "notices detour" });
@@ -51,6 +55,7 @@ export class Guide {
 
   constructor(host: HTMLElement, parts: Record<string, HTMLElement>, figure: GuidedFigure) {
     this.#host = host;
+    this.#stage = parts.stage;
     this.#sentence = parts.sentence;
     this.#figure = figure;
     this.#commentary = new CommentaryView(parts, (press) => void this.press(press));
@@ -132,7 +137,8 @@ export class Guide {
   /** Returns the controls that replace the ordinary ones. */
   build(lang: string, { play, open }: Record<string, HTMLElement>): HTMLElement[] | undefined {
     this.#view?.close();
-    this.#view = this.view && new GuideView(this.view, this.#captions, this.#handlers(), lang);
+    const outcomes = this.place?.controls?.outcomes.map(({ label, caption }) => `${label}: ${caption}`) ?? [];
+    this.#view = this.view && new GuideView(this.view, [...this.#captions, ...outcomes], this.#handlers(), lang);
     this.#sentence.classList.toggle("guided", Boolean(this.#view));
     this.#sentence.classList.toggle("on-slide", Boolean(this.#slide()));
     return this.#view?.controls(play, this.#commentary.whyButton, open);
@@ -142,9 +148,10 @@ export class Guide {
   async show(narration: () => Promise<(Node | string)[]>, lang: string): Promise<void> {
     const { commentary, view, spoken } = this.place ?? {};
     const lead = commentary?.lead && !commentary.undo ? [html("em", { className: "lead" }, commentary.lead), " "] : [];
-    const caption = [...lead, ...(commentary?.caption.length ? spansOf(commentary.caption) : await narration())];
+    const caption = [...lead, ...this.#outcomeLabel(lang), ...(commentary?.caption.length ? spansOf(commentary.caption) : await narration())];
     this.#commentary.show(commentary, Boolean(view), lang);
     this.#showDetour(lang);
+    await this.#showControls(lang);
     if (!this.#view || !view) return this.#sentence.replaceChildren(...caption);
     // A refused fault shows its reason in place of the caption, until now.
     if (!this.#view.caption.parentNode) this.#sentence.replaceChildren(this.#view.caption);
@@ -176,10 +183,28 @@ export class Guide {
     this.#script = this.place = undefined;
     this.paused();
     this.#view?.close();
+    this.#controls?.close();
     this.#deck?.close();
     this.#commentary.close();
     this.#detour.remove();
     this.#sentence.classList.remove("guided");
+  }
+
+  /** A histogram's labels only make sense below its bars. */
+  #outcomeLabel(lang: string): Node[] {
+    const { outcomes = [], shown, histogram } = this.place?.controls ?? {};
+    const outcome = histogram ? undefined : outcomes.find((_, at) => at === shown);
+    return outcome ? [html("strong", { className: `outcome ${outcome.mood}` }, outcome.label, lang.startsWith("zh") ? "：" : ": ")] : [];
+  }
+
+  /** Few scripts have controls, so their code is a chunk of its own. */
+  async #showControls(lang: string): Promise<void> {
+    if (!this.place?.controls) return this.#controls?.close();
+    const module: typeof import("./script-controls.ts") = await retryImport(import("./script-controls.ts"));
+    const { controls, reach } = (this.place as Place | undefined) ?? {};
+    if (!controls) return;
+    this.#controls ??= new module.ScriptControls(this.#stage, { act: (action) => this.act(() => action), draw: (request) => this.#figure.draw(request) });
+    this.#controls.show(controls, reach !== "paused", lang);
   }
 
   /** A lesson has its own way back. */

@@ -19,7 +19,16 @@ export type Press =
   | { move_marker: { forward: boolean } }
   | { drag_marker: { position: number; width: number } };
 
-export type FigureAction = "follow" | "tick" | { open: { end: number | undefined } } | { play: object } | { press: Press } | { act: unknown[] } | { adjust: object };
+export type FigureAction =
+  | "follow"
+  | "tick"
+  | { open: { end: number | undefined } }
+  | { play: object }
+  | { press: Press }
+  | { act: unknown[] }
+  | { adjust: object }
+  | { control: { position: number; value: ControlValue } }
+  | { seed: number };
 
 export interface Place {
   reach: "paused" | "next_stop" | "end";
@@ -33,6 +42,24 @@ export interface Place {
   spoken: string | null;
   commentary: Commentary | null;
   captions: string[] | null;
+  controls?: ControlsView;
+}
+
+export type ControlValue = { options: number[] } | { text: string };
+
+export interface ControlView {
+  kind: "slider" | "choice" | "switches" | "word" | "number";
+  label: string;
+  options: string[];
+  value: ControlValue;
+}
+
+/** `ControlsView` in src/scene/player/script_controls.rs. */
+export interface ControlsView {
+  controls: ControlView[];
+  outcomes: { label: string; mood: "good" | "neutral" | "bad"; caption: string }[];
+  shown: number | null;
+  histogram: { seeds: number; title: string } | null;
 }
 
 export interface Button {

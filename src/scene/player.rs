@@ -16,6 +16,8 @@ pub use command::{Change, Command, Notice};
 pub use own_run::MovesPlace;
 #[doc(hidden)]
 pub use script::{SavedRun, ScriptSource, TourPlace};
+#[doc(hidden)]
+pub use script_controls::ControlsView;
 
 mod beats;
 mod command;
@@ -30,6 +32,7 @@ mod repairs;
 mod replaced;
 #[allow(missing_docs, reason = "only for Lamplight's other crates")]
 mod script;
+mod script_controls;
 mod touring;
 mod why;
 

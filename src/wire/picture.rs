@@ -53,6 +53,7 @@ enum Picture {
     Slides,
     Warnings,
     Link,
+    Outcomes,
 }
 
 #[derive(Deserialize)]
@@ -71,6 +72,9 @@ struct Request {
     /// Whether the caller lays inputs over the stage's controls.
     #[serde(default)]
     has_controls: bool,
+    /// Whether a stage leaves out its headline, for lack of room.
+    #[serde(default)]
+    omits_headline: bool,
     /// The optional parts that a stage shows. By default, all of them.
     parts: Option<Parts>,
     selected: Option<NodeId>,
@@ -110,6 +114,9 @@ struct Request {
     /// Whether slides have their captions.
     #[serde(default)]
     has_captions: bool,
+    /// The first and the last seed whose outcomes are wanted.
+    #[serde(default)]
+    seeds: (u64, u64),
 }
 
 /// Which of the diagram's filters apply to a run.
@@ -157,6 +164,7 @@ impl Host {
     /// A `menu` lists what the reader can do to a party or a message. A `track` and a `strip` show the reader's place in a tour.
     /// A `caption` is the step's sentence in the picture's words. A `guide` has the script's stops and names, and an `animation` an SVG with its size and timing.
     /// `stills` has the picture of every stop, and `slides` the same for other tools. A `link` opens the run with its script's names and stops.
+    /// `outcomes` lists the script's outcome under each seed.
     ///
     /// # Errors
     /// If the request is invalid or no run is open.
@@ -241,6 +249,7 @@ impl Host {
                 json(&stills::warnings(&mut runs, &tour.map_or(&self.guide, Tour::guide).stops, lang))
             }
             Picture::Link => self.shared_link().ok_or_else(|| Wrong::NoRun.to_string()),
+            Picture::Outcomes => json(&player.outcomes(request.seeds.0..=request.seeds.1)),
             Picture::History => json(&bench.accesses()),
             Picture::Sliders => json(&bench.frame(lang).annotations.sliders()),
             Picture::Menu => json(&entries(bench, &request, lang)),
@@ -272,7 +281,7 @@ fn entries(bench: &dyn Workbench, request: &Request, lang: Lang) -> Vec<menu::En
 fn view_of(request: &Request, lang: Lang) -> View {
     let mut view = View::new(request.width.into(), request.height.into(), lang);
     view.composed = request.composed.unwrap_or(request.height >= PICTURE_HEIGHT_MIN);
-    view.draws_headline = true;
+    view.draws_headline = !request.omits_headline;
     view.has_controls = request.has_controls;
     view
 }

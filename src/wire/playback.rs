@@ -1,6 +1,7 @@
 //! Beats, stops and moves for the widget. `src/embed/beats.ts` and `src/embed/guide.ts` are the other end.
 
 use lamplight_scenario::problems::refusal::bounds_text;
+use lamplight_scenario::script::ControlValue;
 use serde::{Deserialize, Serialize};
 
 use super::host::{Host, refusal_text};
@@ -9,8 +10,8 @@ use crate::scene::commentary::{Commentary, Press};
 use crate::scene::control::Adjustment;
 use crate::scene::playback::Manner;
 use crate::scene::playback::traffic::Shot;
-use crate::scene::player::Change;
 use crate::scene::player::figure::{Reach, Setting};
+use crate::scene::player::{Change, ControlsView};
 use crate::scene::tour::TourView;
 use crate::scene::{Action, Lang, Player};
 
@@ -40,6 +41,13 @@ enum FigureAction {
     /// A move of the reader.
     Act(Vec<Action>),
     Adjust(Adjustment),
+    /// Gives one of the script's controls another value.
+    Control {
+        position: usize,
+        value: ControlValue,
+    },
+    /// Plays the script under this seed.
+    Seed(u64),
 }
 
 #[derive(Serialize)]
@@ -62,6 +70,8 @@ struct Reply {
     view: Option<TourView>,
     spoken: Option<String>,
     commentary: Option<Commentary>,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    controls: Option<ControlsView>,
     /// All of the author's sentences, the longest of which sets the caption's height. A tick leaves them out.
     captions: Option<Vec<String>>,
 }
@@ -94,6 +104,7 @@ impl Host {
             spoken: view.as_ref().map(TourView::spoken),
             view,
             commentary: player.commentary(lang),
+            controls: player.controls_view(lang),
             captions: (!is_tick).then(|| player.captions(lang)),
         })
     }
@@ -114,6 +125,8 @@ fn perform(player: &mut Player, action: FigureAction, elapsed_us: u64, lang: Lan
             player.act(actions, lang)
         }
         FigureAction::Adjust(adjustment) => return player.adjust(adjustment, lang),
+        FigureAction::Control { position, value } => return player.set_control(position, &value, lang),
+        FigureAction::Seed(seed) => return player.play_seed(seed, lang),
     };
     done.map_err(|refusal| refusal_text(player, refusal, lang))
 }

@@ -85,7 +85,7 @@ pub enum Party {
 }
 
 impl Party {
-    fn address(self, machine: &dyn Machine, labels: &[NodeId]) -> Option<Address> {
+    pub(crate) fn address(self, machine: &dyn Machine, labels: &[NodeId]) -> Option<Address> {
         match self {
             Party::Fixed(address) => Some(address),
             Party::Leader => machine.leader(&|_| true).map(Address::Node),

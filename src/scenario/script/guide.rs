@@ -3,10 +3,12 @@
 
 use serde::Serialize;
 
+use super::controls::Control;
 use super::deployment;
 use super::goals::{self, ReaderGoal};
 use super::labels::is_reserved;
 use super::markup::{self, Piece};
+use super::outcomes::{self, Histogram, Outcomes, ScriptOutcome};
 use super::report::{Parsed, ScriptError};
 use super::slots::Slot;
 use super::statement::{Parser, index_of};
@@ -44,6 +46,10 @@ pub struct Guide {
     #[serde(skip)]
     pub slots: Vec<Slot>,
     #[serde(skip)]
+    pub controls: Vec<Control>,
+    #[serde(skip)]
+    pub outcomes: Outcomes,
+    #[serde(skip)]
     pub goals: Vec<ReaderGoal>,
     #[serde(skip)]
     goal_lines: Vec<u32>,
@@ -77,6 +83,8 @@ enum Latest {
     Invitation,
     Explanation,
     Goal,
+    Outcome,
+    Histogram,
 }
 
 /// A `say` line.
@@ -231,6 +239,8 @@ impl Guide {
         self.stops.extend(next.stops.iter().map(|stop| Stop { run, ..stop.clone() }));
         self.names.clone_from(&next.names);
         self.slots.clone_from(&next.slots);
+        self.controls.clone_from(&next.controls);
+        self.outcomes.clone_from(&next.outcomes);
         // The reader tries them at the last stop, so only those of the last run count.
         self.goals.clone_from(&next.goals);
     }
@@ -311,6 +321,10 @@ impl Guide {
                 (&mut self.stops.last_mut()?.explanation.as_mut()?.chinese, CAPTION_CHARS_MAX)
             }
             Latest::Goal => (&mut self.goals.last_mut()?.title.chinese, goals::TITLE_CHARS_MAX),
+            Latest::Outcome => (&mut self.outcomes.all.last_mut()?.label.chinese, outcomes::LABEL_CHARS_MAX),
+            Latest::Histogram => {
+                (&mut self.outcomes.histogram.as_mut()?.title.chinese, outcomes::TITLE_CHARS_MAX)
+            }
         };
         chinese.is_none().then_some((chinese, chars_max))
     }
@@ -319,6 +333,16 @@ impl Guide {
         self.goals.push(goal);
         self.goal_lines.push(line);
         self.latest = Latest::Goal;
+    }
+
+    pub(super) fn add_outcome(&mut self, outcome: ScriptOutcome) {
+        self.outcomes.all.push(outcome);
+        self.latest = Latest::Outcome;
+    }
+
+    pub(super) fn add_histogram(&mut self, histogram: Histogram) {
+        self.outcomes.histogram = Some(histogram);
+        self.latest = Latest::Histogram;
     }
 
     /// The first goal that nothing could reach.
@@ -493,8 +517,8 @@ impl Guide {
 }
 
 impl<'t> Parser<'_, 't> {
-    /// Reads what follows `say`.
-    pub(super) fn stop(&self, words: &mut Words<'t>, guide: &mut Guide) -> Parsed<Statement> {
+    /// Reads what follows `say`, and returns the machines that it highlights.
+    pub(super) fn stop(&self, words: &mut Words<'t>, guide: &mut Guide) -> Parsed<Vec<Party>> {
         words.example = r#"say n1 "n1 campaigns.""#;
         if guide.stops.len() >= STOPS_MAX {
             return Err(words.error(
@@ -525,7 +549,7 @@ impl<'t> Parser<'_, 't> {
             ..Stop::default()
         });
         guide.latest = Latest::Caption;
-        Ok(Statement::Stop(parties))
+        Ok(parties)
     }
 
     /// Reads what follows `name`.

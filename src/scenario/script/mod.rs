@@ -2,6 +2,7 @@
 //!
 //! A script is a header, which describes a setup, and the text of a [`Plan`](crate::plan::Plan).
 
+mod controls;
 mod deployment;
 mod fault;
 mod goals;
@@ -9,6 +10,7 @@ mod guide;
 mod header;
 mod labels;
 mod markup;
+mod outcomes;
 mod print;
 mod report;
 mod run;
@@ -19,6 +21,7 @@ mod variation;
 mod what_if;
 mod words;
 
+pub use controls::{Control, ControlKind, ControlValue};
 pub use goals::ReaderGoal;
 pub use guide::{Chapter, Guide, HEADLINE, KEY, Stop, StopParts, Text};
 pub use header::{Source, Start, protocol_of};

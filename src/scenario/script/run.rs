@@ -64,12 +64,11 @@ pub fn run<M: AsMut<dyn Machine>>(
     };
     let refused =
         |error| vec![Execution { error: Some(*slips::explained(error, text, lang)), ..unstarted() }];
-    let (slots, filled) =
-        match within_size(text, lang).and_then(|()| slots::fill(text, variation.slots, lang)) {
-            Ok(filled) => filled,
-            Err(error) => return refused(error),
-        };
-    let runs = match within_size(&filled, lang).and_then(|()| lines_of_runs(among, &filled, lang)) {
+    let filled = match within_size(text, lang).and_then(|()| slots::fill(text, variation.slots, lang)) {
+        Ok(filled) => filled,
+        Err(error) => return refused(error),
+    };
+    let runs = match within_size(&filled.text, lang).and_then(|()| lines_of_runs(among, &filled.text, lang)) {
         Ok(runs) => runs,
         Err(error) => return refused(error),
     };
@@ -82,7 +81,8 @@ pub fn run<M: AsMut<dyn Machine>>(
         let result = result.map_err(|error| slips::explained(error, text, lang));
         let result = result.and_then(|()| continues(&mut executions, &mut execution, *start, lang));
         execution.error = result.err().map(|error| *error);
-        execution.guide.slots.clone_from(&slots);
+        execution.guide.slots.clone_from(&filled.slots);
+        execution.guide.controls.clone_from(&filled.controls);
         executions.push(execution);
         if executions.iter().any(|execution| execution.error.is_some()) {
             break;
@@ -207,7 +207,12 @@ fn run_into<M: AsMut<dyn Machine>>(
     execution.hints.extend(header.format_hint(machine.format_2_defaults(), lang));
     execution.hints.extend(header.numbering_hint(lang));
     execution.hints.extend(slips::trailing_marks(&plan.sequence, &origins));
-    let outcome = plan.run(machine, variation.on_step, lang);
+    let mut outcome = plan.run(machine, variation.on_step, lang);
+    let ending = if outcome.halt.is_none() { guide.outcomes.decide(machine, lang) } else { Ok(None) };
+    if let Ok(Some((stop, highlighted))) = &ending {
+        guide.stops.push(stop.clone());
+        outcome.stops.push((machine.position().steps, highlighted.clone()));
+    }
     let roles = machine.names().roles.clone();
     execution.hints.extend(slips::unfinished_change(&outcome.refusals, &origins));
     let origin =
@@ -232,6 +237,7 @@ fn run_into<M: AsMut<dyn Machine>>(
         execution.hints.extend(slips::lasting_delay(&origins));
     }
     outcome.halt.map_or(Ok(()), |halt| Err(error(&halt, origin(halt.statement), &roles)))?;
+    ending?;
     execution.what_if = what_if.map(|block| within_limit(block, &execution.guide, lang)).transpose()?;
     Ok(())
 }

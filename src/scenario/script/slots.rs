@@ -2,13 +2,16 @@
 
 use serde::{Deserialize, Serialize};
 
+use super::BYTES_MAX;
+use super::controls::Control;
 use super::report::Parsed;
-use super::words::Line;
+use super::words::{Line, Words};
 use crate::lang::Lang;
 use crate::{say, word};
 
 const SLOTS_MAX: usize = 8;
 const VALUE_CHARS_MAX: usize = 32;
+const SLOT_EXAMPLE: &str = "slot key = x";
 
 /// A slot with its value.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
@@ -25,45 +28,89 @@ impl Slot {
     }
 }
 
-/// A script's slots, and its text with their values filled in. The lines keep their numbers.
+/// A script whose slots and controls are filled in.
+#[derive(Default)]
+pub(super) struct Filled {
+    pub slots: Vec<Slot>,
+    pub controls: Vec<Control>,
+    /// The lines keep their numbers.
+    pub text: String,
+    /// Each name in its braces, with what it stands for.
+    replacements: Vec<(String, String)>,
+}
+
+/// Fills in a script's slots and controls.
 ///
-/// `chosen` replaces the declared values, unless a slot would not [accept](Slot::accepts) it.
-pub(super) fn fill(text: &str, chosen: &[Slot], lang: Lang) -> Parsed<(Vec<Slot>, String)> {
-    let mut slots: Vec<Slot> = Vec::new();
-    let mut filled = String::new();
-    for (number, raw) in (1..).zip(text.split_inclusive('\n')) {
+/// `chosen` replaces the slots' declared values, unless a slot would not [accept](Slot::accepts) it.
+pub(super) fn fill(text: &str, chosen: &[Slot], lang: Lang) -> Parsed<Filled> {
+    let mut filled = Filled::default();
+    let mut lines = (1..).zip(text.split_inclusive('\n')).peekable();
+    while let Some((number, raw)) = lines.next().filter(|_| filled.text.len() <= BYTES_MAX) {
         let line = Line::new(number, raw.trim_end());
-        let start = line.words(lang).with_example("slot key = x");
-        let mut words = start;
-        let (is_slot, name) = (words.takes("slot"), words.take());
-        if !(is_slot && words.takes("=")) {
-            let replace =
-                |line: String, slot: &Slot| line.replace(&format!("{{{}}}", slot.name), &slot.value);
-            filled += &slots.iter().fold(raw.to_owned(), replace);
-            continue;
+        let start = line.words(lang);
+        if let Some(slot) = read_slot(start, chosen)? {
+            filled.declare(start, &slot.name, &slot.value)?;
+            filled.slots.push(slot);
+        } else if let Some(mut control) = Control::read(start)? {
+            while let Some((number, raw)) = lines.peek() {
+                let replaced = filled.replaced(raw.trim_end());
+                let line = Line::new(*number, &replaced);
+                let is_comment = replaced.trim_start().starts_with('#');
+                if !is_comment && !control.read_more(line.words(lang))? {
+                    break;
+                }
+                lines.next();
+                filled.text.push('\n');
+            }
+            filled.declare(start, &control.name, &control.text(start)?)?;
+            filled.controls.push(control);
+        } else {
+            filled.text += &filled.replaced(raw);
         }
+    }
+    Ok(filled)
+}
+
+impl Filled {
+    fn replaced(&self, line: &str) -> String {
+        self.replacements.iter().fold(line.to_owned(), |line, (name, value)| line.replace(name, value))
+    }
+
+    fn declare(&mut self, start: Words<'_>, name: &str, value: &str) -> Parsed<()> {
+        let (lang, braced) = (start.lang, format!("{{{name}}}"));
         let is_name = name.chars().all(|letter| letter.is_alphanumeric() || letter == '_');
-        if !is_name || slots.iter().any(|slot| slot.name == name) {
+        if !is_name || self.replacements.iter().any(|(other, _)| *other == braced) {
+            let start = start.with_example(SLOT_EXAMPLE);
             return Err(start.expected(word!(lang, "a slot with a new name", "使用新名称的槽位")));
         }
-        if slots.len() == SLOTS_MAX {
+        if self.replacements.len() == SLOTS_MAX {
             let cause =
                 say!(lang, "A script has at most {SLOTS_MAX} slots.", "一个脚本最多有 {SLOTS_MAX} 个槽位。");
             return Err(start.error(cause, String::new()));
         }
-        let declared = { words }.take_raw();
-        if !Slot::accepts(&declared) {
-            return Err(words.expected(&say!(
-                lang,
-                "one word of at most {VALUE_CHARS_MAX} characters",
-                "一个不超过 {VALUE_CHARS_MAX} 个字符的词"
-            )));
-        }
-        let own = chosen.iter().find(|slot| slot.name == name && Slot::accepts(&slot.value));
-        slots.push(own.cloned().unwrap_or(Slot { name: name.to_owned(), value: declared }));
-        filled.push('\n');
+        self.replacements.push((braced, value.to_owned()));
+        self.text.push('\n');
+        Ok(())
     }
-    Ok((slots, filled))
+}
+
+/// Reads a `slot` line, if this is one.
+fn read_slot(start: Words<'_>, chosen: &[Slot]) -> Parsed<Option<Slot>> {
+    let mut words = start.with_example(SLOT_EXAMPLE);
+    let (is_slot, name) = (words.takes("slot"), words.take());
+    if !(is_slot && words.takes("=")) {
+        return Ok(None);
+    }
+    let declared = { words }.take_raw();
+    if !Slot::accepts(&declared) {
+        return Err(words.expected(&say!(
+            words.lang,
+            "one word of at most {VALUE_CHARS_MAX} characters",
+            "一个不超过 {VALUE_CHARS_MAX} 个字符的词"
+        )));
+    }
+    let own = chosen.iter().find(|slot| slot.name == name && Slot::accepts(&slot.value));
+    Ok(Some(own.cloned().unwrap_or(Slot { name: name.to_owned(), value: declared })))
 }
 
 #[cfg(test)]
@@ -73,7 +120,7 @@ mod tests {
     const SCRIPT: &str = "c1 put {key} 1\nslot key = x # a comment\nc1 put {key} {other}\n";
 
     fn filled(value: &str) -> String {
-        fill(SCRIPT, &[Slot { name: "key".to_owned(), value: value.to_owned() }], Lang::En).unwrap().1
+        fill(SCRIPT, &[Slot { name: "key".to_owned(), value: value.to_owned() }], Lang::En).unwrap().text
     }
 
     #[test]

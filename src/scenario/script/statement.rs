@@ -114,8 +114,11 @@ pub(super) fn parse<'t>(
             let start = words;
             // These verbs are not reserved, because an older script may use them as labels.
             let is_label = parser.labeled(words.peek()).is_some();
+            let has_ended = !body.guide.outcomes.all.is_empty();
             let statements = if !is_label
-                && (body.guide.read_text(&mut words)? || parser.goal(&mut words, &mut body.guide)?)
+                && (body.guide.read_text(&mut words)?
+                    || parser.goal(&mut words, &mut body.guide)?
+                    || parser.outcome(&mut words, &mut body.guide)?)
             {
                 continue;
             } else if !is_label && words.takes("show") {
@@ -128,7 +131,17 @@ pub(super) fn parse<'t>(
                 body.guide.read_followed_key(&mut words)?;
                 continue;
             } else if !is_label && words.takes("say") {
-                vec![parser.stop(&mut words, &mut body.guide)?]
+                let highlighted = parser.stop(&mut words, &mut body.guide)?;
+                if has_ended {
+                    body.guide.outcomes.add_stop(highlighted);
+                    continue;
+                }
+                vec![Statement::Stop(highlighted)]
+            } else if has_ended {
+                return Err(start.error(
+                    say!(lang, "The `outcome` lines end a run.", "`outcome` 之后不能再有其他语句。"),
+                    say!(lang, "Move this line above them.", "请将这一行移到它们之前。"),
+                ));
             } else {
                 parser.statements(&mut words)?
             };
@@ -136,6 +149,7 @@ pub(super) fn parse<'t>(
             body.origins.resize(body.plan.sequence.len(), Origin { start, leader: parser.leader.take() });
         }
     }
+    body.guide.outcomes.take_stops(&mut body.guide.stops, lang)?;
     body.guide.goal_error(lang).map_or(Ok(body), Err)
 }
 

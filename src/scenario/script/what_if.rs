@@ -3,6 +3,7 @@
 use std::ops::Range;
 
 use super::guide::{Guide, Text, first_quoted, quoted};
+use super::outcomes::LABEL_CHARS_MAX;
 use super::report::{Parsed, ScriptError};
 use super::statement::Parser;
 use super::words::{Line, Words, echo};
@@ -18,7 +19,6 @@ const ALTERNATIVES_MAX: usize = 12;
 const STATEMENTS_MAX: usize = 64;
 const ROWS_MAX: usize = 2;
 const QUESTION_CHARS_MAX: usize = 64;
-const LABEL_CHARS_MAX: usize = 32;
 const SENTENCE_CHARS_MAX: usize = 280;
 
 /// A parsed block.
@@ -51,11 +51,19 @@ pub struct Verdict {
     pub varies: bool,
 }
 
-#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+#[derive(Clone, Copy, PartialEq, Eq, Debug, serde::Serialize)]
+#[serde(rename_all = "snake_case")]
 pub enum Mood {
     Good,
     Neutral,
     Bad,
+}
+
+impl Mood {
+    pub(super) fn take(words: &mut Words<'_>) -> Mood {
+        let moods = [("good", Mood::Good), ("bad", Mood::Bad)];
+        moods.into_iter().find(|(word, _)| words.takes(word)).map_or(Mood::Neutral, |(_, mood)| mood)
+    }
 }
 
 #[derive(Clone, PartialEq, Debug)]
@@ -245,8 +253,7 @@ impl WhatIf {
             return Err(words.expected(&wanted));
         }
         self.rows.extend((!is_in_row).then(Vec::new));
-        let moods = [("good", Mood::Good), ("bad", Mood::Bad)];
-        let mood = moods.into_iter().find(|(word, _)| words.takes(word)).map_or(Mood::Neutral, |(_, it)| it);
+        let mood = Mood::take(&mut words);
         let label = Text::new(first_quoted(&mut words, LABEL_CHARS_MAX)?);
         let id =
             VerdictId { row: self.rows.len().saturating_sub(1), place: self.rows.last().map_or(0, Vec::len) };

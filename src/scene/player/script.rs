@@ -48,7 +48,7 @@ pub(super) struct Script {
 }
 
 impl Script {
-    fn new(source: ScriptSource, report: Report) -> Script {
+    pub(super) fn new(source: ScriptSource, report: Report) -> Script {
         let runs = report.run.into_iter().chain(report.later_runs).collect();
         Script { source: Some(source), guide: report.guide, runs, tour: report.tour, end: None }
     }
@@ -56,12 +56,10 @@ impl Script {
     /// `None` unless the story holds with these values: every claim is met, and the stops are the same.
     fn with_slots(&self, slots: Vec<Slot>) -> Option<Script> {
         let source = ScriptSource { slots, ..self.source.clone()? };
-        let report = source.run(Lang::En);
+        let report = source.run(Lang::En).passed().ok()?;
         let stops = |tour: &Option<Tour>| tour.as_ref().map(|tour| tour.guide().stops.len());
-        let holds = report.error.is_none()
-            && report.expectations.iter().all(|expectation| expectation.holds)
-            && stops(&report.tour) == stops(&self.tour);
-        holds.then(|| Script { end: self.end, ..Script::new(source, report) })
+        let has_same_stops = stops(&report.tour) == stops(&self.tour);
+        has_same_stops.then(|| Script { end: self.end, ..Script::new(source, report) })
     }
 
     fn new_tour(&self) -> Option<Tour> {

@@ -70,6 +70,13 @@ pub struct Report {
 }
 
 impl Report {
+    /// Itself, or else the sentence about its error or its first failed expectation.
+    pub(crate) fn passed(self) -> Result<Report, String> {
+        let failed = self.expectations.iter().find(|expectation| !expectation.holds);
+        let problem = self.error.as_ref().map(|error| &error.text).or(failed.map(|failed| &failed.message));
+        problem.cloned().map_or(Ok(self), Err)
+    }
+
     /// Runs the forks of its `whatif`, which running the script leaves until a tour shows them. Sets the error if they
     /// exceed their budget.
     #[doc(hidden)]

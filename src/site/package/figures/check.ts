@@ -9,6 +9,7 @@ import type { Found } from "./found.ts";
 import { type Location, located } from "./input.ts";
 import type { Span } from "./posters.ts";
 import { type Run, checkScript, goTo, stopsOf } from "./runs.ts";
+import { trySettings } from "./settings.mjs";
 
 /** Of HTML and of React. */
 const GLOBAL_ATTRIBUTE = /^(id|style|title|hidden|dir|role|slot|part|inert|translate|autofocus|classname|key|ref)$/;
@@ -59,6 +60,10 @@ export async function checkRun(run: Run, desired: Desired, scriptEnd: number | u
   if (notices.length && scriptEnd === undefined) throw new Error(notices.join(" "));
   if (desired.run.settings && scriptProtocol(desired.run.file ?? "")) throw new Error(message("scriptSettings"));
   if (challenge) await run.holds(challenge);
+  if (/^\s*control\s/im.test(desired.run.file ?? "")) {
+    await trySettings(run);
+    await run.reset();
+  }
   const names = run.state().stage.parties.flatMap(({ name, address }) => [name, "node" in address ? `n${address.node + 1}` : `c${address.client + 1}`]);
   const unknown = [...point, ...views.flatMap((view) => /^inspector:(n\d+)/.exec(view)?.[1] ?? [])].find((name) => !names.includes(name));
   if (unknown) throw new Error(message("noMachine", unknown));

@@ -134,8 +134,8 @@ export async function drawFirstStop(opened: Run, size: Size, hasFaults: boolean)
 export async function record(opened: Run, sizes: Size[], options: Options): Promise<(Size & { bytes: Buffer })[]> {
   const run = opened as Run & Engine;
   if ((await run.notices()).length || (await slidersOf(run)).length) return [];
-  const { view } = await ask(run, { open: { end: undefined } });
-  if (!view) return [];
+  const { view, controls } = await ask(run, { open: { end: undefined } });
+  if (!view || controls) return [];
   const holdsUs = await holds(run, Math.min(view.stops, options.stopsMax ?? Infinity));
   const recordings = [];
   for (const size of sizes) {
