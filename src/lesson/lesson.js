@@ -8,6 +8,7 @@ import { offerCopy } from "./copy-script.ts";
 import { languages } from "./languages.js";
 import { list, sheet } from "./list.js";
 import { outage } from "./outage.ts";
+import { Pager } from "./pager.ts";
 import { predictions } from "./predictions.ts";
 import { progress } from "./progress.js";
 import { projector } from "./projector.js";
@@ -39,19 +40,21 @@ function lesson() {
   const aside = figure.closest("aside");
   const site = figure.getAttribute("site");
   const isNarrow = matchMedia("(max-width: 60rem)");
-  // On a narrow screen the cluster covers the upper two thirds, unless the screen is low as well.
-  const isStacked = matchMedia("(width <= 34rem), (width <= 60rem) and (height > 30rem)");
-  const panels = views(figure, aside.querySelector(".tabs"), isNarrow);
+  // A narrow screen shows one stop at a time, unless it is low as well. `styles/lesson-pages.css` has the same query.
+  const isPaged = matchMedia("screen and (width <= 34rem), screen and (width <= 60rem) and (height > 30rem)");
+  const panels = views(figure, aside.querySelector(".tabs"), isNarrow, isPaged);
   const comparison = new Comparison(figure, aside);
   const questions = predictions(article, () => writeWalk());
   const places = [...document.querySelectorAll(".place")];
   const walk = document.querySelector(".walk");
   const [back, replay, next, explore] = ["back", "replay", "next", "controls"].map((name) => walk.querySelector(`[data-walk="${name}"]`));
   const touched = document.querySelector(".touched");
-  const toLesson = touched.querySelector("button");
+  const [task, check, toLesson] = touched.querySelectorAll("button");
   const onward = article.querySelector('[rel="next"]');
   const stops = stopsOf(article);
-  const scroller = new TextScroller(aside, isStacked);
+  const scroller = new TextScroller();
+  const pager = new Pager(article, aside, stops, isPaged);
+  const text = () => (isPaged.matches ? pager : scroller);
   const begun = new Set();
   let stop = 0;
   let current = -1;
@@ -67,7 +70,7 @@ function lesson() {
   /** The step from which the way to a place is played, in the lesson's own run or in the one beside it. */
   function startOf(at, step, isMain) {
     const { from, change, start = 0 } = places[at].dataset;
-    const before = change ? undefined : places[at - 1]?.dataset;
+    const before = change ? undefined : places.slice(0, at).findLast((place) => !("try" in place.dataset))?.dataset;
     const leadIn = Math.max(Number(start), step - LEAD_IN_STEPS);
     return Math.min(step, Number(from ?? (isMain ? before : JSON.parse(before?.beside ?? "null"))?.step ?? leadIn));
   }
@@ -84,16 +87,26 @@ function lesson() {
     move(async () => {
       if (current !== at) return;
       await open(place.dataset);
+      if ("try" in place.dataset) return showControls(isNext, isReplay);
+      const isAfterControls = places[at - 1]?.dataset.try !== undefined;
       await comparison.moveTo(Number(place.dataset.step), async (leader, step) => {
         (await leader.ready()).featured = place.dataset.message && { step, message: Number(place.dataset.message) };
         const from = startOf(at, step, leader === figure);
         if (current === at) replay.disabled = from === step;
-        if (isReplay || (isNext && (place.dataset.change || place.dataset.from))) await leader.seek(from);
+        if (isReplay || (isNext && (place.dataset.change || place.dataset.from || isAfterControls))) await leader.seek(from);
         await comparison.caughtUp();
         if (isNext) aside.classList.remove("switching");
         await (isNext && current === at ? (await leader.ready()).playTo(step, Boolean(place.dataset.beside)) : leader.seek(step));
       });
     });
+  }
+
+  /** Shows what the script's first setting leads to. A histogram shows that by itself. */
+  async function showControls(isNext, isReplay) {
+    const live = await figure.ready();
+    replay.disabled = false;
+    if (figure.shadowRoot.querySelector(".chart") && !isReplay) return;
+    await (isNext && !matchMedia("(prefers-reduced-motion: reduce)").matches ? live.replay() : live.showStop(live.stop.count - 1));
   }
 
   /** Queues a change of the figure, and cuts a replay short. `data-moving` is set until all changes are through. */
@@ -117,7 +130,7 @@ function lesson() {
   /** What Next does here. */
   function nextAction() {
     const { kind, last } = stops[stop];
-    if (teacher.isOn() || scroller.hasRest(stops[stop])) return "next";
+    if (teacher.isOn() || text().hasRest(stops[stop])) return "next";
     if (kind === "predict" && last.matches(".open") && stop < stops.length - 1) return "pass";
     if (kind === "challenge" && !begun.has(last.dataset.number) && !last.matches(".solved")) return "start";
     return stop === stops.length - 1 && onward ? "onward" : "next";
@@ -126,7 +139,7 @@ function lesson() {
   function writeNext() {
     const { at, of } = teacher.isOn() ? teacher.where() : { at: stop, of: stops.length };
     const action = nextAction();
-    next.disabled = at >= of - 1 && action === "next" && (teacher.isOn() || !scroller.hasRest(stops[stop]));
+    next.disabled = at >= of - 1 && action === "next" && (teacher.isOn() || !text().hasRest(stops[stop]));
     if (next.textContent !== next.dataset[action]) next.textContent = next.dataset[action];
   }
 
@@ -144,6 +157,7 @@ function lesson() {
   /** The lesson's own run, without what the reader did to it. */
   async function open(data) {
     const isChallenge = Boolean(data.goals);
+    const hasControls = "try" in data;
     const run = runOf(data);
     const offers = isChallenge ? JSON.parse(data.goals).controls : data.offers && JSON.parse(data.offers);
     // Until the run is at its place, the figure would show the old run or a wrong step under the new text.
@@ -152,12 +166,13 @@ function lesson() {
     chooseParts(figure, data.parts);
     await figure.ready();
     aside.classList.toggle("solving", isChallenge);
+    aside.classList.toggle("trying", hasControls);
     aside.classList.toggle("offers-faults", offers ? offers.interventions.length > 0 : isChallenge);
     aside.classList.toggle("offers-sliders", Boolean(offers?.sliders.length));
     figure.setAttribute("site", isChallenge ? `${site}?${new URLSearchParams({ challenge: `${id}#${data.number}`, ...(data.variant && { variant: data.variant }) })}` : site);
     figure.setAttribute("point", (pointed = data.point ?? ""));
     figure.setAttribute("controls", data.beside ? "transport" : "faults");
-    panels.show(data.views, isChallenge || (captions !== "off" && !data.beside));
+    panels.show(data.views, isChallenge || hasControls ? "needed" : captions !== "off" && !data.beside ? "optional" : "off");
     aside.querySelector(".changed").textContent = data.change ?? "";
     await comparison.open(beside, data.parts);
     if (run !== shown) loadRun(figure, data);
@@ -177,6 +192,7 @@ function lesson() {
     // Two runs side by side have no room for a sentence, and take no interventions.
     if (is && !aside.matches(".comparing")) panels.narrate();
     if (!is) aside.classList.remove("changed-run", "has-inputs");
+    task.ariaPressed = "false";
     if (hadFocus) (is ? toLesson : next.disabled ? back : next).focus({ preventScroll: true });
   }
 
@@ -191,6 +207,8 @@ function lesson() {
   });
   for (const type of ["step", "play", "intervention"]) figure.addEventListener(type, () => aside.classList.remove("is-at-start"));
   toLesson.addEventListener("click", () => show(Math.max(0, current)));
+  task.addEventListener("click", () => (task.ariaPressed = String(task.ariaPressed !== "true")));
+  check.addEventListener("click", () => stops[stop].last.querySelector('[data-act="check"]').click());
   explore.addEventListener("click", () =>
     move(async () => {
       await (await figure.ready()).restrict(undefined);
@@ -221,27 +239,23 @@ function lesson() {
   function go(at) {
     if (!stops[at]) return;
     arrive(at);
-    scroller.goTo(stops[at], at === 0);
-  }
-
-  /** The controls take more of a phone's screen, so the rest goes to the goals, or to the settings that they depend on. */
-  function start(challenge) {
-    challenge.querySelector('[data-act="begin"]').click();
-    if (isStacked.matches) scroller.goTo({ first: challenge.querySelector(".settings") ?? challenge.querySelector(".goals"), last: challenge }, false);
+    text().goTo(stops[at], at === 0);
+    writeNext();
   }
 
   function walkBy(by) {
     const action = by > 0 && nextAction();
     if (teacher.isOn()) teacher.turn(by);
-    else if (by > 0 && scroller.showRest(stops[stop])) return;
+    else if (by > 0 && text().showRest(stops[stop])) return;
     else if (by > 0 && isNarrow.matches && stops[stop].kind === "place" && !aside.dataset.moving && comparison.showUnseen()) return;
-    else if (action === "start") start(stops[stop].last);
+    else if (action === "start") stops[stop].last.querySelector('[data-act="begin"]').click();
     else if (action === "onward") onward.click();
     // A prediction that has been answered is not worth a stop.
     else go(stops[by > 0 ? "findIndex" : "findLastIndex"](({ kind, last }, at) => (at - stop) * by > 0 && (kind !== "predict" || last.matches(".open") || at === stops.length - 1)));
   }
   // What Next does depends on how much of the stop is in view.
-  addEventListener("scroll", writeNext, { passive: true });
+  for (const type of ["scroll", "toggle"]) addEventListener(type, writeNext, { passive: true, capture: true });
+  isPaged.addEventListener("change", () => text().goTo(stops[stop], stop === 0));
   replay.addEventListener("click", () => show(current, true));
   back.addEventListener("click", () => walkBy(-1));
   next.addEventListener("click", () => walkBy(1));
@@ -258,7 +272,7 @@ function lesson() {
 
   // A run that the reader has changed stays as it is.
   scroller.follow((eyeLevel) => {
-    if (isTouched || teacher.isOn()) return;
+    if (isTouched || teacher.isOn() || isPaged.matches) return;
     const at = scrollY ? stops.findLastIndex(({ first }) => !questions.before(first) && first.getBoundingClientRect().top < eyeLevel) : 0;
     if (at >= 0 && at !== stop) arrive(at);
   });
@@ -297,9 +311,12 @@ function lesson() {
     scroller.hold();
     part.scrollIntoView();
     stop = stopOf(part);
+    if (isPaged.matches) pager.goTo(stops[stop]);
     show(stops[stop].place);
     return true;
   }
   addEventListener("hashchange", follow);
-  if (!follow() && places.length) show(0);
+  if (follow()) return;
+  if (isPaged.matches) pager.goTo(stops[0]);
+  if (places.length) show(0);
 }

@@ -11,26 +11,17 @@ const MARGIN = 8;
 const OVERLAP = 32;
 
 export class TextScroller {
-  readonly #figure: HTMLElement;
-  readonly #isStacked: MediaQueryList;
   /** For how much longer scrolling is not the reader's. */
   #heldMs = 0;
   /** Where a smooth scroll is heading, until it ends. */
   #target: number | undefined;
 
-  constructor(figure: HTMLElement, isStacked: MediaQueryList) {
-    this.#figure = figure;
-    this.#isStacked = isStacked;
+  constructor() {
     addEventListener("scrollend", () => (this.#target = undefined));
   }
 
   get #isHeld(): boolean {
     return this.#heldMs > 0;
-  }
-
-  /** The height at the top of the window that the figure covers. */
-  get #covered(): number {
-    return this.#isStacked.matches ? this.#figure.offsetHeight : 0;
   }
 
   /** The scrolling that follows is not the reader's. */
@@ -40,11 +31,11 @@ export class TextScroller {
     this.#target = undefined;
   }
 
-  /** Centers a stop in the window. One that is too high, or below the figure, starts at the top. */
+  /** Centers a stop in the window. One that is too high starts at the top. */
   goTo({ first, last }: Pick<Stop, "first" | "last">, isIntroduction: boolean): void {
     const { top } = first.getBoundingClientRect();
-    const spare = this.#isStacked.matches ? 0 : innerHeight - (last.getBoundingClientRect().bottom - top);
-    this.#scroll(isIntroduction ? 0 : scrollY + top - this.#covered - Math.max(MARGIN, spare / 2));
+    const spare = innerHeight - (last.getBoundingClientRect().bottom - top);
+    this.#scroll(isIntroduction ? 0 : scrollY + top - Math.max(MARGIN, spare / 2));
   }
 
   /** Where the window's top is, or will be once a smooth scroll ends. */
@@ -64,7 +55,7 @@ export class TextScroller {
   /** Turns a page if a stop continues below the window, so that Next skips no text. Returns whether it does. */
   showRest(stop: Stop): boolean {
     if (!this.hasRest(stop)) return false;
-    const page = Math.max(OVERLAP, innerHeight - this.#covered - OVERLAP);
+    const page = Math.max(OVERLAP, innerHeight - OVERLAP);
     this.#scroll(this.#top + Math.min(this.#heightBelowWindow(stop) + MARGIN, page));
     return true;
   }
@@ -74,7 +65,7 @@ export class TextScroller {
     let frame = 0;
     const report = () => {
       frame = 0;
-      if (!this.#isHeld) moved(this.#isStacked.matches ? this.#covered + innerHeight * 0.15 : innerHeight * 0.55);
+      if (!this.#isHeld) moved(innerHeight * 0.55);
     };
     addEventListener("scroll", () => (frame ||= requestAnimationFrame(report)), { passive: true });
   }

@@ -22,8 +22,8 @@ const say = speaker({
 });
 
 /**
- * `position` and `links` are markup. `isLast` says whether the lesson ends a unit or a course.
- * @type {(map: CourseMap, course: Course, lesson: Lesson, lang: Lang) => { position: string, links: string, isLast: boolean }}
+ * `position` and `links` are markup. `isLast` says whether the lesson ends a unit or a course. `label` is its shortest title.
+ * @type {(map: CourseMap, course: Course, lesson: Lesson, lang: Lang) => { position: string, links: string, isLast: boolean, label: string, mapHref: string }}
  */
 export function placeOf(map, course, lesson, lang) {
   /** @type {(key: string, ...gaps: unknown[]) => string} */
@@ -57,8 +57,9 @@ export function placeOf(map, course, lesson, lang) {
     ownNext && ownNext.id !== next?.id ? `<p>${t("stay")}<a href="../${lessonHref(ownNext.id, lang)}">${escape(ownNext.title)}</a></p>` : "",
   ];
   const pips = unit?.core.map((entry) => (entry.id === id ? '<i class="is-next"></i>' : "<i></i>")).join("");
+  const mapHref = `../${index}#${unit ? `unit-${unit.id}` : course.id}`;
   const position = unit
-    ? `<a href="../${index}#unit-${unit.id}">${escape(unit.label[lang])}</a> <span class="pips">${pips}</span> ${t("core", at + 1, path.length)}`
-    : `<a href="../${index}#${course.id}">${escape(course[lang].title)}</a> · ${t("elective", at + 1, path.length)}`;
-  return { position, links: links.join(""), isLast: !ownNext || unit?.core.at(-1)?.id === id };
+    ? `<a href="${mapHref}">${escape(unit.label[lang])}</a> <span class="pips">${pips}</span> ${t("core", at + 1, path.length)}`
+    : `<a href="${mapHref}">${escape(course[lang].title)}</a> · ${t("elective", at + 1, path.length)}`;
+  return { position, links: links.join(""), isLast: !ownNext || unit?.core.at(-1)?.id === id, label: path[at].title, mapHref };
 }

@@ -50,6 +50,8 @@ export const say = speaker({
   broken: ["broken", "已违反"],
   hint: ["Hint", "提示"],
   check: ["Check my run", "检查结果"],
+  checkShort: ["Check", "检查"],
+  task: ["Hints", "提示"],
   begin: ["Start the challenge", "开始挑战"],
   again: ["Start the challenge again", "重新开始挑战"],
   touched: ["You have changed the run.", "你改动了这次运行。"],
@@ -127,14 +129,16 @@ function useOf(name, text, names) {
  * Node and client names in the colours that the stage gives them. The first mention of each in a step takes the keyboard focus;
  * `mentioned` holds the names that have had theirs.
  */
-function withNodes(html, tones = {}, mentioned = undefined) {
+function withNodes(html, mentions = {}, mentioned = undefined) {
   const mark = (name) => {
     const isFirst = mentioned && !mentioned.has(name);
     mentioned?.add(name);
-    return `<span class="node ${tones[name] ?? "tone-plain"}" data-node="${name}"${isFirst ? ' tabindex="0"' : ""}>${name}</span>`;
+    const { address = name, tone = "tone-plain" } = mentions[name] ?? {};
+    return `<span class="node ${tone}" data-node="${address}"${isFirst ? ' tabindex="0"' : ""}>${name}</span>`;
   };
+  const names = ["[nc][1-9]\\d?", ...Object.keys(mentions).filter((name) => /^[\w ]+$/.test(name))];
   // A ballot such as 2.n1 is not a node.
-  return inRunningText(html, (text) => text.replace(/(?<!\d\.)\b[nc][1-9]\d?\b/g, mark));
+  return inRunningText(html, (text) => text.replace(new RegExp(`(?<!\\d\\.)\\b(?:${names.join("|")})\\b`, "g"), mark));
 }
 
 /**
@@ -184,7 +188,7 @@ export function goalList({ steps, never, allowed }, lang, render) {
 function challenge(part, replaced, lang, render) {
   const { number, start, steps, never, controls } = part;
   const field = ({ path, first, least, most, label }) =>
-    `<label>${escape(label)} <input type="number" name="${escape(path)}" value="${first}" min="${least}" max="${most}" step="1" required></label>`;
+    `<label><span>${escape(label)}</span> <input type="number" name="${escape(path)}" value="${first}" min="${least}" max="${most}" step="1" required></label>`;
   const settings = part.settings.length ? `\n  <p class="settings" hidden>${part.settings.map(field).join(" ")}</p>` : "";
   const hints = part.hints.map((hint) => `<details><summary>${escape(say(lang, "hint"))}</summary><p>${render.renderInline(hint)}</p></details>`);
   const anchors = replaced.map((old) => `<span id="challenge-${old}"></span>`).join("");
@@ -217,7 +221,7 @@ export function lessonPage({ map, course, lesson, lang, glossary, render, questi
   let isOpen = false;
   let [places, predictions] = [0, 0];
   let replaced = (course.retired ?? []).filter(({ id }) => id === `${lesson.course}/${lesson.slug}`).map(({ number }) => number);
-  let tones;
+  let mentions;
   let mentioned;
   let [announcement, labels, previousRun] = [];
   const close = () => {
@@ -234,9 +238,11 @@ export function lessonPage({ map, course, lesson, lang, glossary, render, questi
       const { step, point, beside } = part;
       const run = JSON.stringify(runOf(part.scenario));
       const change = part.isChange && escape(say(lang, run === previousRun ? "restart" : "newRun"));
-      previousRun = run;
-      [tones, mentioned] = [part.tones, new Set()];
+      if (!part.tried) previousRun = run;
+      [mentions, mentioned] = [part.mentions, new Set()];
       const data = [runData(part, lang), `data-step="${step}"`];
+      if (part.tried) data.push("data-try");
+      if (part.height) data.push(`data-height="${part.height}"`);
       if (point.length) data.push(`data-point="${escape(point.join(" "))}"`);
       if (change) data.push(`data-change="${change}" data-start="${part.start}"`);
       if (part.fromStep !== undefined) data.push(`data-from="${part.fromStep}"`);
@@ -250,11 +256,12 @@ export function lessonPage({ map, course, lesson, lang, glossary, render, questi
     if (part.is === "prose") {
       // A heading begins something new, which belongs to no place yet.
       const [, body, heading] = /^([\s\S]*?)((?:^|\n)#{2,3} [\s\S]*)?$/.exec(part.text) ?? [];
-      if (body?.trim()) text += withNodes(prose(render, body, context), tones, mentioned);
+      if (body?.trim()) text += withNodes(prose(render, body, context), mentions, mentioned);
       if (heading) {
         close();
-        [tones, mentioned] = [];
-        text += withNodes(prose(render, heading, context));
+        mentioned = undefined;
+        mentions = Object.fromEntries(Object.entries(mentions ?? {}).map(([name, { address }]) => [name, { address }]));
+        text += withNodes(prose(render, heading, context), mentions);
       }
       for (const { id, line } of terms) {
         if (open.has(id)) throw new LessonError(lesson.texts[lang].file, line, `the text up to here never uses "${glossary.get(id).name}" or an alias of it`);
@@ -267,17 +274,17 @@ export function lessonPage({ map, course, lesson, lang, glossary, render, questi
     if (part.is === "predict") {
       close();
       predictions += 1;
-      text += withNodes(predictionHtml(part, `predict-${predictions}`, lang, render), tones);
+      text += withNodes(predictionHtml(part, `predict-${predictions}`, lang, render), mentions);
     }
     if (part.is === "challenge") {
       close();
-      text += withNodes(challenge(part, replaced, lang, render));
+      text += withNodes(challenge(part, replaced, lang, render), part.mentions);
       replaced = [];
     }
   }
   close();
   const hasNotes = parts.some(({ is }) => is === "note");
-  const { position, links, isLast } = placeOf(map, course, lesson, lang);
+  const { position, links, isLast, label, mapHref } = placeOf(map, course, lesson, lang);
   const { id, script, seed, setup } = head.scenario;
   const inline = script ? `<script type="text/lamplight">${script}</script>` : "";
   const run = Object.entries({ scenario: script ? undefined : id, seed, settings: Object.keys(setup).length ? JSON.stringify(setup) : undefined });
@@ -292,6 +299,7 @@ export function lessonPage({ map, course, lesson, lang, glossary, render, questi
   if (isLast) text += reviewOffer(up, lang);
   const words = (...keys) => keys.map((key) => `data-${key}="${escape(say(lang, key))}"`).join(" ");
   const body = `<main class="lesson" data-lesson="${lesson.course}/${lesson.slug}" data-captions="${head.captions ?? "on"}">
+<p class="page-top" hidden><a href="${mapHref}" aria-label="${escape(say(lang, "lessons"))}">‹</a> <strong>${escape(label)}</strong></p>
 <article>
 <p class="course">${position} · ${escape(say(lang, "minutes", head.minutes))}</p>
 <h1>${escape(head.title)}</h1>
@@ -304,7 +312,10 @@ ${text}<p class="source">${escape(say(lang, "source", head.source))}</p>
 <p class="goal-line" ${words("goal", "rule")}></p>
 <lamplight-cluster class="main" ${attributes} drawing="picture" controls="faults" lang="${tag(lang)}" site="${up}../">${inline}</lamplight-cluster>
 <div class="tabs" role="group" aria-label="${escape(say(lang, "panels"))}" hidden></div>
-<p class="touched" hidden><span>${escape(say(lang, "touched"))}</span> <strong class="success"></strong> <button type="button">${escape(say(lang, "return"))}</button></p>
+<p class="touched" hidden><span>${escape(say(lang, "touched"))}</span> <strong class="success"></strong>
+<button type="button" data-solve="task" aria-pressed="false">${escape(say(lang, "task"))}</button>
+<button type="button" data-solve="check">${escape(say(lang, "checkShort"))}</button>
+<button type="button" data-solve="return">${escape(say(lang, "return"))}</button></p>
 <div class="walk" role="group" aria-label="${escape(say(lang, "places"))}" hidden>
 <button type="button" data-walk="back">${escape(say(lang, "back"))}</button>
 <button type="button" data-walk="replay" title="${escape(say(lang, "replay"))}" aria-label="${escape(say(lang, "replay"))}">↺</button>

@@ -4,6 +4,7 @@
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { findEngines } from "../../../scripts/families.mjs";
+import { nameOf } from "../../embed/actions.js";
 
 /** @import { Cluster, Inspection, Table } from "../../embed/lamplight.d.ts" */
 /** @import { DisplayList } from "../../embed/display-list.ts" */
@@ -62,13 +63,17 @@ export async function resolvePanel(cluster, panel) {
 }
 
 /**
- * The colour class of each party at the cursor: `{ n1: "tone-leader" }`. It is read from the network, which has every party.
+ * What the text may call each party, with its address and its color at the cursor: `{ Pat: { address: "n1", tone: "tone-leader" } }`.
+ * The color is read from the network, which has every party.
  * @param {Drawable} cluster
- * @returns {Promise<Record<string, string>>}
+ * @returns {Promise<Record<string, { address: string, tone: string }>>}
  */
-export async function partyTones(cluster) {
+export async function mentionsOf(cluster, hasColors = true) {
   /** @type {DisplayList} */
   const { layers } = JSON.parse(await cluster.draw({ picture: "stage", width: 640, height: 460, composed: false }));
-  const parties = layers.find(({ key }) => key === "parties")?.items ?? [];
-  return Object.fromEntries(parties.map((party) => [party.key, /tone-\w+/.exec(party.class ?? "")?.[0] ?? "tone-plain"]));
+  /** @type {{ names: { address: import("../../embed/lamplight.d.ts").Address, name: string }[] }} */
+  const { names } = JSON.parse(await cluster.draw({ picture: "guide" }));
+  const parties = hasColors ? (layers.find(({ key }) => key === "parties")?.items ?? []) : [];
+  const mention = (/** @type {string} */ address) => ({ address, tone: /tone-\w+/.exec(parties.find(({ key }) => key === address)?.class ?? "")?.[0] ?? "tone-plain" });
+  return Object.fromEntries([...parties.map(({ key = "" }) => [key, mention(key)]), ...names.map(({ address, name }) => [name, mention(nameOf(address))])]);
 }

@@ -32,3 +32,15 @@ export function resolveParts(lines) {
  * @returns {Promise<string[]>}
  */
 export const offeredParts = async (cluster, parts) => JSON.parse(await cluster.draw({ picture: "parts", parts }));
+
+/**
+ * The height that the picture needs on a phone, in pixels. A low stage keeps every part that the author has chosen.
+ * @param {import("./lesson-panels.mjs").Drawable} cluster
+ * @param {Parts} parts
+ */
+export async function leastHeight(cluster, parts) {
+  const request = { picture: "stage", composed: true, has_controls: parts.shown.includes("controls"), width: 375, height: 200, parts };
+  /** @type {import("../../embed/display-list.ts").DisplayList} */
+  const { height, scale } = JSON.parse(await cluster.draw(request));
+  return Math.ceil(height * scale);
+}

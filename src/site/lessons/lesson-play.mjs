@@ -5,12 +5,13 @@ import { nameOf } from "../../embed/actions.js";
 import { roleNames } from "../../embed/role-names.js";
 import { seekTime } from "../../lesson/same-time.js";
 import { goTo } from "../../lesson/solution.js";
+import { trySettings } from "../package/figures/settings.mjs";
 import { checkChallenge } from "./lesson-challenges.mjs";
 import { resolveControls } from "./lesson-controls.mjs";
-import { partyTones, resolvePanel } from "./lesson-panels.mjs";
-import { offeredParts, partNames, resolveParts } from "./lesson-parts.mjs";
+import { mentionsOf, resolvePanel } from "./lesson-panels.mjs";
+import { leastHeight, offeredParts, partNames, resolveParts } from "./lesson-parts.mjs";
 import { LessonError } from "./lesson-text.mjs";
-import { timedFile } from "./lesson-timed.mjs";
+import { challengeRun } from "./lesson-timed.mjs";
 
 /** @import { Challenge } from "./lesson-challenges.mjs" */
 /** @import { Drawable } from "./lesson-panels.mjs" */
@@ -18,7 +19,7 @@ import { timedFile } from "./lesson-timed.mjs";
 /**
  * @typedef {{ id: string, script?: string, seed?: string, setup: object, isAnnounced?: boolean }} Scenario
  * @typedef {{ scenario: Scenario, cluster: Drawable, start: number }} Run
- * @typedef {{ is: "place", step?: number, condition?: string, isBeside: boolean, point: string[], show?: string[], message?: string[], controls?: string[], from?: string[] }} Place
+ * @typedef {{ is: "place", step?: number, condition?: string, isBeside: boolean, point: string[], show?: string[], message?: string[], controls?: string[], from?: string[], tried?: Scenario }} Place
  * @typedef {{ is: "challenge", allow: string[], show?: string[] } & Challenge} ChallengePart
  * @typedef {{ line: number, found?: object, parts?: string[] } & (Place | ChallengePart | ({ is: "scenario" | "beside" } & Scenario)
  *   | { is: "claim", condition: string, isBeside: boolean } | { is: "prose" })} Part
@@ -156,7 +157,21 @@ class Player {
     const second = beside && { scenario: beside.scenario, step: placeOf(beside).step, leads: isBeside };
     const fromStep = from && Number(/^step (\d+)$/.exec(from.join(" "))?.[1]);
     if (fromStep !== undefined && !(fromStep <= placeOf(leader).step)) throw new Error(`Write "@from step N", with N at most ${placeOf(leader).step}`);
-    return { step, start, fromStep, scenario, isChange, beside: second, featured: message && findMessage(leader.cluster, message), views, offers: beside ? undefined : this.#offers, point: await addressesOf(cluster, point), tones: await partyTones(cluster) };
+    return { step, start, fromStep, scenario, isChange, beside: second, featured: message && findMessage(leader.cluster, message), views, offers: beside ? undefined : this.#offers, point: await addressesOf(cluster, point), mentions: await mentionsOf(cluster) };
+  }
+
+  /**
+   * A step that shows a script with controls. The lesson's own run stays where it is.
+   * @param {Scenario} scenario
+   */
+  async visitControls(scenario) {
+    const run = await this.open(scenario);
+    await this.#checkCast(run);
+    const results = await trySettings(run.cluster).catch((error) => Promise.reject(new Error(`${scenario.id}: ${error.message}`)));
+    if (!results.some(({ outcome }) => outcome)) throw new Error(`${scenario.id} needs a control and outcomes`);
+    const untranslated = /^\s*(say|outcome|control|histogram)\b.*$(?!\n\s*zh )/m.exec(scenario.script ?? "");
+    if (untranslated) throw new Error(`${scenario.id}: a zh line must follow ${untranslated[0].trim()}`);
+    return { step: 0, scenario, views: await viewsOf(run.cluster, ["stage"]), point: [], mentions: await mentionsOf(run.cluster) };
   }
 
   /**
@@ -166,15 +181,13 @@ class Player {
    */
   async challenge(part, refuse, isQuick) {
     const { scenario: written, cluster } = this.run();
-    const file = written.script ? await timedFile((await this.open(written)).cluster) : undefined;
-    // The page tells runs apart by their IDs, and a step may show the script itself.
-    const scenario = file ? { ...written, id: `${written.id}, timed`, script: JSON.stringify(file) } : written;
+    const { shown, graded: scenario, file } = await challengeRun(written, async () => (await this.open(written)).cluster);
     // As a number in the list of challenges, which not every seed is in every language.
     const seed = Number(cluster.state().place.seed);
     if (!Number.isSafeInteger(seed)) throw new Error(`a challenge needs a seed up to ${Number.MAX_SAFE_INTEGER}`);
     const { controls, allowed } = await resolveControls(part.allow, (await this.open(scenario)).cluster);
     const { start, key } = await checkChallenge({ ...part, controls }, (chosen) => this.#engines.open(sourceOf(scenario, chosen)), refuse, isQuick);
-    return { scenario, file, seed, start, key, controls, allowed, views: await viewsOf(cluster, [...new Set(["stage", ...(part.show ?? [])])]) };
+    return { scenario: shown, graded: scenario, file, seed, start, key, controls, allowed, mentions: await mentionsOf(cluster, false), views: await viewsOf(cluster, [...new Set(["stage", ...(part.show ?? [])])]) };
   }
 
   /** A reader who goes back must find the same run. */
@@ -209,15 +222,15 @@ export async function play({ file, head, parts }, engines, isQuick = false) {
       else if (part.is === "beside") {
         player.beside = part.id ? await player.open(part) : undefined;
         if (player.beside) await seekTime(player.beside.cluster, placeOf(player.run()).now_us);
-      } else if (part.is === "place") part.found = await player.visit(part);
+      } else if (part.is === "place") part.found = await (part.tried ? player.visitControls(part.tried) : player.visit(part));
       else if (part.is === "challenge") part.found = await player.challenge(part, refuse, isQuick);
       else if (part.is === "claim") {
         const run = player.run(part.isBeside);
         if (!(await run.cluster.holds(part.condition))) throw new Error(`at step ${placeOf(run).step} of ${run.scenario.id}, this condition does not hold: ${part.condition}`);
       }
       const choice = choices[staged.indexOf(part)];
-      if (!choice) continue;
-      part.found = { ...part.found, choice };
+      if (!choice || (part.is === "place" && part.tried)) continue;
+      part.found = { ...part.found, choice, height: await leastHeight(player.run().cluster, choice) };
       for (const run of [player.run(), player.beside]) {
         for (const name of run ? await offeredParts(run.cluster, choice) : []) offered.add(name);
       }

@@ -39,7 +39,7 @@ function ofLesson({ course, slug, texts }, lang) {
   return texts[lang].parts
     .filter(({ is }) => is === "challenge")
     .map((part) => {
-      const { number, scenario, file, seed, start, steps, never, settings, controls, key } = part;
+      const { number, graded: scenario, file, seed, start, steps, never, settings, controls, key } = part;
       const unlessEmpty = (value) => (Object.keys(value).length ? value : undefined);
       return {
         id: `${course}/${slug}`,

@@ -117,8 +117,9 @@ export function readLesson(file, text) {
     const [isBeside, unprefixed] = [value.startsWith("beside "), value.replace(/^beside /, "")];
     const [subject, ...words] = value.split("|").map((piece) => piece.trim());
     if (word === "at") parts.push({ is: "place", line, ...readPlace(file, line, unprefixed), isBeside, point: [] });
+    else if (word === "try") parts.push({ is: "place", line, tried: readScript(file, line, value, []), point: [] });
     else if (["point", "show", "message", "parts", "controls", "from"].includes(word)) {
-      if (last?.is !== "place" && last?.is !== "term") throw new LessonError(file, line, `@${word} must follow an @at`);
+      if ((last?.is !== "place" && last?.is !== "term") || parts.findLast(({ is }) => is === "place")?.tried) throw new LessonError(file, line, `@${word} must follow an @at`);
       parts.findLast(({ is }) => is === "place")[word] = value.split(/\s+/);
     } else if (word === "claim") parts.push({ is: "claim", line, condition: unprefixed, isBeside });
     else if (word === "unchecked") parts.push({ is: "unchecked", line });
@@ -152,7 +153,7 @@ export function readLesson(file, text) {
       const challenge = readChallenge(file, line, value, body);
       if (parts.some(({ number }) => number === challenge.number)) throw new LessonError(file, line, `challenge ${value} is defined twice`);
       parts.push(challenge);
-    } else throw new LessonError(file, line, `Unknown directive @${word}. Use @at, @point, @show, @parts, @controls, @message, @claim, @unchecked, @term, @note, @scenario, @beside, @predict, @classify or @challenge`);
+    } else throw new LessonError(file, line, `Unknown directive @${word}. Use @at, @try, @point, @show, @parts, @controls, @message, @claim, @unchecked, @term, @note, @scenario, @beside, @predict, @classify or @challenge`);
   }
   flush();
   return { file, head: { ...head, minutes: Number(head.minutes) }, parts };
@@ -219,7 +220,7 @@ export function readMove(file, line, place, action) {
 export function skeleton({ head, parts }) {
   const same = {
     head: ["scenario", "order", "captions", "covers"],
-    place: ["step", "condition", "point", "show", "parts", "controls", "message", "from", "isBeside"],
+    place: ["step", "condition", "point", "show", "parts", "controls", "message", "from", "isBeside", "tried"],
     claim: ["condition", "isBeside"],
     term: ["id", "from"],
     scenario: ["id", "seed", "setup", "isAnnounced"],

@@ -7,10 +7,33 @@ import { CONTROL_GROUPS } from "../../lesson/controls.js";
 const ON_EVENTS = [...CONTROL_GROUPS.drop, ...CONTROL_GROUPS.hold, "duplicate"];
 
 /**
+ * The run that a challenge's figure shows, the same run as it is graded, and the scenario file that grading needs for a script.
+ * A graded run has no names, so its goals and its solution use addresses.
+ * @param {import("./lesson-play.mjs").Scenario} written
+ * @param {() => Promise<import("../../embed/lamplight.d.ts").Cluster>} open
+ */
+export async function challengeRun(written, open) {
+  if (!written.script) return { shown: written, graded: written };
+  const lines = written.script.split("\n").filter((line) => /^\s*[^\s#]/.test(line));
+  const unnamed = lines.filter((line) => !line.startsWith("name "));
+  // A built-in scenario that only has names is graded as itself, so each student can get a variant.
+  const [, preset] = /^scenario (\S+)$/.exec(unnamed.join("\n")) ?? [];
+  if (preset) return { shown: written, graded: { id: preset, setup: {} } };
+  const cluster = await open();
+  const isTimed = !JSON.parse(await cluster.file()).interventions?.length;
+  const hasNames = unnamed.length < lines.length;
+  if (hasNames && !isTimed) throw new Error('A challenge keeps its script\'s names only if every action is timed. Write "at 20ms: …", between two steps');
+  const file = await timedFile(cluster);
+  // The page tells runs apart by their IDs, and a step may show the script itself.
+  const graded = { ...written, id: `${written.id}, timed`, script: JSON.stringify(file) };
+  return { shown: hasNames ? written : graded, graded, file };
+}
+
+/**
  * The run as a scenario file whose actions are all timed. Moves the cursor.
  * @param {import("../../embed/lamplight.d.ts").Cluster} cluster At its start.
  */
-export async function timedFile(cluster) {
+async function timedFile(cluster) {
   const cursor = cluster.state().place.step;
   const { format, protocol, seed, setup, interventions = [] } = JSON.parse(await cluster.file());
   /** @type {{ act: object | string, at_us: number, from_leader: boolean }[]} */

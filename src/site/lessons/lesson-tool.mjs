@@ -6,11 +6,13 @@
 //   scripts/lesson story SCENARIO FROM TO [seed=7 nodes=3 …] ['until n1 leads | crash n1' …] [--panels]
 //   scripts/lesson shots COURSE/LESSON [--phone] [--zh] [--dark]
 //   scripts/lesson stops FILE [--phone] [--steps]
+//   scripts/lesson try FILE
 
-import { cpSync, mkdirSync, readdirSync } from "node:fs";
+import { cpSync, mkdirSync, readFileSync, readdirSync } from "node:fs";
 import { join, resolve } from "node:path";
 import { pathToFileURL } from "node:url";
 import { goTo, perform } from "../../lesson/solution.js";
+import { trySettings } from "../package/figures/settings.mjs";
 import { tableNames } from "./lesson-panels.mjs";
 import { offeredParts } from "./lesson-parts.mjs";
 import { sourceOf } from "./lesson-play.mjs";
@@ -83,12 +85,15 @@ try {
     console.log("The core path stands alone.");
   } else if (command === "story" && rest.length >= 2) await story();
   else if (command === "stops" && subject) await stopSheet(subject, await engine(), { isPhone: flags.includes("--phone"), printsSteps: flags.includes("--steps") });
-  else if (command === "shots" && subject) {
+  else if (command === "try" && subject) {
+    const run = await (await engine()).open({ file: readFileSync(subject, "utf8"), carrier: "thread", lang: flags.includes("--zh") ? "zh" : "en" });
+    for (const { setting, outcome, caption } of await trySettings(run)) console.log(`${setting}\n  ${outcome}: ${caption}`);
+  } else if (command === "shots" && subject) {
     const isChinese = flags.includes("--zh");
     const { folder, lessons } = await build(isChinese ? ["en", "zh"] : ["en"]);
     const pages = lessons.map((/** @type {{ course: string, slug: string }} */ { course, slug }) => `${course}/${slug}${isChinese ? ".zh" : ""}`);
     await contactSheets(folder, pages, { isPhone: flags.includes("--phone"), isDark: flags.includes("--dark") });
-  } else throw new Error("Usage: scripts/lesson check|core|story|shots|stops …; see docs/guides/LESSONS.md.");
+  } else throw new Error("Usage: scripts/lesson check|core|story|try|shots|stops …; see docs/guides/LESSONS.md.");
 } catch (error) {
   console.error(error instanceof Error ? error.message : error);
   process.exit(1);
