@@ -3,23 +3,16 @@
 import { workOffline } from "../offline/page.ts";
 import { keepDroppedFile } from "./dropped-file.ts";
 import { connectTabs } from "./first-tabs.ts";
-import { languages } from "./languages.js";
+import { connectHeader } from "./header.ts";
 
 const openFigure = connectTabs();
 const door = document.querySelector("#break");
 const touched = new Set();
 
-languages();
+connectHeader();
 workOffline();
 
 for (const figure of document.querySelectorAll("lamplight-cluster")) figure.addEventListener("intervention", () => touched.add(figure));
-
-// A first visit to the workbench opens a tour, and a later one the last run.
-try {
-  if (localStorage.getItem("lamplight.protocol")) document.querySelector("#workbench").href = "./";
-} catch {
-  // Without storage, every visit is the first.
-}
 
 document.addEventListener("dragover", (event) => event.dataTransfer.types.includes("Files") && event.preventDefault());
 document.addEventListener("drop", async (event) => {

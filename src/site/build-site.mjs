@@ -23,6 +23,7 @@ import { addOfflineSupport } from "./offline.mjs";
 import { writePosters } from "./posters.mjs";
 import { questionLinks } from "./questions/question-pages.mjs";
 import { readQuestions } from "./questions/questions.mjs";
+import { joinStyleSheets } from "./style-sheets.mjs";
 import { addTours } from "./tours.mjs";
 
 const { values, positionals: chosen } = parseArgs({
@@ -49,7 +50,7 @@ const placeChecker = (name) => (values.tours ? `${name}-${LATER}` : placeModule(
 const engines = {};
 const modules = {};
 const places = [];
-let document = readFileSync(page, "utf8");
+let document = joinStyleSheets(staging, readFileSync(page, "utf8"));
 for (const { protocol, scenarios } of built) {
   const name = `engine-${protocol}`;
   const named = protocol === "lab" ? placeLabEngine(profile, staging) : placeModule(name, profile, staging);

@@ -6,8 +6,8 @@ import { catalogueSection } from "./catalogue-section.mjs";
 import { unitIcon } from "./course/unit-icons.mjs";
 import { firstModules } from "./first-modules.mjs";
 import { withChecked } from "./guided.mjs";
-import { LAMP, escape, frame, languageLink, speaker, suffix, tag } from "./html.mjs";
-import { searchButton } from "./lessons/lesson-pages.mjs";
+import { searchButton, siteHeader } from "./header.mjs";
+import { escape, frame, speaker, suffix, tag } from "./html.mjs";
 import { MAIN_PROTOCOLS } from "./main-protocols.mjs";
 import { inPhrases } from "./phrases.mjs";
 import { questionHref, topicOf } from "./questions/question-pages.mjs";
@@ -42,10 +42,6 @@ const say = speaker({
     "Raft、Paxos、两阶段提交和一致性哈希，直接在浏览器中运行。发送自己的命令，让服务器崩溃，看清每一步的原因。",
   ],
   protocols: ["Protocols", "协议"],
-  toQuestions: ["Questions", "常见问题"],
-  toCourse: ["Course", "课程"],
-  toWorkbench: ["Workbench", "工作台"],
-  toEmbed: ["Embed", "嵌入"],
   manual: ["Manual", "手册"],
   raft: ["Crash the leader", "让领导者崩溃"],
   "two-phase-commit": ["Crash the coordinator", "让协调者崩溃"],
@@ -146,15 +142,7 @@ function firstPage(tabs, site) {
   const t = escapedIn(lang);
   /** @type {(key: string, href: string, ...gaps: unknown[]) => string} */
   const door = (key, href, ...gaps) => `<li><a id="${key}" href="${href}"><strong>${t(key)}</strong><span>${t(`${key}Text`, ...gaps)}</span></a></li>`;
-  const body = `<header>
-  <p class="sign">${LAMP}Lamplight</p>
-  <a href="./learn/questions/index${suffix(lang)}">${t("toQuestions")}</a>
-  <a href="./learn/index${suffix(lang)}">${t("toCourse")}</a>
-  <a class="is-wide" id="workbench" href="./?tour=raft">${t("toWorkbench")}</a>
-  <a class="is-wide" href="./editor${suffix(lang)}">${t("toEmbed")}</a>
-  <a class="is-wide" href="./manual/index${suffix(lang)}">${t("manual")}</a>
-  ${languageLink(lang, lang === "en" ? "./welcome.zh.html" : "./welcome.html#en")}
-</header>
+  const body = `${siteHeader({ lang, root: "./", other: lang === "en" ? "./welcome.zh.html" : "./welcome.html#en" })}
 <main>
 <div class="title"><h1>${t("title")}</h1> <p>${t("lead")}</p></div>
 ${tabsHtml(tabs, lang)}

@@ -116,7 +116,7 @@ pub(crate) fn TopBar(props: &TopBarProps) -> Html {
                     { word!(lang, "Lesson", "本课") }
                 </a>
             } else {
-                <a class="boxed lessons" href={lessons(lang)} title={word!(lang, "All lessons", "全部课程")}>{ word!(lang, "Learn", "学习") }</a>
+                <a class="boxed lessons" href={lessons(lang)} title={word!(lang, "All lessons", "全部课程")}>{ word!(lang, "Course", "课程") }</a>
             }
             if props.presents {
                 <button type="button" class="boxed present" onclick={ui.on(Ask::Present)}>{ word!(lang, "End presentation", "退出投影") }</button>

@@ -1,8 +1,9 @@
 // @ts-check
 // What can be looked up: all terms, and all scenarios by what they show.
 
+import { searchButton } from "../header.mjs";
 import { escape, otherOf, speaker, suffix, tag } from "../html.mjs";
-import { page, searchButton } from "../lessons/lesson-pages.mjs";
+import { page } from "../lessons/lesson-pages.mjs";
 
 /** @import { Markdown } from "../lessons/lesson-predictions.mjs" */
 /** @import { Course, Glossary, Lang, Protocol } from "./map.mjs" */

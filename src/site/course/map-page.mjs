@@ -25,6 +25,7 @@ const say = speaker({
   tour: ["Five-minute tour", "五分钟导览"],
   lab: ["Lab", "实验"],
   labSummary: ["Write it yourself in JavaScript, and test it against faults.", "用 JavaScript 自己实现，再用故障来检验。"],
+  glossary: ["Glossary", "术语表"],
   electives: ["Electives", "选修"],
   core: ["Core lesson {0}", "主线第 {0} 课"],
   read: ["read", "已读"],
@@ -131,7 +132,7 @@ ${unitIcon(map.units[0].id)}<strong>${inPhrases(escape(first.label[lang]))}</str
 <div class="units">
 ${map.units.map((unit) => unitCard(unit, context)).join("\n")}
 </div>
-<div class="extras">${reviewOffer("", lang)}<a href="teach${suffix(lang)}">${t("teachers")}</a> <a href="../#${PLAYGROUND}">${t("playground")}</a>
+<div class="extras">${reviewOffer("", lang)}<a href="glossary${suffix(lang)}">${t("glossary")}</a> <a href="teach${suffix(lang)}">${t("teachers")}</a> <a href="../#${PLAYGROUND}">${t("playground")}</a>
 <small class="legend" aria-hidden="true"><span>★</span> ${t("solved")}</small></div>
 ${[...courses, outages].map((course) => courseSection(course, context)).join("\n")}
 <div class="device">

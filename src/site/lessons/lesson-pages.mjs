@@ -2,7 +2,8 @@
 
 import { placeOf } from "../course/lesson-place.mjs";
 import { idOf, labsAfter } from "../course/map.mjs";
-import { LAMP, escape, frame, languageLink, otherOf, speaker, suffix, tag } from "../html.mjs";
+import { siteHeader } from "../header.mjs";
+import { escape, frame, otherOf, speaker, suffix, tag } from "../html.mjs";
 import { labScenarios } from "../labs/content.mjs";
 import { predictionHtml } from "./lesson-predictions.mjs";
 import { LessonError } from "./lesson-text.mjs";
@@ -10,10 +11,6 @@ import { LessonError } from "./lesson-text.mjs";
 export const say = speaker({
   lessons: ["Course", "课程"],
   asked: ["Questions that people ask", "常见问题"],
-  questions: ["Questions", "常见问题"],
-  glossary: ["Glossary", "术语表"],
-  manual: ["Manual", "手册"],
-  lamplight: ["Lamplight", "Lamplight"],
   minutes: ["{0} minutes", "约 {0} 分钟"],
   source: ["Sources: {0}", "来源：{0}"],
   next: ["Next", "下一步"],
@@ -63,8 +60,6 @@ export const say = speaker({
   link: ["Link to your run", "解答链接"],
   copied: ["Copied.", "已复制。"],
   select: ["The browser blocked copying. The link is selected, so you can copy it with the keyboard.", "浏览器不允许页面复制。链接已选中，请用键盘复制。"],
-  search: ["Search questions, lessons, labs and terms", "搜索问题、课程、实验和术语"],
-  searchManual: ["Search the manual", "搜索手册"],
   noscript: [
     "You can read the text as it is. The figure needs JavaScript and WebAssembly.",
     "正文可以直接阅读。图示需要 JavaScript 和 WebAssembly。",
@@ -76,16 +71,8 @@ export const say = speaker({
   tapAgain: ["Tap the term again to open the glossary.", "再点一次该术语，打开术语表。"],
 });
 
-/** `src/lesson/search.ts` shows it. */
-export function searchButton(lang, key = "search") {
-  const label = escape(say(lang, key));
-  const lens = '<svg viewBox="0 0 20 20" aria-hidden="true"><circle cx="8.5" cy="8.5" r="6"/><path d="m13 13 5 5"/></svg>';
-  return `<button type="button" class="to-search" aria-label="${label}" aria-keyshortcuts="/" hidden>${lens}<span>${label}</span><kbd aria-hidden="true">/</kbd></button>`;
-}
-
 /** A page of the course or the manual. `up` leads from it to `learn/`, and `root` to the site's folder. */
 export function page({ lang, title, summary, up, root = `${up}../`, other, body, isManual = false, hasFigure = false, skipLink = "", image = "" }) {
-  const t = (key) => escape(say(lang, key));
   return frame({
     lang,
     title: `${title} – Lamplight`,
@@ -94,18 +81,7 @@ export function page({ lang, title, summary, up, root = `${up}../`, other, body,
     image,
     style: isManual ? "manual/manual.css" : "learn/lesson.css",
     scripts: [...(hasFigure ? ["embed/lamplight.js"] : []), "learn/lesson.js", "learn/search.js"],
-    body: `${skipLink}<header class="top">
-  <nav aria-label="Lamplight">
-    <a class="sign" href="${root}">${LAMP}<span>${t("lamplight")}</span></a>
-    <a class="to-questions" href="${up}questions/index${suffix(lang)}">${t("questions")}</a>
-    <a href="${up}index${suffix(lang)}">${t("lessons")}</a>
-    <a href="${up}glossary${suffix(lang)}">${t("glossary")}</a>
-    <a href="${root}manual/index${suffix(lang)}">${t("manual")}</a>
-  </nav>
-  ${searchButton(lang, isManual ? "searchManual" : "search")}
-  ${languageLink(lang, other)}
-</header>
-${body}`,
+    body: `${skipLink}${siteHeader({ lang, root, other, isManual })}\n${body}`,
   });
 }
 
