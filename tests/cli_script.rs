@@ -173,3 +173,87 @@ fn a_still_finds_its_condition_before_the_end_of_a_script() {
     let (status, _, errors) = lamplight(&["render", &script, "--step", "9", "--output", &picture]);
     assert!(status == 0 && errors.contains("is an SVG"), "{errors}");
 }
+
+const CONTROLS: &str = r#"protocol raft
+format 2
+nodes 3
+control switches reached "n1 reaches" = 1
+zh "n1 可达"
+option "n2"
+# A comment does not end the options.
+option "the third" = n3
+control word value "Value" = hello
+fire election timer of n1
+wait until every node.commit_index = 1
+drop any from n1
+allow any from n1 to c1 {reached}
+c1 put x {value}
+wait 40ms
+outcome good "all" every node.last_log_index = 2
+outcome "majority" c1 was answered
+say "It is committed."
+outcome bad "none"
+say "It waits."
+"#;
+
+#[test]
+fn the_values_of_controls_decide_the_outcome() {
+    for (value, outcome) in
+        [("= 1", "majority"), ("= 2", "majority"), ("= 1 2", "all"), ("=", "none"), ("", "none")]
+    {
+        let script = file("controls.lamp", &CONTROLS.replace("\" = 1\n", &format!("\" {value}\n")));
+        let (status, summary, errors) = lamplight(&["run", &script]);
+        assert!(
+            status == 0 && summary.contains(&format!("outcome: {outcome}\n")),
+            "{value}: {summary}{errors}"
+        );
+    }
+    let (_, summary, _) = lamplight(&["run", &file("controls.lamp", CONTROLS), "--steps", "5"]);
+    assert!(summary.contains("digest: ") && !summary.contains("outcome"), "{summary}");
+}
+
+#[test]
+fn a_mistake_in_a_control_or_an_outcome_names_its_line() {
+    for (right, wrong, line, message) in [
+        ("\" = 1\n", "\" = 3\n", 4, "no such option"),
+        ("\" = 1\n", "\" = 0\n", 4, "no such option"),
+        ("= hello", "= two words", 9, "lacks a valid value"),
+        ("control word value", "control number value", 9, "lacks a valid value"),
+        ("control word value", "control word reached", 9, "a new name"),
+        ("= n3", "= {value}", 8, "without braces"),
+        ("= hello\n", "= hello\noption \"a\"\n", 10, "have options"),
+        ("say \"It waits.\"\n", "", 19, "No `say` follows"),
+        ("say \"It waits.\"\n", "say \"It waits.\"\ncrash n1\n", 21, "end a run"),
+        (
+            "\"majority\" c1 was answered\nsay \"It is committed.\"\noutcome bad \"none\"",
+            "\"none\" n1 is down",
+            17,
+            "No `outcome` holds",
+        ),
+        ("wait 40ms", "histogram 0 \"runs\"", 15, "1 to 1000 seeds"),
+    ] {
+        let (status, _, errors) =
+            lamplight(&["run", &file("wrong-control.lamp", &CONTROLS.replace(right, wrong))]);
+        let names_line =
+            errors.to_lowercase().contains(&format!("line {line},")) || errors.contains(&format!(":{line}:"));
+        assert!(status == 2 && names_line && errors.contains(message), "{wrong}: {errors}");
+    }
+}
+
+/// `tests/e2e/specs/script-controls.spec.js` expects the same counts from the lesson's chart.
+#[test]
+fn the_election_histogram_has_the_outcomes_of_the_command_line() {
+    let mut counts = std::collections::BTreeMap::<String, u32>::new();
+    for seed in 1..=200 {
+        let script = "src/families/raft/lessons/timeouts.lamp";
+        let (_, summary, errors) = lamplight(&["run", script, "--seed", &seed.to_string()]);
+        let outcome = summary.lines().find_map(|line| line.strip_prefix("outcome: ")).expect(&errors);
+        *counts.entry(outcome.to_owned()).or_default() += 1;
+    }
+    let (path, found) =
+        ("tests/fixtures/election-histogram.json", serde_json::to_string(&counts).unwrap() + "\n");
+    if std::env::var_os("LAMPLIGHT_WRITE").is_some() {
+        fs::write(path, &found).unwrap();
+    }
+    assert_eq!(fs::read_to_string(path).unwrap(), found, "LAMPLIGHT_WRITE=1 rewrites {path}");
+}
