@@ -87,7 +87,7 @@ fn blocked_paxos_commit_keeps_its_locks_and_pending_changes() {
 
 #[test]
 fn a_recovering_coordinator_does_not_seem_to_have_finished() {
-    let mut bench = open::<TwoPhaseServer>(include_str!("../lessons/recovery.lamp"));
+    let mut bench = open::<TwoPhaseServer>(include_str!("field/recovery.lamp"));
     bench.seek(81);
     let sentences = format!("{:?}", bench.sentences(1, 81, Lang::En));
     assert!(sentences.contains("resumes any unfinished") && !sentences.contains("no transactions in doubt"));
