@@ -159,3 +159,18 @@ fn the_tally_of_three_voters_labels_its_majority() {
         assert!(has_text("majority") || has_text("← majority"), "{width}: {drawn}");
     }
 }
+
+#[test]
+fn a_lesson_with_logs_has_lanes_on_a_phone_unless_it_needs_the_ring() {
+    for (id, has_lanes) in [("raft/calm", true), ("raft/add-server", false), ("raft/lost-answer", false)] {
+        let mut bench = registry::open_among(PROTOCOLS, id, None).ok().unwrap();
+        let step = bench.until(&bench.condition("any node leads").unwrap(), 1, 6_000).unwrap();
+        bench.seek(step);
+        let parts: Parts = serde_json::from_str(r#"{"shown": ["log", "clients"]}"#).unwrap();
+        let mut view = View::new(375.0, 330.0, Lang::En);
+        view.composed = true;
+        let frame = bench.frame_with(&parts, Lang::En);
+        let drawn = format!("{:?}", StageLayout::default().redraw(&frame, None, &view));
+        assert_eq!(drawn.contains("\"crown\"") && drawn.contains("\"lane\""), has_lanes, "{id}");
+    }
+}

@@ -15,10 +15,12 @@ use lamplight_scene::model::Tone;
 use lamplight_scene::moment::Moment;
 use lamplight_scene::picture::{Block, Fill, Label, Part, Picture, Subject, Symbol, Text};
 use lamplight_scene::{replicas, word};
+use lamplight_sim::Intervention;
 
 pub(super) use self::gist::gist;
 use self::situation::Situation;
 use crate::Server;
+use crate::group::ReadPolicy;
 
 /// With snapshots at least this frequent, the key explains their tiles. Otherwise only the line in the logs does.
 const FREQUENT_SNAPSHOT_ENTRIES: u32 = 100;
@@ -75,6 +77,9 @@ pub(super) fn of(moment: &Moment<'_, Server>) -> Picture {
     };
     let mut narrow =
         Block::wrap(NARROW_COLUMN_WIDTH, vec![ring(clients(now).width(48)), table(false)]).gaps(16, 4);
+    if has_lanes(NARROW_LANES_MAX) && moment.is_chosen("log") && !needs_ring(moment) {
+        narrow = low_lanes(now, tallies());
+    }
     if has_lanes(LANES_MAX) {
         let servers = Block::column(vec![tallies(), logs::lanes(now, true)]).gaps(0, 2);
         narrow =
@@ -91,6 +96,28 @@ pub(super) fn of(moment: &Moment<'_, Server>) -> Picture {
     }
     let picture = Picture { cited: cited(now), badges: peers::terms(now), ..Picture::new(root) };
     replicas::with_command_row(moment, explain(now, picture.headline(headline, tone, "")))
+}
+
+/// A phone's lanes have no room to name a learner, a non-member or a lease, or for a wall between a node and a client.
+fn needs_ring(moment: &Moment<'_, Server>) -> bool {
+    let options = moment.options();
+    options.voters.is_some()
+        || options.learners.is_some()
+        || options.reads == ReadPolicy::Lease
+        || moment.actions().any(|action| match action {
+            Intervention::Operation { .. } => true,
+            Intervention::Cut { from, to, .. } => from.node().and(to.node()).is_none(),
+            _ => false,
+        })
+}
+
+/// The tour's lanes for a phone that also shows a lesson's text. The clients share a row with the tallies.
+fn low_lanes(now: &Situation<'_>, tallies: Block) -> Block {
+    let cards = now.moment.client_cards(2).into_iter();
+    let clients = cards.map(|card| now.moment.part("clients", card.width(ROOMY_CLIENT_WIDTH)));
+    let rest = if tally::is_needed(now) { tallies } else { Part::Space.into() };
+    let top = Block::row(clients.chain([rest]).collect()).gaps(8, 0);
+    Block::column(vec![top, logs::lanes(now, false)]).gaps(0, 2)
 }
 
 /// The entries and terms in the stop's claims, unless the author has hidden them.

@@ -34,9 +34,12 @@ struct Count {
 
 /// The three kinds of tally take turns in one place, which stays as long as a lesson has any of them.
 pub(super) fn optional(now: &Situation<'_>, block: Block) -> Block {
+    if is_needed(now) { block } else { now.moment.part("votes", block) }
+}
+
+pub(super) fn is_needed(now: &Situation<'_>) -> bool {
     // Every name is asked for, because that is what offers it to lessons.
-    let is_needed = PARTS.map(|part| now.has_room_for(part)).contains(&true);
-    if is_needed { block } else { now.moment.part("votes", block) }
+    PARTS.map(|part| now.has_room_for(part)).contains(&true)
 }
 
 /// Without the logs, there is room to count the votes of every candidate.
