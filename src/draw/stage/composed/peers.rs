@@ -126,8 +126,9 @@ fn inscribe(sheet: &mut Sheet<'_>, peer: &Peer, area: Area, lines: u8) {
         // A peer without a detail has its figure in place of its role.
         2 if !peer.detail.is_empty() => {
             let right = x + area.half.0 + 2.0;
+            let name = sheet.given_name(&[peer.address]).unwrap_or(&peer.name);
             let is_wide =
-                right - machine::badge_width(sheet, peer.address) < x + BOLD.width(&peer.name.text) / 2.0;
+                right - machine::badge_width(sheet, peer.address) < x + BOLD.width(&name.text) / 2.0;
             machine::badge(sheet, peer.address, (right, y - area.half.1 - if is_wide { 10.0 } else { 1.0 }));
         }
         2.. => machine::note_badge(sheet, peer.address),
