@@ -383,7 +383,7 @@ fn a_log_that_is_stuck_names_the_acceptor_that_runs_without_its_disk() {
     make(&mut player, crash(3));
     make(&mut player, Action::LoseDisk { node: lamplight_protocol::NodeId(1) });
     let verdict = make(&mut player, restart(2)).text();
-    assert!(verdict.ends_with("n2 may not vote after losing data."), "{verdict}");
+    assert!(verdict.ends_with("Quinn may not vote after losing data."), "{verdict}");
 }
 
 #[test]
