@@ -29,6 +29,11 @@ impl Presets for Synod {
         ("paxos/minority", "cluster.split and n3.chosen != none"),
         ("paxos/flexible", "3 nodes are down and n1.chosen != none"),
         ("paxos/flexible-broken", "violated"),
+        ("paxos/one-proposer", "c1 was answered"),
+        ("paxos/second-proposer", "any node learned tea and c2 was answered"),
+        ("paxos/livelock", "any node.ballot >= 3.n2"),
+        ("paxos/lost-promise", "violated"),
+        ("paxos/disjoint-quorums", "violated"),
     ];
 
     fn presets() -> Vec<Preset<Synod>> {
@@ -71,6 +76,36 @@ impl Presets for Synod {
                 |l| word!(l, "Quorums that do not intersect", "不相交的法定人数"),
                 flexible_broken_text,
                 flexible_broken,
+            ),
+            preset(
+                "one-proposer",
+                |l| word!(l, "Choosing one value", "选定一个值"),
+                one_proposer_text,
+                one_proposer,
+            ),
+            preset(
+                "second-proposer",
+                |l| word!(l, "A second proposer takes over", "第二个提议者接手"),
+                second_proposer_text,
+                second_proposer,
+            ),
+            preset(
+                "livelock",
+                |l| word!(l, "Two proposers livelock", "两个提议者陷入活锁"),
+                livelock_text,
+                livelock,
+            ),
+            preset(
+                "lost-promise",
+                |l| word!(l, "An acceptor loses its promise", "接受者丢失承诺"),
+                lost_promise_text,
+                lost_promise,
+            ),
+            preset(
+                "disjoint-quorums",
+                |l| word!(l, "Quorums that are too small", "法定人数太少"),
+                disjoint_quorums_text,
+                disjoint_quorums,
             ),
         ]
     }
@@ -124,6 +159,11 @@ fn restart(node: u16) -> Act {
 fn cut(from: u16, to: u16) -> Act {
     let (from, to) = (Address::Node(NodeId(from)), Address::Node(NodeId(to)));
     Act::Cut { from, to, both_ways: true }
+}
+
+/// Unlike `Heal`, this leaves a reader's other cuts in place.
+fn mend(from: u16, to: u16) -> Act {
+    Act::Mend { from: Address::Node(NodeId(from)), to: Address::Node(NodeId(to)) }
 }
 
 fn groups(groups: &[&[u16]]) -> Act {
@@ -336,5 +376,132 @@ fn flexible_broken() -> Setup {
         at(FIRST_US, propose(0, "tea")),
         at(FIRST_US + 100_000, propose(2, "coffee")),
     ];
+    setup
+}
+
+// The scenarios below have the roles of the five-minute tour, whose names their stories use. Their descriptions name no
+// node, because they are shown both with and without those names.
+
+const PAT: u16 = 0;
+const QUINN: u16 = 1;
+const ADA: u16 = 2;
+const BEN: u16 = 3;
+const CAL: u16 = 4;
+
+/// Two proposers and three other nodes as acceptors. Only a proposer learns the result, from its own ballot.
+fn separate_roles(script: Vec<Scripted<Act>>) -> Setup {
+    let mut setup = steady(2);
+    setup.options.acceptors = Some([ADA, BEN, CAL].into_iter().map(NodeId).collect());
+    setup.options.learners = Some(NodeSet::EMPTY);
+    setup.options.ask_again_us = 10_000_000;
+    Setup { clients: 2, script, ..setup }
+}
+
+fn one_proposer_text(lang: Lang) -> &'static str {
+    word!(
+        lang,
+        "One proposer gets promises from a majority of the three acceptors. A majority then accepts tea, so tea is chosen.",
+        "一个提议者先获得三个接受者中多数派的承诺。随后多数派接受了 tea，于是 tea 被选定。"
+    )
+}
+
+fn one_proposer() -> Setup {
+    separate_roles(vec![at(FIRST_US, propose(PAT, "tea"))])
+}
+
+fn second_proposer_text(lang: Lang) -> &'static str {
+    word!(
+        lang,
+        "Two of three acceptors accept tea, and its proposer crashes before it learns that. The second proposer wants coffee, but must propose tea.",
+        "三个接受者中有两个接受了 tea，它的提议者还没得知就崩溃了。第二个提议者想要 coffee，却必须提议 tea。"
+    )
+}
+
+fn second_proposer() -> Setup {
+    let accepts = accept_sent_us();
+    separate_roles(vec![
+        at(FIRST_US, propose(PAT, "tea")),
+        at(accepts + 1_000, cut(PAT, CAL)),
+        // The Accepted responses are in flight.
+        at(accepts + LATENCY_US + 3 * SYNC_US, crash(PAT)),
+        at(accepts + 12_000, mend(PAT, CAL)),
+        at(accepts + 40_000, propose(QUINN, "coffee")),
+    ])
+}
+
+fn livelock_text(lang: Lang) -> &'static str {
+    word!(
+        lang,
+        "Two acceptors have slow disks, and neither proposer backs off. Each retry preempts the rival's ballot, so nothing is chosen.",
+        "两个接受者的磁盘很慢，两个提议者又都不退避。每次重试都抢占对手的提案，所以始终选不出值。"
+    )
+}
+
+/// With equal disks, a rival's Accept would arrive before the retry. Here the fast acceptor refuses a ballot while the rival
+/// still waits for a slow one's promise.
+fn livelock() -> Setup {
+    const SLOW_SYNC_US: u64 = 11_000;
+    const ROUND_US: u64 = SYNC_US + SLOW_SYNC_US + 4 * LATENCY_US;
+    let options = DiskOptions { sync_us_min: SLOW_SYNC_US, sync_us_max: SLOW_SYNC_US };
+    let slow = |node| Act::Disk { node: Some(NodeId(node)), options };
+    let mut setup = separate_roles(vec![
+        at(10_000, slow(BEN)),
+        at(10_000, slow(CAL)),
+        at(FIRST_US, propose(PAT, "tea")),
+        at(FIRST_US + ROUND_US / 2, propose(QUINN, "coffee")),
+    ]);
+    setup.options.back_off = false;
+    // Compacting the log would shift the timing, and end the duel by chance.
+    setup.options.records_max = 1_000_000;
+    setup
+}
+
+fn lost_promise_text(lang: Lang) -> &'static str {
+    word!(
+        lang,
+        "An acceptor helps choose coffee, and restarts without its promise. It then accepts an older proposal for tea, so two values are chosen.",
+        "一个接受者参与选定了 coffee，重启后却丢失了承诺。它又接受了更早的提案 tea，于是两个值都被选定。"
+    )
+}
+
+fn lost_promise() -> Setup {
+    let slow = LinkOptions { latency_us_min: 60_000, jitter_us_mean: 0, ..LinkOptions::default() };
+    let (from, to) = (Address::Node(NodeId(PAT)), Address::Node(NodeId(BEN)));
+    let mut setup = separate_roles(vec![
+        at(5_000, cut(PAT, CAL)),
+        at(5_000, cut(QUINN, ADA)),
+        at(FIRST_US, propose(PAT, "tea")),
+        // This Accept arrives after everything below.
+        at(accept_sent_us() - 2_000, Act::Link { from, to, options: Some(slow) }),
+        at(FIRST_US + 30_000, propose(QUINN, "coffee")),
+        at(FIRST_US + 60_000, crash(BEN)),
+        at(FIRST_US + 66_000, restart(BEN)),
+    ]);
+    setup.options.break_rules.forget_promise_at_restart = true;
+    setup
+}
+
+fn disjoint_quorums_text(lang: Lang) -> &'static str {
+    word!(
+        lang,
+        "Phase 1 needs two of three acceptors and phase 2 only one, so their quorums need not intersect. Both tea and coffee are chosen.",
+        "第一阶段需要三个接受者中的两个，第二阶段只需一个，两组接受者可能互不相交。于是 tea 和 coffee 都被选定。"
+    )
+}
+
+fn disjoint_quorums() -> Setup {
+    let accepts = accept_sent_us();
+    let mut setup = separate_roles(vec![
+        at(FIRST_US, propose(PAT, "tea")),
+        at(accepts + 1_000, cut(PAT, BEN)),
+        at(accepts + 1_000, cut(PAT, CAL)),
+        at(accepts + 30_000, mend(PAT, BEN)),
+        at(accepts + 30_000, mend(PAT, CAL)),
+        at(accepts + 30_000, cut(QUINN, ADA)),
+        at(accepts + 40_000, propose(QUINN, "coffee")),
+    ]);
+    setup.options.phase_1_quorum = Some(2);
+    setup.options.phase_2_quorum = Some(1);
+    setup.options.break_rules.allow_disjoint_quorums = true;
     setup
 }

@@ -66,7 +66,8 @@ const SEEDS: std::ops::Range<u64> = 0..20;
 #[test]
 fn nothing_is_violated_but_where_a_rule_is_broken_on_purpose() {
     for preset in Synod::presets() {
-        let is_broken = matches!(preset.name, "forgotten" | "flexible-broken");
+        let is_broken =
+            matches!(preset.name, "forgotten" | "flexible-broken" | "lost-promise" | "disjoint-quorums");
         for seed in SEEDS {
             assert_eq!(
                 !violated(&run(preset.name, seed, 3_000_000)).is_empty(),
@@ -172,5 +173,45 @@ fn quorums_that_do_not_meet_choose_two_values() {
         assert!(violated(&recording).contains(&Invariant::Agreement), "seed {seed}");
         let values: SortedSet<_> = learned(&recording).into_iter().flatten().collect();
         assert_eq!(values.len(), 2, "seed {seed}: both have been learned");
+    }
+}
+
+#[test]
+fn with_separate_roles_only_the_proposer_that_finishes_learns_tea() {
+    for seed in SEEDS {
+        assert_eq!(learned(&run("one-proposer", seed, 3_000_000)), [tea(), None, None, None, None]);
+        let at_the_crash = run("second-proposer", seed, ACCEPT_SENT_US + 12_500);
+        assert!(at_the_crash.head().monitor().chosen().is_some(), "seed {seed}: tea is chosen");
+        assert_eq!(learned(&at_the_crash), vec![None; 5], "seed {seed}: and no node knows");
+        assert_eq!(learned(&run("second-proposer", seed, 3_000_000)), [None, tea(), None, None, None]);
+    }
+}
+
+#[test]
+fn coffee_can_win_if_the_second_proposer_misses_the_only_acceptor_of_tea() {
+    lamplight_testkit::field::passes::<Synod>(
+        "scenario paxos/second-proposer
+        drop next accept to n4
+        when n3 accepted tea: partition n3
+        expect n2 learned coffee
+        expect no violation",
+    );
+}
+
+#[test]
+fn the_livelock_of_separate_proposers_does_not_end() {
+    for seed in SEEDS {
+        let recording = run("livelock", seed, 3_000_000);
+        let is_given_up = |(.., why): &&(u64, NodeId, Reason)| matches!(why, Reason::Preempted { .. });
+        assert!(reasons(&recording).iter().filter(is_given_up).count() > 100, "seed {seed}");
+        assert!(recording.head().monitor().chosen().is_none(), "seed {seed}");
+    }
+}
+
+#[test]
+fn a_lost_promise_and_disjoint_quorums_leave_the_proposers_with_different_values() {
+    for (name, seed) in SEEDS.flat_map(|seed| [("lost-promise", seed), ("disjoint-quorums", seed)]) {
+        let learned = learned(&run(name, seed, 3_000_000));
+        assert_eq!(learned[..2], [tea(), Some("coffee".to_owned())], "{name}, seed {seed}");
     }
 }

@@ -170,15 +170,15 @@ fn a_stuck_proposer_says_why_and_offers_each_restart() {
 }
 
 /// Everything that Watch shows now: the stage as it is drawn, the sentences, and the track.
-fn shown(player: &mut Player) -> String {
-    let mut view = View::new(1_352.0, 395.0, Lang::En);
+fn shown(player: &mut Player, height: f64) -> String {
+    let mut view = View::new(1_352.0, height, Lang::En);
     (view.composed, view.has_controls) = (true, true);
     let frame = player.frame(Layouts::Picture, Lang::En);
     let drawn = format!("{:?}", StageLayout::default().redraw(&frame, None, &view));
     let texts = Vec::from_iter(drawn.split("text: \"").skip(1).filter_map(|rest| rest.split('"').next()));
     let beat = player.shot().map(|shot| [shot.caption.action.clone(), shot.caption.outcome.clone()]);
     let step = said(player).why.and_then(|why| player.bench_mut().caption(why.step?, Lang::En));
-    assert!(texts.contains(&"Quinn"));
+    assert!(texts.contains(&"Quinn"), "{texts:?}");
     format!(
         "{texts:?} {} {:?} {beat:?} {step:?} {:?}",
         headline(player),
@@ -187,13 +187,41 @@ fn shown(player: &mut Player) -> String {
     )
 }
 
+fn assert_no_address(player: &mut Player, height: f64) {
+    let text = shown(player, height);
+    let is_address =
+        |word: &&str| ["c1", "c2", "c3", "c4", "n1", "n2", "n3", "n4", "n5", "P1a", "P2c"].contains(word);
+    assert_eq!(text.split(|it: char| !it.is_alphanumeric()).find(is_address), None, "{text}");
+}
+
+#[test]
+fn the_stories_that_watch_lists_have_the_tours_cast() {
+    for text in [
+        include_str!("../tours/paxos/one-proposer.lamp"),
+        include_str!("../tours/paxos/second-proposer.lamp"),
+        include_str!("../tours/paxos/livelock.lamp"),
+        include_str!("../tours/paxos/lost-promise.lamp"),
+        include_str!("../tours/paxos/disjoint-quorums.lamp"),
+        include_str!("../tours/multi-paxos/calm.lamp"),
+        include_str!("../tours/multi-paxos/gap.lamp"),
+        include_str!("../tours/multi-paxos/leader-crash.lamp"),
+        include_str!("../tours/multi-paxos/minority.lamp"),
+    ] {
+        let story = Script { text, ..TOUR };
+        for stop in 0..place(&story.player_at(0)).stops {
+            let mut player = story.player_at(stop);
+            assert_no_address(&mut player, 440.0);
+            for action in [crash(3), crash(5), restart(3)] {
+                make(&mut player, action);
+                assert_no_address(&mut player, 440.0);
+            }
+        }
+    }
+}
+
 #[test]
 fn the_reader_meets_no_address_and_no_label_from_the_paper() {
-    let check = |player: &mut Player| {
-        let text = shown(player);
-        let is_address = |word: &&str| ["c1", "c2", "n1", "n2", "n3", "P1a", "P2c"].contains(word);
-        assert_eq!(text.split(|it: char| !it.is_alphanumeric()).find(is_address), None, "{text}");
-    };
+    let check = |player: &mut Player| assert_no_address(player, 395.0);
     for stop in 0..=DUEL_OVER + 1 {
         let mut player = TOUR.player_at(stop);
         press(&mut player, Press::Why(true));
