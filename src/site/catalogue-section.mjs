@@ -5,6 +5,7 @@ import { readFileSync } from "node:fs";
 import { NOT_BUILT, escape, speaker } from "./html.mjs";
 import { labScenarios } from "./labs/content.mjs";
 import { inPhrases } from "./phrases.mjs";
+import { REPLACED, namedStory } from "./tours.mjs";
 
 /**
  * @typedef {"en" | "zh"} Lang
@@ -18,8 +19,8 @@ export const THUMBNAIL = { suffix: ".narrow", width: 540, height: 480 };
 
 /** A card shows its protocol's first scenario, except where that has little to see. */
 const SHOWN = new Set([
-  "raft/leader-crash", "paxos/survivor", "multi-paxos/gap", "two-phase-commit/everyone-in-doubt", "locks/gc-pause-fenced", "queue/acks-all",
-  "hdfs/rack-lost", "gluster/split-brain", "balancing/retry-storm", "monitoring/late-alert", "transactions/crash-after-commit",
+  "raft/leader-crash", "paxos/second-proposer", "multi-paxos/gap", "two-phase-commit/everyone-in-doubt", "locks/gc-pause-fenced",
+  "queue/acks-all", "hdfs/rack-lost", "gluster/split-brain", "balancing/retry-storm", "monitoring/late-alert", "transactions/crash-after-commit",
 ]);
 
 const say = speaker({
@@ -35,7 +36,7 @@ export function topics() {
   const headings = new Map(protocols.map(({ topic }) => [topic.order, topic.title]));
   /** @param {Protocol} protocol */
   const describe = ({ name, title, summary, scenarios }) => {
-    const [first] = scenarios;
+    const first = scenarios.find(({ id }, at) => !REPLACED.includes(id) && (at === 0 || namedStory(id)));
     return first ? [{ name, title, summary, first: first.id, shown: scenarios.find(({ id }) => SHOWN.has(id)) ?? first }] : [];
   };
   return [...headings]
@@ -54,7 +55,7 @@ export function catalogueSection(lang, built) {
       const picture = built.includes(name)
         ? `<img src="./learn/posters/${name}.${lang}${THUMBNAIL.suffix}.svg" width="${width}" height="${height}" loading="lazy" alt="">`
         : `<small class="not-built">${NOT_BUILT[lang]}</small>`;
-      return `<li><a href="./#${first}">${picture}<strong>${inPhrases(escape(title[lang]))}</strong><span>${escape(summary[lang])}</span></a></li>`;
+      return `<li><a href="./${namedStory(first) ? "?tour=" : "#"}${first}">${picture}<strong>${inPhrases(escape(title[lang]))}</strong><span>${escape(summary[lang])}</span></a></li>`;
     });
     return `<h3>${escape(title[lang])}</h3>\n<ul>\n${cards.join("\n")}\n</ul>`;
   });

@@ -7,6 +7,7 @@ import { POSTER_SIZES } from "../embed/poster-sizes.js";
 import { findEngines } from "../../scripts/families.mjs";
 import { THUMBNAIL, topics } from "./catalogue-section.mjs";
 import { minified, withFallbackColours, withoutKey } from "./poster-svg.mjs";
+import { namedStory } from "./tours.mjs";
 
 /** The package has had posters of this moment since release ebd6c69, as `posters/welcome.*`. */
 const RUN = { scenario: "raft/leader-crash", settings: { nodes: 3, clients: 0, "options.pre_vote": false }, start: "time >= 470ms" };
@@ -15,8 +16,8 @@ const RUN = { scenario: "raft/leader-crash", settings: { nodes: 3, clients: 0, "
 async function add(files, cluster, paths, sizes = POSTER_SIZES, edit = (svg) => svg) {
   for (const lang of ["en", "zh"]) {
     await cluster.speak(lang);
-    for (const { suffix, width, height } of sizes) {
-      const svg = withFallbackColours(minified(edit(await cluster.draw({ picture: "poster", width, height }))));
+    for (const { suffix, width, height, parts } of sizes) {
+      const svg = withFallbackColours(minified(edit(await cluster.draw({ picture: "poster", width, height, parts }))));
       for (const path of paths) files.set(`${path}.${lang}${suffix}.svg`, svg);
     }
   }
@@ -36,8 +37,12 @@ async function draw(Cluster, { name, scenarios }) {
       welcome.close();
     }
     if (pictured.includes(id)) {
+      const story = namedStory(id);
+      if (story) await cluster.load({ file: story, carrier: "thread" });
       await cluster.seek(point);
-      await add(files, cluster, [`../learn/posters/${name}`], [THUMBNAIL], withoutKey);
+      // Without the story's parts, named nodes get the simpler picture.
+      const parts = story && { shown: /^show (.+)/m.exec(story)?.[1].split(" ") };
+      await add(files, cluster, [`../learn/posters/${name}`], [{ ...THUMBNAIL, parts }], withoutKey);
     }
     cluster.close();
   }
@@ -51,7 +56,8 @@ export async function writePosters(folder, cached) {
   const palette = readFileSync("styles/colours.css", "utf8");
   for (const { family, protocol } of findEngines().filter(({ protocol }) => protocols().includes(protocol))) {
     const listing = catalogue.protocols.find(({ name }) => name === protocol);
-    for (const [path, svg] of await cached({ name: `posters/${protocol}`, family, inputs: [listing, palette] }, () => draw(Cluster, listing))) {
+    const stories = listing.scenarios.flatMap(({ id }) => namedStory(id) ?? []);
+    for (const [path, svg] of await cached({ name: `posters/${protocol}`, family, inputs: [listing, palette, ...stories] }, () => draw(Cluster, listing))) {
       const file = join(folder, path);
       mkdirSync(dirname(file), { recursive: true });
       writeFileSync(file, svg);

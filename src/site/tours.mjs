@@ -19,6 +19,8 @@ import { readChanges, revisionAttributes } from "./tour-revisions.mjs";
 const [STOPS_MIN, STOPS_MAX] = [4, 7];
 /** What plays while the workbench loads: the first stops, on the stage of a laptop, a tablet and a phone. */
 const PREVIEW = { stopsMax: 5, sizes: [{ width: 1340, height: 440 }, { width: 760, height: 500 }, { width: 360, height: 430 }] };
+/** Scenarios that Watch does not offer, because newer ones have the cast of the protocol's tour. Released URLs still open them and their stories. */
+export const REPLACED = ["paxos/calm", "paxos/duel", "paxos/survivor", "paxos/forgotten", "paxos/flexible-broken"];
 
 /**
  * The tour of a protocol, or the story of a scenario, if it has one.
@@ -29,6 +31,15 @@ export function readTour(name) {
   const family = findEngines().find(({ protocol }) => protocol === name.split("/")[0])?.family ?? "";
   const file = `src/families/${family}/tours/${name}.lamp`;
   return existsSync(file) ? { name, family, file, line: 0, text: readFileSync(file, "utf8") } : undefined;
+}
+
+/**
+ * The script of a scenario's story, if it names the nodes. The first page then shows that story, because the bare run has only addresses.
+ * @param {string} scenario
+ */
+export function namedStory(scenario) {
+  const text = readTour(scenario)?.text;
+  return text && /^name /m.test(text) ? text : undefined;
 }
 
 /**
@@ -48,7 +59,7 @@ export async function checkStory({ name, file }, run, Cluster) {
 }
 
 /**
- * Returns the links by which the workbench finds them. Each tour leads to the next protocol's, and each story to the next story.
+ * Returns the links by which the workbench finds them. Each tour leads to the next protocol's, and each story to the next one that Watch lists.
  * @param {string} site
  * @param {string[]} families
  * @param {RunCache} cached
@@ -60,6 +71,7 @@ export async function addTours(site, families, cached) {
   const { protocols } = JSON.parse(readFileSync("static/catalogue.json", "utf8"));
   const series = [MAIN_PROTOCOLS.map(({ protocol }) => protocol), ...protocols.map(({ scenarios }) => scenarios.map(({ id }) => id))];
   let links = MAIN_PROTOCOLS.map(({ protocol, lesson }) => `<link rel="help" data-scenario="${protocol}" href="./learn/${lesson}.html">\n`).join("");
+  links += `<meta name="replaced-scenarios" content="${REPLACED.join(" ")}">\n`;
   for (const names of series) {
     const tours = names.flatMap((name) => readTour(name) ?? []).filter(({ family }) => families.includes(family));
     for (const [at, tour] of tours.entries()) {
@@ -77,7 +89,8 @@ export async function addTours(site, families, cached) {
       writeFileSync(join(site, path), text);
       const files = Object.entries(recorded).map(([lang, all]) => [lang, writeRecordings(all, `tours/${name}`, (file, bytes) => writeFileSync(join(site, file), bytes))]);
       const recordings = escape(JSON.stringify(Object.fromEntries(files)));
-      const next = tours[at + 1] ? ` data-next="${tours[at + 1].name}"` : "";
+      const following = tours.slice(at + 1).find((other) => !REPLACED.includes(other.name));
+      const next = following ? ` data-next="${following.name}"` : "";
       links += `<link rel="tour" data-name="${name}"${next}${revisionAttributes(readChanges(tour.file))} data-recordings="${recordings}" href="./${path}">\n`;
     }
   }

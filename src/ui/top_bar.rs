@@ -60,7 +60,10 @@ pub(crate) fn TopBar(props: &TopBarProps) -> Html {
             let select = event.target().and_then(|target| target.dyn_into::<HtmlSelectElement>().ok());
             let first = select.and_then(|select| {
                 let value = select.value();
-                cards.iter().find(|card| card.protocol == value.as_str()).map(|card| card.id.to_string())
+                let own = cards.iter().filter(|card| card.protocol == value.as_str());
+                let mut ids = own.enumerate().map(|(at, card)| (card.id.to_string(), at == 0));
+                ids.find(|(id, is_first)| mode != Mode::Watch || tours::is_offered(id, *is_first))
+                    .map(|(id, _)| id)
             });
             if let Some(id) = first {
                 ui.ask(opening(id, mode));
@@ -231,12 +234,11 @@ fn ScenarioPicker(props: &PickerProps) -> Html {
             </option>
         }
     };
-    // Where authors have told a protocol's stories, Watch lists only those, after the first scenario.
     let options = |cards: &[Card]| -> Vec<Html> {
         let Some(first) = cards.first() else { return Vec::new() };
         let lists_every_one = props.mode != Mode::Watch || !tours::has_stories(&first.protocol);
         let is_listed = |card: &&Card| {
-            lists_every_one || card.id == first.id || card.id == chosen || tours::exists(&card.id)
+            lists_every_one || card.id == chosen || tours::is_offered(&card.id, card.id == first.id)
         };
         let tour = tours::exists(&first.protocol).then(|| {
             html! {

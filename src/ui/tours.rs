@@ -145,6 +145,12 @@ pub(crate) fn has_stories(protocol: &str) -> bool {
     dom::find(&format!("link[rel=tour][data-name^=\"{protocol}/\"]")).is_some()
 }
 
+/// Watch offers a protocol's first scenario and those that have a story, unless a newer scenario has replaced them.
+pub(crate) fn is_offered(scenario: &str, is_first: bool) -> bool {
+    let is_replaced = dom::find(&format!("meta[name=replaced-scenarios][content~={scenario:?}]")).is_some();
+    !is_replaced && (is_first || exists(scenario))
+}
+
 /// The name of the tour that this one leads to.
 pub(crate) fn after(name: &str) -> Option<String> {
     link(name)?.get_attribute("data-next")

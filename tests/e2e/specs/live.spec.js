@@ -69,7 +69,7 @@ test("a link, a lesson, a figure and the first page fill in by themselves", asyn
     await pages.at(-1).goto(live.url + path);
   }
   const [link, lesson, frame, welcome, index] = pages;
-  const card = welcome.locator('.systems a[href="./#paxos/calm"]');
+  const card = welcome.locator('.systems a[href="./?tour=paxos/one-proposer"]');
   for (const page of [link, frame]) await expect(notice(page)).toContainText("“paxos” is still being built");
   await expect(notice(lesson)).toContainText("仍在构建");
   const course = index.locator("#paxos");

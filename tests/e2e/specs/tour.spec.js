@@ -74,6 +74,20 @@ test("Watch lists the scenarios that have a story, and the others keep their URL
   await expect(page).toHaveURL(/tour=raft\/minority/);
 });
 
+test("Watch offers Paxos only with the cast of its tour, and a replaced story keeps its URL", async ({ page }) => {
+  const picker = page.locator(".scenario select");
+  await openPage(page, "./?tour=paxos/duel&stop=2");
+  await expect(picker).toHaveValue("paxos/duel");
+  await expect(place(page)).toContainText("2 of");
+  for (const [protocol, first] of [["multi-paxos", "multi-paxos/calm"], ["paxos", "paxos/one-proposer"]]) {
+    await page.locator(".protocol-picker select").selectOption(protocol);
+    await expect(picker).toHaveValue(first);
+    await expect(stage(page)).toContainText("Quinn");
+  }
+  const listed = await picker.locator("option").evaluateAll((options) => options.map(({ value }) => value));
+  expect(listed).toEqual(["paxos", ...["one-proposer", "second-proposer", "livelock", "lost-promise", "disjoint-quorums"].map((name) => `paxos/${name}`)]);
+});
+
 test("a reader's own value survives a crash of the leader, and a link keeps that fork", { tag: "@journey" }, async ({ page }) => {
   await openPage(page, "./?tour=raft&stop=5");
   await send(page, "pot y");
