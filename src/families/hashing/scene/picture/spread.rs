@@ -183,7 +183,10 @@ impl<'a> Spread<'a> {
         // A spare that a script is about to add is the next one.
         let has_next = self.involved.iter().last() > self.own.change.after.iter().last();
         let is_few = self.moment.cluster.setup().nodes <= NODES_MAX || spares.len() <= SPARES_MAX;
+        // An idle spare matters only if the reader can add it, or if clients ask it.
+        let needs_spares = self.moment.shows("controls") || !self.moment.options().clients_ask_members;
         match spares.first() {
+            _ if !needs_spares => self.involved,
             _ if is_few => self.involved.union(spares),
             Some(next) if !has_next => self.involved.union(NodeSet::of(next)),
             _ => self.involved,
