@@ -66,7 +66,7 @@ fn keys_that_a_join_moves_are_not_blamed_on_a_crash() {
 
 #[test]
 fn a_crash_does_not_undo_a_finished_leave() {
-    let script = include_str!("../lessons/departures.lamp");
+    let script = include_str!("field/departures.lamp");
     let report = lamplight_scene::registry::run_script(lamplight_hashing::PROTOCOLS, script, None, Lang::En);
     let mut bench = report.run.unwrap();
     bench.seek(209);
