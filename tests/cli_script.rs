@@ -221,7 +221,7 @@ fn a_mistake_in_a_control_or_an_outcome_names_its_line() {
         ("control word value", "control number value", 9, "lacks a valid value"),
         ("control word value", "control word reached", 9, "a new name"),
         ("= n3", "= {value}", 8, "without braces"),
-        ("= hello\n", "= hello\noption \"a\"\n", 10, "have options"),
+        ("= hello\n", "= hello\noption \"a\"\n", 10, "at most 0 options"),
         ("say \"It waits.\"\n", "", 19, "No `say` follows"),
         ("say \"It waits.\"\n", "say \"It waits.\"\ncrash n1\n", 21, "end a run"),
         (

@@ -75,9 +75,19 @@ pub struct Annotations {
     /// What replaces or follows the narration.
     #[doc(hidden)]
     pub commentary: Option<super::kit::commentary::Commentary>,
+    /// Set if the frame has only what one node knows.
+    #[doc(hidden)]
+    pub fog: Option<Fog>,
     /// The names that a script gives to machines.
     #[doc(hidden)]
     pub names: Vec<(Address, Label)>,
+}
+
+/// Who has chosen one node's point of view.
+#[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize, Deserialize)]
+pub enum Fog {
+    Author,
+    Reader,
 }
 
 /// What a protocol with `Portray::SHOWS_LOAD` shows.

@@ -102,6 +102,9 @@ mod typed;
 mod unperformed;
 #[doc(hidden)]
 pub mod verdict;
+#[doc(hidden)]
+#[allow(missing_docs, reason = "only for Lamplight's other crates")]
+pub mod viewpoint;
 pub mod warnings;
 pub mod workbench;
 
@@ -124,7 +127,7 @@ pub mod draw {
         Segment, Shape, StageLayout, Style, Target, View, diagram, palette, stage, svg,
     };
     #[doc(hidden)]
-    pub use lamplight_draw::{Scale, defect, slide, strip, track};
+    pub use lamplight_draw::{Scale, defect, frame::Fog, slide, strip, track};
 }
 
 /// What to run, as data: built-in scenarios, scenario files and links.

@@ -350,6 +350,9 @@ impl<P: Portray> Position<'_, P> {
         names: &RunNames,
     ) -> Frame {
         let (cluster, lang) = (self.cluster, names.lang());
+        if let Some((viewpoint, recording)) = parts.and_then(|parts| parts.viewpoint).zip(self.recording) {
+            return super::viewpoint::frame(cluster, recording, viewpoint, names);
+        }
         let mut annotations = Annotations::default();
         annotations.names =
             names.naming().given().map(|(address, forms)| (address, Label::of_name(forms))).collect();
@@ -796,6 +799,10 @@ impl<P: Portray> Workbench for OpenRun<P> {
     }
 
     fn referee(&self) -> Option<&dyn super::referee::Referee> {
+        Some(self)
+    }
+
+    fn viewpoints(&self) -> Option<&dyn super::viewpoint::Viewpoints> {
         Some(self)
     }
 

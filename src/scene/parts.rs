@@ -6,7 +6,7 @@ use std::ops::Range;
 use lamplight_draw::kit::traffic::Traffic;
 use lamplight_scenario::condition::Claim;
 use lamplight_scenario::script::{HEADLINE, KEY};
-use lamplight_scenario::script::{Stop, StopParts};
+use lamplight_scenario::script::{Stop, StopParts, Viewpoint};
 use serde::Deserialize;
 
 use super::picture::{Block, Importance, Shown};
@@ -51,6 +51,9 @@ pub struct Parts {
     /// The cursor position after the step that *Why?* explains.
     #[serde(skip)]
     pub(crate) explained: Option<u32>,
+    /// If it is set, the picture has only what this node knows.
+    #[serde(skip)]
+    pub(crate) viewpoint: Option<Viewpoint>,
 }
 
 impl Parts {
@@ -100,7 +103,8 @@ impl Parts {
     }
 
     pub(crate) fn leading_to(self, stop: &Stop) -> Parts {
-        Parts { claims: stop.claims.clone(), leg: Some(stop.leg_start..stop.step), ..self }
+        let leg = Some(stop.leg_start..stop.step);
+        Parts { claims: stop.claims.clone(), leg, viewpoint: stop.viewpoint, ..self }
     }
 
     /// `None` if every part is shown.

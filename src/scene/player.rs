@@ -34,6 +34,7 @@ mod replaced;
 mod script;
 mod script_controls;
 mod touring;
+mod viewpoint;
 mod why;
 
 /// How many times slower than virtual time the run can be shown, slowest first.
@@ -160,6 +161,8 @@ pub struct Player {
     waiting: Option<Action>,
     /// The indexes of the tour's goals that they have reached.
     reached_goals: Vec<usize>,
+    /// The node that the reader has chosen to be.
+    viewpoint: Option<crate::protocol::NodeId>,
     asks_why: bool,
     why: Option<why::Why>,
     /// Set if the host is a figure.
@@ -267,6 +270,7 @@ impl Player {
             moves_made: 0,
             waiting: None,
             reached_goals: Vec::new(),
+            viewpoint: None,
             asks_why: false,
             why: None,
             figure: None,
@@ -350,6 +354,13 @@ impl Player {
         let mut change = self.settle();
         self.search = None;
         self.lingers_us = 0;
+        match (self.own_viewpoint(), &command) {
+            (None, _) | (_, Command::Pause | Command::Point(_) | Command::Slowdown(_)) => {}
+            (Some(node), Command::Step(steps)) => return Ok(self.step_as(node, *steps > 0)),
+            (Some(_), Command::Select(_)) => return Ok(change),
+            // Anything else concerns the whole cluster.
+            (Some(_), _) => change.merge(self.choose_viewpoint(None)),
+        }
         if let Some(more) = self.apply_to_tour(&command) {
             change.merge(more);
             return Ok(change);

@@ -118,6 +118,10 @@ pub trait Portray: Presets {
     #[doc(hidden)]
     const STORY: super::story::Hints<Self> = super::story::Hints::NONE;
 
+    /// How one node's point of view is worded and drawn.
+    #[doc(hidden)]
+    const VIEWPOINT: super::viewpoint::Hints<Self> = super::viewpoint::Hints::NONE;
+
     /// The timer at which a node generates a request of its own, if it is a load generator.
     #[doc(hidden)]
     const ARRIVAL_TIMER: Option<Self::Timer> = None;

@@ -407,6 +407,11 @@ pub trait Workbench {
         None
     }
 
+    #[doc(hidden)]
+    fn viewpoints(&self) -> Option<&dyn super::viewpoint::Viewpoints> {
+        None
+    }
+
     /// The names of its machines.
     #[doc(hidden)]
     fn naming(&self) -> Naming {

@@ -5,6 +5,7 @@ use super::menu::Item;
 use super::snapshot::{Known, Snapshot};
 use crate::lang::time;
 use crate::protocol::NodeId;
+use crate::scene::commentary::Press;
 use crate::scene::menu::{self, Entry};
 use crate::scene::model::{Cut, Party, Stage};
 use crate::scene::names::around_both;
@@ -36,6 +37,10 @@ pub(crate) fn menu(
     is_short: bool,
     lang: Lang,
 ) -> Option<(String, Vec<Item>)> {
+    // Its entries would say what one node cannot know.
+    if shot.annotations.fog.is_some() && subject != Subject::More {
+        return None;
+    }
     let (stage, known) = (&shot.named_stage(lang), &shot.known);
     let details = || Item::new(word!(lang, "Details", "详情"), Ask::Details).apart();
     match subject {
@@ -49,6 +54,9 @@ pub(crate) fn menu(
                     let typed = Item::new(label, Ask::Dialog(Dialog::Operation(node.0))).apart();
                     items.extend((party.up && !known.prompts.is_empty()).then_some(typed));
                     items.extend(node_items(node, party, lang).into_iter().filter(|_| !is_short));
+                    let label = word!(lang, "See it as this node", "从这个节点的视角看");
+                    let viewpoint = Item::new(label, Ask::Press(Press::Viewpoint(Some(node)))).apart();
+                    items.extend(is_short.then_some(viewpoint));
                 }
                 Address::Client(client) => {
                     let label = word!(lang, "Send a command …", "发送命令……");

@@ -54,6 +54,8 @@ enum Picture {
     Warnings,
     Link,
     Outcomes,
+    GameRuns,
+    Evidence,
 }
 
 #[derive(Deserialize)]
@@ -117,6 +119,8 @@ struct Request {
     /// The first and the last seed whose outcomes are wanted.
     #[serde(default)]
     seeds: (u64, u64),
+    /// The position of a game's choice.
+    choice: Option<usize>,
 }
 
 /// Which of the diagram's filters apply to a run.
@@ -164,7 +168,7 @@ impl Host {
     /// A `menu` lists what the reader can do to a party or a message. A `track` and a `strip` show the reader's place in a tour.
     /// A `caption` is the step's sentence in the picture's words. A `guide` has the script's stops and names, and an `animation` an SVG with its size and timing.
     /// `stills` has the picture of every stop, and `slides` the same for other tools. A `link` opens the run with its script's names and stops.
-    /// `outcomes` lists the script's outcome under each seed.
+    /// `outcomes` lists the script's outcome under each seed. `game_runs` has a game's scripts, and `evidence` what its checks compare.
     ///
     /// # Errors
     /// If the request is invalid or no run is open.
@@ -172,8 +176,9 @@ impl Host {
     pub fn draw_text(&mut self, request: &str, lang: Lang) -> Result<String, Why> {
         let request: Request = serde_json::from_str(request).map_err(|error| error.to_string())?;
         let player = self.player.as_mut().ok_or_else(|| Wrong::NoRun.to_string())?;
+        let is_fogged = player.is_fogged();
         let bench = player.bench_mut();
-        let sentence = bench.caption(bench.cursor(), lang);
+        let sentence = bench.caption(bench.cursor(), lang).filter(|_| !is_fogged);
         let acting = sentence.as_ref().and_then(|sentence| sentence.address);
         match request.picture {
             Picture::Stage => json(&stage(player, &mut self.layout, &self.guide, request, acting, lang)),
@@ -250,8 +255,11 @@ impl Host {
             }
             Picture::Link => self.shared_link().ok_or_else(|| Wrong::NoRun.to_string()),
             Picture::Outcomes => json(&player.outcomes(request.seeds.0..=request.seeds.1)),
+            Picture::GameRuns => json(&player.game_runs(request.choice, lang)?),
+            Picture::Evidence => json(&player.evidence(lang)),
             Picture::History => json(&bench.accesses()),
             Picture::Sliders => json(&bench.frame(lang).annotations.sliders()),
+            Picture::Menu if is_fogged => Ok("[]".to_owned()),
             Picture::Menu => json(&entries(bench, &request, lang)),
             Picture::Parts => {
                 let parts = request.parts.unwrap_or_default();
@@ -337,6 +345,7 @@ fn stage(
             || request.pointed.contains(&party.address.to_string())
     });
     view.keeps_machines_clear = frame.annotations.is_guided;
+    view.composed |= frame.annotations.fog.is_some();
     view.highlighted = pointed.map(|party| party.address).collect();
     let node = request.selected.map(|node| Selection::Party(Address::Node(node)));
     view.selection = node.or(request.message.map(Selection::Message)).or(request.event.map(Selection::Step));

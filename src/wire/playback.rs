@@ -72,6 +72,9 @@ struct Reply {
     commentary: Option<Commentary>,
     #[serde(skip_serializing_if = "Option::is_none")]
     controls: Option<ControlsView>,
+    /// Whether the picture has only what one node knows.
+    #[serde(skip_serializing_if = "std::ops::Not::not")]
+    is_fogged: bool,
     /// All of the author's sentences, the longest of which sets the caption's height. A tick leaves them out.
     captions: Option<Vec<String>>,
 }
@@ -105,6 +108,7 @@ impl Host {
             view,
             commentary: player.commentary(lang),
             controls: player.controls_view(lang),
+            is_fogged: player.is_fogged(),
             captions: (!is_tick).then(|| player.captions(lang)),
         })
     }

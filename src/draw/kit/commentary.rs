@@ -90,6 +90,8 @@ pub enum Press {
     Why(bool),
     /// Plays the same run with the explained rule broken.
     WithoutRule,
+    /// Shows only what a node knows, or everything again.
+    Viewpoint(Option<crate::protocol::NodeId>),
 }
 
 /// One of the things to try at the end of a tour.

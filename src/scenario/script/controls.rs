@@ -11,15 +11,19 @@ use super::words::Words;
 use crate::{say, word};
 
 const OPTIONS_MAX: usize = 12;
-const LABEL_CHARS_MAX: usize = 48;
+const LABEL_CHARS_MAX: usize = 120;
+const EXPLANATION_CHARS_MAX: usize = 280;
+const RUNS_MAX: usize = 2;
 const TEXT_BYTES_MAX: usize = 200;
 
-const KINDS: [(&str, ControlKind); 5] = [
+const KINDS: [(&str, ControlKind); 7] = [
     ("slider", ControlKind::Slider),
     ("choice", ControlKind::Choice),
     ("switches", ControlKind::Switches),
     ("word", ControlKind::Word),
     ("number", ControlKind::Number),
+    ("decision", ControlKind::Decision),
+    ("runs", ControlKind::Runs),
 ];
 
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize)]
@@ -33,6 +37,10 @@ pub enum ControlKind {
     Switches,
     Word,
     Number,
+    /// What the reader's node does at the `decide` line. Until the reader has decided, it has no value.
+    Decision,
+    /// The runs that the node cannot tell apart there.
+    Runs,
 }
 
 #[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
@@ -50,12 +58,14 @@ pub struct Control {
     pub options: Vec<ControlOption>,
     pub value: ControlValue,
     pub(super) name: String,
-    line: u32,
+    pub(super) line: u32,
 }
 
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct ControlOption {
     pub label: Text,
+    /// Why a decision is safe, or is not.
+    pub explanation: Option<Text>,
     /// What the control's name stands for while this option is chosen.
     text: String,
 }
@@ -71,7 +81,9 @@ impl Control {
         let has_value = words.takes("=");
         let value = match kind {
             ControlKind::Word | ControlKind::Number => ControlValue::Text(words.take_raw()),
-            ControlKind::Slider | ControlKind::Choice if !has_value => ControlValue::Options(vec![0]),
+            ControlKind::Slider | ControlKind::Choice | ControlKind::Runs if !has_value => {
+                ControlValue::Options(vec![0])
+            }
             _ => {
                 let mut positions = Vec::new();
                 while has_value && !words.rest.is_empty() && positions.len() < OPTIONS_MAX {
@@ -84,23 +96,35 @@ impl Control {
         Ok(Some(Control { kind, label, options: Vec::new(), value, name, line: start.line() }))
     }
 
-    /// Reads one of its `option` or `zh` lines, and returns whether this is one.
+    /// Reads one of its `option`, `why` or `zh` lines, and returns whether this is one.
     pub(super) fn read_more(&mut self, start: Words<'_>) -> Parsed<bool> {
         let (mut words, lang) = (start.with_example(r#"option "150 to 300 ms" = 300ms"#), start.lang);
         let verb = words.take().to_ascii_lowercase();
-        if !["option", "zh"].contains(&verb.as_str()) || !words.rest.starts_with(['"', '“']) {
+        if !["option", "why", "zh"].contains(&verb.as_str()) || !words.rest.starts_with(['"', '“']) {
             return Ok(false);
         }
         if verb == "zh" {
-            let label = self.options.last_mut().map_or(&mut self.label, |option| &mut option.label);
-            let is_repeated = label.chinese.replace(quoted(&mut words, LABEL_CHARS_MAX)?).is_some();
+            let latest = self.options.last_mut().map(|it| it.explanation.as_mut().unwrap_or(&mut it.label));
+            let chinese = quoted(&mut words, EXPLANATION_CHARS_MAX)?;
+            let is_repeated = latest.unwrap_or(&mut self.label).chinese.replace(chinese).is_some();
             return if is_repeated { Err(nothing_to_translate(start)) } else { Ok(true) };
         }
-        if self.options.len() == OPTIONS_MAX || matches!(self.value, ControlValue::Text(_)) {
+        if verb == "why" {
+            let option = self.options.last_mut().filter(|_| self.kind == ControlKind::Decision);
+            let Some(option) = option.filter(|option| option.explanation.is_none()) else { return Ok(false) };
+            option.explanation = Some(Text::new(quoted(&mut words, EXPLANATION_CHARS_MAX)?));
+            return Ok(true);
+        }
+        let most = match self.kind {
+            ControlKind::Word | ControlKind::Number => 0,
+            ControlKind::Runs => RUNS_MAX,
+            _ => OPTIONS_MAX,
+        };
+        if self.options.len() == most {
             let cause = say!(
                 lang,
-                "Only a slider, a choice and switches have options, and at most {OPTIONS_MAX}.",
-                "只有 slider、choice 和 switches 有选项，且最多 {OPTIONS_MAX} 个。"
+                "This kind of control has at most {most} options.",
+                "这种控件最多有 {most} 个选项。"
             );
             return Err(start.error(cause, String::new()));
         }
@@ -116,7 +140,7 @@ impl Control {
                 "不含花括号、不超过 {TEXT_BYTES_MAX} 字节的文本"
             )));
         }
-        self.options.push(ControlOption { label: Text::new(label), text });
+        self.options.push(ControlOption { label: Text::new(label), explanation: None, text });
         Ok(true)
     }
 
@@ -126,6 +150,8 @@ impl Control {
         match &self.value {
             ControlValue::Text(text) if self.accepts(&self.value) => Ok(text.clone()),
             ControlValue::Options(chosen) if self.accepts(&self.value) && !self.options.is_empty() => {
+                // All choices have the same run up to the decision.
+                let chosen = if self.is_undecided() { &[0] } else { chosen.as_slice() };
                 let options = self.options.iter().enumerate().filter(|(at, _)| chosen.contains(at));
                 Ok(Vec::from_iter(options.map(|(_, option)| option.text.as_str())).join(" "))
             }
@@ -144,6 +170,14 @@ impl Control {
         }
     }
 
+    pub(super) fn texts(&self) -> Vec<&str> {
+        self.options.iter().map(|option| option.text.as_str()).collect()
+    }
+
+    pub fn is_undecided(&self) -> bool {
+        self.kind == ControlKind::Decision && self.value == ControlValue::Options(Vec::new())
+    }
+
     pub fn accepts(&self, value: &ControlValue) -> bool {
         match (self.kind, value) {
             (ControlKind::Word, ControlValue::Text(text)) => Slot::accepts(text),
@@ -152,7 +186,11 @@ impl Control {
             }
             (ControlKind::Word | ControlKind::Number, _) | (_, ControlValue::Text(_)) => false,
             (kind, ControlValue::Options(chosen)) => {
-                let counts = if kind == ControlKind::Switches { 0..=self.options.len() } else { 1..=1 };
+                let counts = match kind {
+                    ControlKind::Switches => 0..=self.options.len(),
+                    ControlKind::Decision => 0..=1,
+                    _ => 1..=1,
+                };
                 counts.contains(&chosen.len()) && chosen.iter().all(|at| *at < self.options.len())
             }
         }

@@ -12,6 +12,7 @@ use super::outcomes::{self, Histogram, Outcomes, ScriptOutcome};
 use super::report::{Parsed, ScriptError};
 use super::slots::Slot;
 use super::statement::{Parser, index_of};
+use super::viewpoint::Viewpoint;
 use super::what_if::nothing_to_translate;
 use super::words::{Line, Words, echo};
 use crate::condition::Claim;
@@ -49,6 +50,12 @@ pub struct Guide {
     pub controls: Vec<Control>,
     #[serde(skip)]
     pub outcomes: Outcomes,
+    /// The node of a `decide` line, and the cursor position before the input that it decides on.
+    #[serde(skip)]
+    pub decider: Option<(NodeId, u32)>,
+    /// The node of the latest `view` line.
+    #[serde(skip)]
+    pub(super) viewpoint: Option<NodeId>,
     #[serde(skip)]
     pub goals: Vec<ReaderGoal>,
     #[serde(skip)]
@@ -128,6 +135,8 @@ pub struct Stop {
     /// Whether its picture leaves out the messages in flight.
     #[serde(skip)]
     pub hides_messages: bool,
+    #[serde(skip)]
+    pub viewpoint: Option<Viewpoint>,
 }
 
 /// A `chapter` line.
@@ -241,6 +250,7 @@ impl Guide {
         self.slots.clone_from(&next.slots);
         self.controls.clone_from(&next.controls);
         self.outcomes.clone_from(&next.outcomes);
+        self.decider = next.decider;
         // The reader tries them at the last stop, so only those of the last run count.
         self.goals.clone_from(&next.goals);
     }
@@ -546,6 +556,7 @@ impl<'t> Parser<'_, 't> {
             followed: guide.follow.clone().and_then(|(_, key)| key),
             follows_none: matches!(guide.follow, Some((_, None))),
             hides_messages: guide.hides_messages,
+            viewpoint: guide.viewpoint.map(|node| Viewpoint { node, is_deciding: false }),
             ..Stop::default()
         });
         guide.latest = Latest::Caption;

@@ -18,6 +18,7 @@ mod slips;
 mod slots;
 mod statement;
 mod variation;
+mod viewpoint;
 mod what_if;
 mod words;
 
@@ -31,6 +32,7 @@ pub use report::{Expectation, ScriptError};
 pub use run::{Execution, run};
 pub use slots::Slot;
 pub use variation::Variation;
+pub use viewpoint::Viewpoint;
 pub use what_if::{Mood, Trial, VerdictId, WhatIf};
 
 /// The newest version of the language. A script without a `format` line has version 1.

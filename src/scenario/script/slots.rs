@@ -65,7 +65,7 @@ pub(super) fn fill(text: &str, chosen: &[Slot], lang: Lang) -> Parsed<Filled> {
             filled.declare(start, &control.name, &control.text(start)?)?;
             filled.controls.push(control);
         } else {
-            filled.text += &filled.replaced(raw);
+            filled.text += &filled.replaced(&filled.unguarded(start, raw)?);
         }
     }
     Ok(filled)
@@ -74,6 +74,43 @@ pub(super) fn fill(text: &str, chosen: &[Slot], lang: Lang) -> Parsed<Filled> {
 impl Filled {
     fn replaced(&self, line: &str) -> String {
         self.replacements.iter().fold(line.to_owned(), |line, (name, value)| line.replace(name, value))
+    }
+
+    /// A line without its `if {NAME} is A B:`, or an empty one if the name stands for none of those words.
+    fn unguarded(&self, start: Words<'_>, raw: &str) -> Parsed<String> {
+        let mut words = start.with_example("if {move} is abort: crash n1");
+        if !(words.takes("if") && words.rest.starts_with('{')) {
+            return Ok(raw.to_owned());
+        }
+        let names = Vec::from_iter(self.replacements.iter().map(|(name, _)| name.as_str()));
+        let position = words.choose(&names, word!(words.lang, "a control or a slot", "控件或槽位"))?;
+        if !words.takes("is") {
+            return Err(words.expected("`is`"));
+        }
+        let chosen = self.replacements.get(position).map_or("", |(_, value)| value);
+        let mut holds = false;
+        while !words.takes(":") {
+            if words.rest.is_empty() {
+                return Err(words.expected("`:`"));
+            }
+            let at = words;
+            let word = words.take();
+            holds |= chosen.split(' ').any(|own| own == word);
+            // A misspelled word would silently switch the line off.
+            let control =
+                self.controls.iter().find(|it| names.get(position) == Some(&&*format!("{{{}}}", it.name)));
+            let known = control.map(Control::texts).unwrap_or_default();
+            if !known.is_empty() && !known.contains(&word) {
+                return Err(at.error(
+                    at.expected(word!(at.lang, "an option's text", "某个选项的文本")).message,
+                    at.suggest(word, &known),
+                ));
+            }
+        }
+        // Spaces keep the columns of errors.
+        let guard = raw.chars().position(|letter| matches!(letter, ':' | '：')).map_or(0, |at| at + 1);
+        let rest = raw.chars().enumerate().map(|(at, letter)| if at < guard { ' ' } else { letter });
+        Ok(if holds { rest.collect() } else { "\n".to_owned() })
     }
 
     fn declare(&mut self, start: Words<'_>, name: &str, value: &str) -> Parsed<()> {

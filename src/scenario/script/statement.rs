@@ -130,6 +130,11 @@ pub(super) fn parse<'t>(
             } else if !is_label && !parser.is_party(words) && words.takes("follow") {
                 body.guide.read_followed_key(&mut words)?;
                 continue;
+            } else if !is_label && !parser.is_party(words) && words.takes("view") {
+                parser.view(&mut words, &mut body.guide)?;
+                continue;
+            } else if !is_label && !has_ended && !parser.is_party(words) && words.takes("decide") {
+                vec![parser.decide(&mut words, &mut body.guide)?]
             } else if !is_label && words.takes("say") {
                 let highlighted = parser.stop(&mut words, &mut body.guide)?;
                 if has_ended {

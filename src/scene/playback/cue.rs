@@ -86,6 +86,13 @@ impl Parties {
     }
 
     /// The same parties in a later clause. Chinese leaves the subject out there.
+    /// The node that the reader is.
+    pub(crate) fn reader(node: crate::protocol::NodeId, is_subject: bool, names: &dyn Names) -> Parties {
+        let you =
+            if is_subject { word!(names.lang(), "You", "你") } else { word!(names.lang(), "you", "你") };
+        Parties { text: as_name(you), is_one: false, ..Parties::new(vec![node.into()], names) }
+    }
+
     pub(super) fn pronoun(&self, lang: Lang) -> Parties {
         let text = self.either(word!(lang, "it", ""), word!(lang, "they", ""));
         Parties { text: text.to_owned(), ..self.clone() }

@@ -100,7 +100,7 @@ fn awaited<'a, P: Portray>(cluster: &'a Cluster<P>, envelope: &Envelope<P>) -> O
 }
 
 /// `command` is the one that the message responds to.
-pub(super) fn label<P: Portray>(
+pub(crate) fn label<P: Portray>(
     envelope: &Envelope<P>,
     command: Option<&P::Command>,
     setup: &ClusterSetup<P>,

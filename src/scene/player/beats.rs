@@ -53,6 +53,9 @@ impl Player {
     #[doc(hidden)]
     pub fn frame(&self, layouts: Layouts, lang: Lang) -> Frame {
         let mut frame = self.picture(None, layouts, true, lang);
+        if self.own_viewpoint().is_some() {
+            return frame;
+        }
         frame.annotations.tour = self.tour_view(lang);
         frame.annotations.commentary = self.commentary(lang);
         frame
@@ -67,7 +70,10 @@ impl Player {
             None => self.bench.frame_for(layouts, lang),
         };
         frame.annotations.is_guided = self.tour.is_some();
-        if in_beat {
+        if self.own_viewpoint().is_some() {
+            frame.annotations.fog = Some(lamplight_draw::frame::Fog::Reader);
+        }
+        if in_beat && frame.annotations.fog.is_none() {
             self.playback.animate(&mut frame, self.bench.cursor());
             let is_figure = self.figure.is_some() && self.tour.is_some();
             parts

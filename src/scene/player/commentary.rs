@@ -95,7 +95,7 @@ impl Player {
             is_ahead: tour.is_ahead(),
             highlighted: tour.stop().map(|stop| stop.highlighted.clone()).unwrap_or_default(),
             lead,
-            omits_why: self.bench.naming().deployment().has_words()
+            omits_why: (self.bench.naming().deployment().has_words() || self.is_fogged())
                 && tour.guide().stops.iter().all(|stop| stop.explanation.is_none()),
             ..Commentary::default()
         }
@@ -181,6 +181,9 @@ impl Player {
 
     /// What the picture shows besides the run. A fork keeps the parts of its stop, so that nothing moves.
     pub(super) fn parts(&self, chosen: Option<Parts>) -> Option<Parts> {
+        if let Some(node) = self.own_viewpoint() {
+            return Some(Player::parts_seen_by(node));
+        }
         let tour = self.tour.as_ref().filter(|_| self.beats.is_some());
         let stop = tour.zip(self.script_place()).and_then(|(tour, (stop, _))| tour.guide().stops.get(stop));
         let is_scripted = matches!(self.shown, Shown::Script(_));

@@ -27,8 +27,11 @@ impl Player {
     #[doc(hidden)]
     pub fn press(&mut self, press: Press, lang: Lang) -> Result<Change, Refusal> {
         let change = match press {
-            Press::Next => self.step_beat(true),
-            Press::Back => self.step_beat(false),
+            Press::Next | Press::Back => match self.own_viewpoint() {
+                Some(node) => self.step_as(node, press == Press::Next),
+                None => self.step_beat(press == Press::Next),
+            },
+            Press::Viewpoint(node) => self.choose_viewpoint(node),
             Press::Play => self.apply(Command::Play, lang)?,
             Press::Seek(position) => self.apply(Command::SeekThousandth(position.into()), lang)?,
             Press::Stop(stop) => self.show_stop(stop),

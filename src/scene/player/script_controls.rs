@@ -2,12 +2,15 @@
 
 use std::ops::RangeInclusive;
 
-use lamplight_scenario::script::{ControlKind, ControlValue, Guide, Mood};
+use lamplight_scenario::script::{Control, ControlKind, ControlValue, Guide, Mood};
 use serde::Serialize;
 
 use super::script::Script;
 use super::{Change, Command, Player, ScriptSource, Shown, TourPlace};
+use crate::commentary::Span;
 use crate::playback::Tour;
+use crate::playback::tour::spans;
+use crate::viewpoint::Evidence;
 use crate::{Lang, say};
 
 /// The most seeds of one request, so that the figure's other requests do not wait long.
@@ -21,6 +24,31 @@ pub struct ControlsView {
     /// The position of the outcome whose stop the picture shows.
     shown: Option<usize>,
     histogram: Option<HistogramView>,
+    /// Set if the script is a game that the reader has yet to decide.
+    decision: Option<DecisionView>,
+}
+
+#[derive(Serialize)]
+struct DecisionView {
+    question: String,
+    choices: Vec<ChoiceView>,
+    /// What the runs have in common, if there are two.
+    likeness: Option<String>,
+    runs: Vec<String>,
+}
+
+#[derive(Serialize)]
+struct ChoiceView {
+    label: String,
+    explanation: Vec<Span>,
+}
+
+/// One of a game's runs, after a choice or before any.
+#[derive(Serialize)]
+pub struct GameRun {
+    script: String,
+    /// `None` before a choice.
+    mood: Option<Mood>,
 }
 
 #[derive(Serialize)]
@@ -51,7 +79,9 @@ impl Player {
     pub fn controls_view(&self, lang: Lang) -> Option<ControlsView> {
         let tour = self.tour.as_ref()?;
         let Guide { controls, outcomes, .. } = tour.guide();
-        let controls = Vec::from_iter(controls.iter().map(|control| ControlView {
+        let decision = self.game_control(ControlKind::Decision).filter(|control| control.is_undecided());
+        let is_game = self.game_control(ControlKind::Decision).is_some();
+        let controls = Vec::from_iter(controls.iter().filter(|_| !is_game).map(|control| ControlView {
             kind: control.kind,
             label: control.label.get(lang).to_owned(),
             options: control.options.iter().map(|option| option.label.get(lang).to_owned()).collect(),
@@ -64,7 +94,8 @@ impl Player {
         }));
         let histogram = outcomes.histogram.as_ref().filter(|_| !all.is_empty());
         let is_shown = matches!(self.shown, Shown::Script(_)) && tour.is_at_end();
-        (!controls.is_empty() || !all.is_empty()).then(|| ControlsView {
+        (!controls.is_empty() || !all.is_empty() || is_game).then(|| ControlsView {
+            decision: decision.map(|control| self.decision_view(control, lang)),
             controls,
             outcomes: all,
             shown: outcomes.reached.filter(|_| is_shown),
@@ -118,6 +149,58 @@ impl Player {
             source.run(Lang::En).passed().ok()?.tour?.guide().outcomes.reached
         };
         seeds.take(BATCH_MAX).map(outcome).collect()
+    }
+
+    /// A game's runs after a choice, or else up to its decision.
+    ///
+    /// # Errors
+    /// A sentence, if one of them fails.
+    pub fn game_runs(&self, choice: Option<usize>, lang: Lang) -> Result<Vec<GameRun>, String> {
+        let Some((decision, source)) = self.game_control(ControlKind::Decision).zip(self.script_source())
+        else {
+            return Ok(Vec::new());
+        };
+        let decided =
+            decision.script_with(&source.text, &ControlValue::Options(choice.into_iter().collect()));
+        let runs = self.game_control(ControlKind::Runs);
+        let run = |position| {
+            let value = ControlValue::Options(vec![position]);
+            let script = runs.map_or_else(|| decided.clone(), |runs| runs.script_with(&decided, &value));
+            let report = ScriptSource { text: script.as_str().into(), ..source.clone() }.run(lang);
+            let name = || runs?.options.get(position).map(|run| format!(" ({})", run.label.get(lang)));
+            let outcomes =
+                report.passed().map_err(|problem| problem + &name().unwrap_or_default())?.guide.outcomes;
+            Ok(GameRun { script, mood: outcomes.reached.and_then(|at| Some(outcomes.all.get(at)?.mood)) })
+        };
+        (0..runs.map_or(1, |runs| runs.options.len())).map(run).collect()
+    }
+
+    /// What the node of a game knows at its decision, and what has happened up to the cursor.
+    pub fn evidence(&self, lang: Lang) -> Option<Evidence> {
+        let (node, decision) = self.script_tour()?.guide().decider?;
+        self.bench.viewpoints()?.evidence(node, decision, lang)
+    }
+
+    fn game_control(&self, kind: ControlKind) -> Option<&Control> {
+        self.script_tour()?.guide().controls.iter().find(|control| control.kind == kind)
+    }
+
+    fn decision_view(&self, decision: &Control, lang: Lang) -> DecisionView {
+        let runs = self.game_control(ControlKind::Runs);
+        let choices = decision.options.iter().map(|option| ChoiceView {
+            label: option.label.get(lang).to_owned(),
+            explanation: option.explanation.as_ref().map(|it| spans(it.get(lang))).unwrap_or_default(),
+        });
+        DecisionView {
+            question: decision.label.get(lang).to_owned(),
+            choices: choices.collect(),
+            likeness: runs.map(|runs| runs.label.get(lang).to_owned()),
+            runs: runs
+                .iter()
+                .flat_map(|runs| &runs.options)
+                .map(|run| run.label.get(lang).to_owned())
+                .collect(),
+        }
     }
 
     fn run_again(&mut self, source: ScriptSource, plays: bool, lang: Lang) -> Result<Change, String> {

@@ -198,7 +198,8 @@ impl Player {
         let glides = self.glides;
         let Some(tour) = self.stops_mut() else { return Change::default() };
         tour.select(tour.index() + 1, true);
-        if tour.leg().is_empty() || !glides {
+        // How long the way takes would tell a node what the others do meanwhile.
+        if tour.leg().is_empty() || !glides || tour.stop().is_some_and(|stop| stop.viewpoint.is_some()) {
             return self.arrive();
         }
         self.bench.forget_typing();

@@ -127,10 +127,13 @@ pub(crate) fn run(
         forks = forks.or(own_forks.map(|forks| (whole.stops.len(), Rc::new(forks))));
         let unmet = expectations.into_iter().find(|expectation| !expectation.holds);
         let mut run = machine.map(|machine| machine.finish(std::mem::take(&mut notices), unmet));
-        run.iter_mut().for_each(|run| quotes::fill(&mut guide, run.as_mut()));
-        whole.append(&guide, index);
         let part_error = || picture_error(run.as_deref_mut()?, &guide, lang);
         report.error = report.error.or(error).or_else(part_error);
+        let input_before = |node, cursor| run.as_ref()?.viewpoints()?.input_before(node, cursor);
+        let decision_error = guide.place_decision(&input_before, lang).err();
+        report.error = report.error.or(decision_error);
+        run.iter_mut().for_each(|run| quotes::fill(&mut guide, run.as_mut()));
+        whole.append(&guide, index);
         if index > 0 {
             report.later_guides.extend(run.is_some().then_some(guide));
             report.later_runs.extend(run);

@@ -115,7 +115,9 @@ impl Page {
                     { self.overlay() }
                 </main>
                 if self.telling.is_none() {
-                    if let Some(tour) = self.shown_tour() {
+                    if self.is_seen_as_node() {
+                        { crate::ui::watch::viewpoint::bar(ui) }
+                    } else if let Some(tour) = self.shown_tour() {
                         <TourBar ui={ui.clone()} tour={tour.clone()} is_playing={self.shot.figures.playing}
                             speed={html! { <SpeedMenu ui={ui.clone()} slowdown={self.shot.figures.slowdown} normal={normal_slowdown} /> }}
                             onward={self.tour.clone().map(|tour| html! { <Onward ui={ui.clone()} {tour} cards={self.cards.clone()} /> })} />
@@ -187,8 +189,9 @@ impl Page {
     pub(super) fn stage_view(&self) -> Html {
         let selection = self.run.as_ref().and_then(|run| run.selection());
         let frame = Frame::new(self.shot.stage.clone(), self.shot.annotations.clone());
+        let is_clear = self.shot.annotations.fog.is_none();
         html! {
-            <StageView ui={self.ui.clone()} {frame} circle={self.shot.circle.clone()} {selection} here={self.shot.here()}
+            <StageView ui={self.ui.clone()} {frame} circle={self.shot.circle.clone().filter(|_| is_clear)} {selection} here={self.shot.here().filter(|_| is_clear)}
                 is_playing={self.shot.figures.playing} motion={self.motion.clone()} colours={self.colours.clone()}
                 composed={self.mode == Mode::Watch} />
         }

@@ -23,6 +23,18 @@ impl Page {
     pub(super) fn watch(&self) -> Html {
         let (ui, lang, shot) = (&self.ui, self.ui.lang, &self.shot);
         let headline = shot.annotations.headline(&shot.stage).to_owned();
+        if self.is_seen_as_node() {
+            let entries = shot.annotations.picture.as_deref().map(|picture| picture.latest_journal_entries());
+            return html! {
+                <section class="watch" aria-label={word!(lang, "Stage", "集群图")}>
+                    <div class="watch-head"><div class="watch-titles"><p class="headline">{ headline }</p></div></div>
+                    <div class="watch-stage">
+                        { self.stage_view() }
+                        <Toasts ui={ui.clone()} toasts={self.toasts.clone()} announcement={AttrValue::from(entries.unwrap_or_default())} />
+                    </div>
+                </section>
+            };
+        }
         // The hint opens the run. After that, the headline and the caption are the only prose.
         let look_for = shot
             .look_for
@@ -70,6 +82,11 @@ impl Page {
                 }
             </section>
         }
+    }
+
+    /// Whether the reader has chosen one node's point of view. Narration and faults concern all nodes, and are then hidden.
+    pub(super) fn is_seen_as_node(&self) -> bool {
+        self.shot.annotations.fog == Some(crate::scene::draw::Fog::Reader)
     }
 
     /// What the stage leaves out: the headline's explanation, the faults so far, and the scenario's hint.

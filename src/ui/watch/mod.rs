@@ -5,5 +5,6 @@ pub(crate) mod fault_buttons;
 pub(crate) mod goals;
 pub(crate) mod onward;
 pub(crate) mod tour_bar;
+pub(crate) mod viewpoint;
 mod what_if;
 pub(crate) mod why;

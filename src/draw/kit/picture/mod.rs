@@ -25,7 +25,8 @@ use serde::{Deserialize, Serialize};
 
 pub use lanes::{Fill, Lane, Lanes, Pointer, PointerShape, Replicas, Tile};
 pub use parts::{
-    Argument, Card, CardStyle, CommandBox, Figure, Glyph, Group, Live, Peer, Queue, Region, Text,
+    Argument, Card, CardStyle, CommandBox, Figure, Glyph, Group, Journal, JournalEntry, Live, Peer, Queue,
+    Region, Text,
 };
 pub use plot::{Plot, Threshold};
 pub use slots::{Content, Slot, Slots};
@@ -144,6 +145,16 @@ impl Picture {
     pub fn link(mut self, from: Address, to: impl IntoIterator<Item = Address>) -> Picture {
         self.links.extend(to.into_iter().map(|to| (from, to)));
         self
+    }
+
+    /// What its journal says about the node's latest step, for a screen reader.
+    #[doc(hidden)]
+    pub fn latest_journal_entries(&self) -> String {
+        let Part::Wrap { blocks, .. } = &self.root.part else { return String::new() };
+        let journals =
+            blocks.iter().filter_map(|it| if let Part::Journal(it) = &it.part { Some(it) } else { None });
+        let entries = journals.flat_map(|journal| &journal.entries).skip_while(|entry| !entry.is_latest);
+        Vec::from_iter(entries.map(|entry| entry.text.as_str())).join(" ")
     }
 
     /// Whether anything is below the parts.
@@ -292,6 +303,7 @@ pub enum Part {
     /// Buttons and sliders in a row. Only a host with controls can show them.
     Inputs(Vec<key_ring::InputGroup>),
     SpaceTime(spacetime::SpaceTime),
+    Journal(Journal),
 }
 
 /// On which stages a block is shown.

@@ -16,6 +16,8 @@ pub enum CardStyle {
     Zone,
     /// A box inside a machine, such as a phase. [`Tone::Leader`] marks the current one.
     Panel,
+    /// A machine of which the reader's node knows nothing.
+    Fogged,
 }
 
 /// A machine with its state inside. The layout shows whether it is down, paused, partitioned, selected or acting.
@@ -245,4 +247,23 @@ pub struct Queue {
     pub capacity: u16,
     /// One for each worker, up to four.
     pub serving: Vec<Option<(Glyph, Tone)>>,
+}
+
+/// What one node has received, written and sent, oldest first.
+#[doc(hidden)]
+#[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
+pub struct Journal {
+    pub title: Label,
+    pub entries: Vec<JournalEntry>,
+    /// Whether an unknown number of entries precede these.
+    pub is_cut: bool,
+}
+
+#[doc(hidden)]
+#[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
+pub struct JournalEntry {
+    pub mark: char,
+    pub text: String,
+    /// Whether it is the node's latest input.
+    pub is_latest: bool,
 }

@@ -81,7 +81,9 @@ pub(super) fn draw(sheet: &mut Sheet<'_>, card: &Card, rect: Rect) {
         // It is clear of the marks of the step and the selection.
         timer(sheet, *address, rect.area(CORNER).grown(7.0), Tone::Member);
     }
-    let look = Look::card(card.tone, card.style == CardStyle::Supporting);
+    let is_fogged = card.style == CardStyle::Fogged;
+    let look = Look::card(card.tone, card.style == CardStyle::Supporting || is_fogged);
+    let look = Look { is_dashed: is_fogged, ..look };
     let contents = |sheet: &mut Sheet<'_>| {
         let corner = (head.right(), head.y + (TITLE_LINE - BADGE_HEIGHT) / 2.0);
         let badge =

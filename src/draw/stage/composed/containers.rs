@@ -62,6 +62,7 @@ pub(super) fn extent(sheet: &Sheet<'_>, block: &Block, width: f64) -> Extent {
         Part::Inputs(_) => inputs::EXTENT,
         Part::Sites(part) => sites::extent(part, width),
         Part::Exchange(_) => hosts::EXCHANGE,
+        Part::Journal(_) => super::journal::EXTENT,
     }
 }
 
@@ -97,6 +98,7 @@ pub(super) fn draw(sheet: &mut Sheet<'_>, block: &Block, rect: Rect) {
         Part::KeyRing(ring) => key_ring::draw(sheet, ring, rect),
         Part::Sites(part) => sites::draw(sheet, part, rect),
         Part::Exchange(part) => hosts::exchange(sheet, part, rect),
+        Part::Journal(part) => super::journal::draw(sheet, part, rect),
         Part::Buckets(part) => buckets::draw(sheet, part, rect),
         Part::Bars(bars) => bars::draw(sheet, bars, rect),
         Part::Inputs(groups) => inputs::draw(sheet, groups, rect),

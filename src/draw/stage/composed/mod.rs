@@ -20,6 +20,7 @@ mod halves;
 mod hosts;
 mod inputs;
 pub(super) mod insets;
+mod journal;
 mod key;
 mod key_ring;
 mod lanes;

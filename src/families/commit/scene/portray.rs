@@ -53,6 +53,11 @@ macro_rules! shared_items {
     () => {
         type Headline = Headline;
 
+        const VIEWPOINT: lamplight_scene::viewpoint::Hints<Self> = lamplight_scene::viewpoint::Hints {
+            state: |node, _, _, names| picture::own::state(node.into(), names),
+            record: picture::own::record,
+            content: |_, _| None,
+        };
         const VERBS: &'static [Verb] = facts::VERBS;
         const NAMED_NODES: &'static [(&'static str, NodeId)] = facts::NAMED_NODES;
 

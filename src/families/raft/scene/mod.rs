@@ -115,6 +115,7 @@ impl Portray for Server {
     const CLUSTER_FACTS: &'static [lamplight_scene::facts::ClusterFactOf<Self>] = recovery::CLUSTER_FACTS;
     const VERBS: &'static [Verb] = facts::VERBS;
     const CHECKER: Option<RunChecker<Self>> = Some(findings);
+    const VIEWPOINT: lamplight_scene::viewpoint::Hints<Self> = picture::own::HINTS;
     const STORY: Hints<Self> = Hints { topics: story::topics, harm: story::harm };
 
     fn title(_: Lang) -> &'static str {

@@ -6,6 +6,7 @@ mod evidence;
 pub(super) mod focus;
 mod heuristic;
 mod log;
+pub(super) mod own;
 pub(super) mod participant;
 pub(super) mod parts;
 mod reader;

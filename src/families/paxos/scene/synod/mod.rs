@@ -8,6 +8,7 @@ mod facts;
 pub mod headline;
 mod messages;
 mod option_labels;
+mod own;
 mod picture;
 mod reasons;
 mod story;
@@ -121,6 +122,7 @@ impl Portray for Synod {
     const CLUSTER_FACTS: &'static [ClusterFactOf<Self>] = facts::CLUSTER_FACTS;
     const VERBS: &'static [Verb] = facts::VERBS;
     const CHECKER: Option<RunChecker<Self>> = Some(findings);
+    const VIEWPOINT: lamplight_scene::viewpoint::Hints<Self> = own::HINTS;
     const STORY: Hints<Self> = Hints { topics: story::topics, harm: story::harm };
 
     fn title(lang: Lang) -> &'static str {

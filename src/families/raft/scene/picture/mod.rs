@@ -4,6 +4,7 @@ pub(super) mod data;
 mod evidence;
 mod gist;
 mod logs;
+pub(super) mod own;
 mod peers;
 pub(super) mod recovery;
 pub(super) mod situation;

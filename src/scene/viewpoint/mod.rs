@@ -1,0 +1,129 @@
+//! One node's point of view. A node knows only its own disk and its own messages.
+//!
+//! Nothing here filters the whole cluster's picture, because a filter would let through what it forgets. The frame is built
+//! from the node's process, its own steps and the names of the machines, and from nothing else.
+
+mod journal;
+mod picture;
+
+use lamplight_draw::Frame;
+use lamplight_scenario::script::Viewpoint;
+use serde::Serialize;
+
+use self::journal::History;
+use crate::broken_rules::broken_rules;
+use crate::names::{Names, RunNames};
+use crate::picture::Block;
+use crate::protocol::NodeId;
+use crate::scenario::json::value_of;
+use crate::sim::{Address, Cluster, Recording, Step, Watcher};
+use crate::{Lang, Portray};
+
+/// How a protocol words and draws what one node knows. None of these functions can see another node.
+pub struct Hints<P: Portray> {
+    /// The parts of the node's card. Without any, the card has the node's portrait.
+    pub state: fn(&P, NodeId, &P::Options, &dyn Names) -> Vec<Block>,
+    /// A record in plain words, or `None` for bookkeeping.
+    pub record: fn(&P::Record, &dyn Names) -> Option<String>,
+    /// A sentence with what a message's cue omits, if its receiver decides by that.
+    pub content: fn(&P::Message, &dyn Names) -> Option<String>,
+}
+
+impl<P: Portray> Hints<P> {
+    pub const NONE: Self = Hints {
+        state: |_, _, _, _| Vec::new(),
+        record: |record, names| Some(crate::narration::named(P::record_text(record, names.lang()), names)),
+        content: |_, _| None,
+    };
+}
+
+/// What a game's checks compare between its runs (`src/site/package/figures/game.mjs`).
+#[derive(Serialize)]
+pub struct Evidence {
+    /// As a script writes it.
+    node: String,
+    /// The node's inputs since its latest start, up to the one that it decides on.
+    inputs: Vec<Compared>,
+    disk: Vec<Compared>,
+    /// Another node that has broken a rule, anywhere up to the cursor.
+    rule_breaker: Option<String>,
+    has_hazard: bool,
+}
+
+#[derive(Serialize)]
+struct Compared {
+    text: String,
+    content: serde_json::Value,
+}
+
+/// What an open run says about its nodes' own steps.
+pub trait Viewpoints {
+    /// Whether the step before a cursor position happened to a node.
+    fn is_own_step(&self, node: NodeId, cursor: u32) -> bool;
+
+    /// The cursor position before the node's latest message, request or timeout.
+    fn input_before(&self, node: NodeId, cursor: u32) -> Option<u32>;
+
+    /// For the decision at a cursor position.
+    fn evidence(&self, node: NodeId, decision: u32, lang: Lang) -> Option<Evidence>;
+}
+
+impl<P: Portray> Viewpoints for crate::open_run::OpenRun<P> {
+    fn is_own_step(&self, node: NodeId, cursor: u32) -> bool {
+        let step = || self.history.recording()?.info(cursor.checked_sub(1)?);
+        step().is_some_and(|step| step.party == Some(node.into()))
+    }
+
+    fn input_before(&self, node: NodeId, cursor: u32) -> Option<u32> {
+        journal::own_steps(self.history.recording()?, node, cursor)
+            .find(journal::is_decided_on)
+            .map(|it| it.index)
+    }
+
+    fn evidence(&self, node: NodeId, decision: u32, lang: Lang) -> Option<Evidence> {
+        let (recording, now, names) = (self.history.recording()?, self.history.cluster(), self.names(lang));
+        let history = History::of(recording, decision, Viewpoint { node, is_deciding: true }, usize::MAX);
+        let broken = broken_rules(P::RULES, &value_of(&now.setup().options));
+        let rules = (0..).zip(P::RULES).filter(|(_, rule)| broken.iter().any(|it| it.name == rule.name));
+        let mut search = RuleBreaker { rules: rules.map(|(at, _)| at).collect(), node, found: None };
+        recording.run_on(&mut recording.at(0), now.steps(), &mut search);
+        Some(Evidence {
+            node: node.to_string(),
+            inputs: history.inputs(&names),
+            disk: journal::disk(&recording.at(decision), node, &names),
+            rule_breaker: search.found.map(|party| names.party(party)),
+            has_hazard: P::hazard(now, lang).is_some(),
+        })
+    }
+}
+
+/// A broken rule applies to all nodes, but only the reader's may make use of it.
+struct RuleBreaker {
+    rules: Vec<u8>,
+    node: NodeId,
+    found: Option<Address>,
+}
+
+impl<P: Portray> Watcher<P> for RuleBreaker {
+    fn step(&mut self, _: &Cluster<P>, step: &Step<'_, P>) {
+        let breaks = step.rules.iter().any(|rule| self.rules.contains(&rule));
+        self.found = self.found.or(step.party.filter(|party| breaks && *party != self.node.into()));
+    }
+}
+
+/// The frame of a cluster as one of its nodes knows it.
+pub(crate) fn frame<P: Portray>(
+    cluster: &Cluster<P>,
+    recording: &Recording<P>,
+    viewpoint: Viewpoint,
+    names: &RunNames,
+) -> Frame {
+    let history = History::of(recording, cluster.steps(), viewpoint, journal::STEPS_SHOWN_MAX);
+    let (process, setup) = (cluster.node(viewpoint.node), cluster.setup());
+    let unsynced = cluster.host(viewpoint.node).map_or(0, |host| journal::unsynced_records(&host.disk));
+    let own = process.map(|process| picture::Own::of(process, viewpoint.node, &setup.options, names));
+    let entries = if own.is_some() { history.entries(unsynced, names) } else { Vec::new() };
+    let tokens = if own.is_some() { history.tokens(setup, names) } else { Vec::new() };
+    let journal = picture::journal(entries, history.is_cut && own.is_some(), names.lang());
+    picture::frame(viewpoint.node, setup.nodes, own, journal, tokens, names)
+}
