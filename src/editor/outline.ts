@@ -6,7 +6,7 @@ const KINDS: [Kind, RegExp][] = [
   ["blank", /^(#|\/\/|$)/],
   ["stop", /^((when|at)\b[^#]*?:\s*)?say(\s|")/i],
   ["header", /^(protocol|scenario|format|seed|nodes|clients|break|set|name|group|region|zone|rack|rtt|replicas|word|figure|slot|control|option|\{\w+\})(\s|$)/i],
-  ["picture", /^(show|hide|follow|chapter)(\s|$)/i],
+  ["picture", /^(show|hide|follow|chapter|view)(\s|$)/i],
   ["annotation", /^(zh|why|invite|goal|reach|outcome|histogram)(\s|$)/i],
   ["new-run", /^---/],
 ];
@@ -27,7 +27,7 @@ export interface Moment {
 function kindsOf(lines: string[]): Kind[] {
   let isInWhatIf = false;
   return lines.map((line) => {
-    const text = line.normalize("NFKC").trim();
+    const text = line.normalize("NFKC").trim().replace(/^if \{\w+\} is [^:]*:\s*/, "");
     isInWhatIf ||= /^whatif\b/i.test(text);
     const kind = isInWhatIf ? "what-if" : (KINDS.find(([, pattern]) => pattern.test(text))?.[0] ?? "statement");
     isInWhatIf &&= !/^end\b/i.test(text);

@@ -8,6 +8,7 @@ import { say } from "./words.js";
 
 const THUMB = "appearance: none; box-sizing: border-box; inline-size: 16px; block-size: 16px; border: 3px solid var(--lamplight-accent); border-radius: 50%; background: var(--lamplight-raised);";
 
+// In fog, whatever shows or leads to the whole cluster is hidden.
 // All captions lie in one grid cell, so the longest one sets the height. The minimum heights are those of a figure that is loading.
 export const GUIDE_STYLE = `${TRACK_STYLE}
 figure .sentence.guided { block-size: auto; min-block-size: 3.1em; }
@@ -31,6 +32,7 @@ figure .sentence.guided.on-slide { min-block-size: 2.9em; }
 .dots > .is-passed { border-color: var(--lamplight-accent); background: var(--lamplight-accent); }
 .where.count { min-inline-size: 3.6em; text-align: center; white-space: nowrap; direction: ltr; }
 .track ~ .why { margin-inline-start: auto; }
+.is-fogged > :is([part="faults"], .more), .is-fogged .open { visibility: hidden; }
 .bar > .return { border-color: var(--lamplight-accent); }
 .detour { display: flex; gap: 0.6rem; align-items: center; justify-content: space-between; }
 .detour button { flex: none; border-color: var(--lamplight-accent); }

@@ -4,6 +4,7 @@
 import { nameOf } from "./actions.js";
 import { CommentaryView } from "./commentary.ts";
 import { html } from "./dom.ts";
+import type { Game } from "./game.ts";
 import { DeckFragments } from "./guide-deck.ts";
 import { type GuideHandlers, GuideView, returnButton } from "./guide-view.ts";
 import type { Address } from "./lamplight.d.ts";
@@ -42,6 +43,7 @@ export class Guide {
   #captions: string[] = [];
   #view: GuideView | undefined;
   #controls: ScriptControls | undefined;
+  #game: Game | undefined;
   #deck: DeckFragments | undefined;
   /** A script without stops has no track to show that the reader has left it. */
   readonly #detour = html("div", { className: "notices detour" });
@@ -151,7 +153,9 @@ export class Guide {
     const caption = [...lead, ...this.#outcomeLabel(lang), ...(commentary?.caption.length ? spansOf(commentary.caption) : await narration())];
     this.#commentary.show(commentary, Boolean(view), lang);
     this.#showDetour(lang);
+    this.#stage.parentElement?.classList.toggle("is-fogged", Boolean(this.place?.is_fogged));
     await this.#showControls(lang);
+    await this.#showGame(lang);
     if (!this.#view || !view) return this.#sentence.replaceChildren(...caption);
     // A refused fault shows its reason in place of the caption, until now.
     if (!this.#view.caption.parentNode) this.#sentence.replaceChildren(this.#view.caption);
@@ -184,6 +188,7 @@ export class Guide {
     this.paused();
     this.#view?.close();
     this.#controls?.close();
+    this.#game?.close();
     this.#deck?.close();
     this.#commentary.close();
     this.#detour.remove();
@@ -205,6 +210,15 @@ export class Guide {
     if (!controls) return;
     this.#controls ??= new module.ScriptControls(this.#stage, { act: (action) => this.act(() => action), draw: (request) => this.#figure.draw(request) });
     this.#controls.show(controls, reach !== "paused", lang);
+  }
+
+  async #showGame(lang: string): Promise<void> {
+    if (!this.place?.controls?.decision) return this.#game?.close();
+    const module: typeof import("./game.ts") = await retryImport(import("./game.ts"));
+    const { controls, view } = (this.place as Place | undefined) ?? {};
+    if (!controls?.decision || !view) return;
+    this.#game ??= new module.Game(this.#stage, (request) => this.#figure.draw(request));
+    this.#game.show(controls.decision, view.stop, view.stops, lang);
   }
 
   /** A lesson has its own way back. */

@@ -43,6 +43,7 @@ export interface Place {
   commentary: Commentary | null;
   captions: string[] | null;
   controls?: ControlsView;
+  is_fogged?: boolean;
 }
 
 export type ControlValue = { options: number[] } | { text: string };
@@ -57,10 +58,25 @@ export interface ControlView {
 /** `ControlsView` in src/scene/player/script_controls.rs. */
 export interface ControlsView {
   controls: ControlView[];
-  outcomes: { label: string; mood: "good" | "neutral" | "bad"; caption: string }[];
+  outcomes: { label: string; mood: Mood; caption: string }[];
   shown: number | null;
   histogram: { seeds: number; title: string } | null;
+  decision: DecisionView | null;
 }
+
+export interface DecisionView {
+  question: string;
+  choices: { label: string; explanation: Span[] }[];
+  likeness: string | null;
+  runs: string[];
+}
+
+export interface GameRun {
+  script: string;
+  mood: Mood | null;
+}
+
+type Mood = "good" | "neutral" | "bad";
 
 export interface Button {
   label: string;

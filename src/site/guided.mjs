@@ -28,7 +28,7 @@ export function protocolOf({ file, line, text }) {
 export async function withChecked(script, Cluster, use) {
   const { file, line, text } = script;
   if (/<\/script|<!--/i.test(text)) throw new LessonError(file, line, "The script contains HTML that cannot be embedded in a page");
-  const untranslated = text.split("\n").findIndex((words, at, all) => /(^|: )(say|chapter) /.test(words) && !all[at + 1]?.startsWith("zh "));
+  const untranslated = text.split("\n").findIndex((words, at, all) => /(^|: )(say|chapter|decide) /.test(words) && !/(^|: )zh /.test(all[at + 1] ?? ""));
   if (untranslated >= 0) throw new LessonError(file, line + untranslated + 1, "This line needs a `zh` line below it");
   const run = await Cluster.open({ protocol: protocolOf(script), carrier: "thread" });
   try {

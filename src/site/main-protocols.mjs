@@ -1,9 +1,14 @@
 // @ts-check
 // The four protocols that the first page, the tours and the questions lead with.
 
+import { suffix } from "./html.mjs";
+
 /** @import { Words } from "./course/map.mjs" */
 
-/** @type {{ protocol: string, family: string, title: Words, purpose: Words, icon: string, lesson: string }[]} */
+/**
+ * A path leads from the tour to `lesson`, and from `lastLesson` to the game, if the protocol has one.
+ * @type {{ protocol: string, family: string, title: Words, purpose: Words, icon: string, lesson: string, lastLesson?: string }[]}
+ */
 export const MAIN_PROTOCOLS = [
   {
     protocol: "raft",
@@ -12,6 +17,7 @@ export const MAIN_PROTOCOLS = [
     purpose: { en: "Keep copies in step", zh: "让副本保持一致" },
     icon: "consensus",
     lesson: "raft/1-an-election",
+    lastLesson: "raft/4-not-by-counting",
   },
   {
     protocol: "paxos",
@@ -20,6 +26,7 @@ export const MAIN_PROTOCOLS = [
     purpose: { en: "Agree on one value", zh: "就一个值达成共识" },
     icon: "coordination",
     lesson: "paxos/1-one-value",
+    lastLesson: "paxos/3-a-log-of-decisions",
   },
   {
     protocol: "two-phase-commit",
@@ -28,6 +35,7 @@ export const MAIN_PROTOCOLS = [
     purpose: { en: "All or nothing", zh: "要么全做，要么全不做" },
     icon: "atomicity",
     lesson: "commit/1-the-promise",
+    lastLesson: "commit/5-write-first",
   },
   {
     protocol: "consistent-hashing",
@@ -46,4 +54,19 @@ export const MAIN_PROTOCOLS = [
 export function tourBefore(lesson) {
   const main = MAIN_PROTOCOLS.find((one) => one.lesson === lesson);
   return main && { href: `../?tour=${main.protocol}`, title: main.title };
+}
+
+/**
+ * Relative to `learn/`. Decisions count from 1.
+ * @type {(protocol: string, number: number, lang: string) => string}
+ */
+export const decisionHref = (protocol, number, lang) => `games/${protocol}-${number}${suffix(lang)}`;
+
+/**
+ * The game that follows a lesson.
+ * @type {(lesson: string, lang: string) => { href: string, title: Words } | undefined}
+ */
+export function gameAfter(lesson, lang) {
+  const main = MAIN_PROTOCOLS.find((one) => one.lastLesson === lesson);
+  return main && { href: decisionHref(main.protocol, 1, lang), title: main.title };
 }

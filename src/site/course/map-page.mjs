@@ -3,7 +3,7 @@
 
 import { NOT_BUILT, escape, otherOf, speaker, suffix } from "../html.mjs";
 import { page, reviewOffer } from "../lessons/lesson-pages.mjs";
-import { tourBefore } from "../main-protocols.mjs";
+import { gameAfter, tourBefore } from "../main-protocols.mjs";
 import { inPhrases } from "../phrases.mjs";
 import { offlineSection, progressSection } from "./device-sections.mjs";
 import { PLAYGROUND, corePath, electivesOf, idOf, labsAfter, lessonHref, lessonsById } from "./map.mjs";
@@ -23,6 +23,7 @@ const say = speaker({
   resume: ["Continue", "继续学习"],
   minutes: ["{0} min", "{0} 分钟"],
   tour: ["Five-minute tour", "五分钟导览"],
+  game: ["Game: be the node", "游戏：你来当节点"],
   lab: ["Lab", "实验"],
   labSummary: ["Write it yourself in JavaScript, and test it against faults.", "用 JavaScript 自己实现，再用故障来检验。"],
   glossary: ["Glossary", "术语表"],
@@ -60,9 +61,10 @@ function pathItem({ id, label }, context) {
   const { core, lessons, lang, t } = context;
   const summary = lessons.get(id)?.texts[lang].head.summary ?? "";
   const content = `${station(core.indexOf(id) + 1, t("read"))} <span class="name">${inPhrases(escape(label[lang]))}</span>${star(context)}`;
-  const tour = tourBefore(id);
-  const first = tour ? `<li><a href="${tour.href}" aria-label="${escape(tour.title[lang])}: ${t("tour")}"><span class="station">${PLAY}</span> <span class="name">${t("tour")}</span></a></li>\n` : "";
-  return `${first}<li data-lesson="${id}"><a href="${lessonHref(id, lang)}" title="${escape(summary)}">${content}</a></li>\n${labItems(id, context)}`;
+  /** @type {(to: ReturnType<typeof tourBefore>, key: string) => string} */
+  const aside = (to, key) => (to ? `<li><a href="${to.href}" aria-label="${escape(to.title[lang])}: ${t(key)}"><span class="station">${PLAY}</span> <span class="name">${t(key)}</span></a></li>\n` : "");
+  const lesson = `<li data-lesson="${id}"><a href="${lessonHref(id, lang)}" title="${escape(summary)}">${content}</a></li>\n`;
+  return aside(tourBefore(id), "tour") + lesson + aside(gameAfter(id, lang), "game") + labItems(id, context);
 }
 
 /** @type {(elective: { course: Course, label: Words }, context: Context) => string} */

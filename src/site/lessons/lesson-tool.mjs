@@ -12,6 +12,7 @@ import { cpSync, mkdirSync, readFileSync, readdirSync } from "node:fs";
 import { join, resolve } from "node:path";
 import { pathToFileURL } from "node:url";
 import { goTo, perform } from "../../lesson/solution.js";
+import { checkGame } from "../package/figures/game.mjs";
 import { trySettings } from "../package/figures/settings.mjs";
 import { tableNames } from "./lesson-panels.mjs";
 import { offeredParts } from "./lesson-parts.mjs";
@@ -86,8 +87,10 @@ try {
   } else if (command === "story" && rest.length >= 2) await story();
   else if (command === "stops" && subject) await stopSheet(subject, await engine(), { isPhone: flags.includes("--phone"), printsSteps: flags.includes("--steps") });
   else if (command === "try" && subject) {
-    const run = await (await engine()).open({ file: readFileSync(subject, "utf8"), carrier: "thread", lang: flags.includes("--zh") ? "zh" : "en" });
+    const file = readFileSync(subject, "utf8");
+    const run = await (await engine()).open({ file, carrier: "thread", lang: flags.includes("--zh") ? "zh" : "en" });
     for (const { setting, outcome, caption } of await trySettings(run)) console.log(`${setting}\n  ${outcome}: ${caption}`);
+    for (const { name, mood, outcome, caption } of await checkGame(run, file)) console.log(`${name}\n  ${outcome} (${mood}): ${caption}`);
   } else if (command === "shots" && subject) {
     const isChinese = flags.includes("--zh");
     const { folder, lessons } = await build(isChinese ? ["en", "zh"] : ["en"]);

@@ -24,6 +24,7 @@ import { readOutages } from "../course/outages.mjs";
 import { searchDocuments } from "../course/search-documents.mjs";
 import { labScenarios } from "../labs/content.mjs";
 import { writeFirstPage } from "../first-page.mjs";
+import { writeGames } from "../games.mjs";
 import { suffix } from "../html.mjs";
 import { questionHref, writeQuestions } from "../questions/question-pages.mjs";
 import { readQuestions } from "../questions/questions.mjs";
@@ -195,6 +196,7 @@ export async function buildLessons(folder, { writesChallenges = false, only = ""
   }
   const outages = readOutages();
   if (!only) await writeOutages({ map, courses, outages, families, langs, Cluster, cached, render, write });
+  if (!only) await writeGames({ map, families, langs, Cluster, cached, write });
   await writeQuestions({ questions, courses, families, langs, Cluster, cached, render, write });
   const { protocols } = JSON.parse(readFileSync("static/catalogue.json", "utf8"));
   const known = new Set(protocols.flatMap(({ scenarios }) => scenarios.map(({ id }) => id)));

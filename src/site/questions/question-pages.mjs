@@ -8,7 +8,7 @@ import { escape, otherOf, speaker, suffix, tag } from "../html.mjs";
 import { page } from "../lessons/lesson-pages.mjs";
 import { placeholderPage } from "../lessons/lesson-placeholder.mjs";
 import { LessonError } from "../lessons/lesson-text.mjs";
-import { MAIN_PROTOCOLS } from "../main-protocols.mjs";
+import { MAIN_PROTOCOLS, decisionHref } from "../main-protocols.mjs";
 import { inPhrases } from "../phrases.mjs";
 import { writeRecordings } from "../recorder.mjs";
 import { STILL_SIZES, playQuestion } from "./questions.mjs";
@@ -33,6 +33,8 @@ const say = speaker({
   intro: ["Each has a short answer, and a figure that shows it in a running cluster.", "每个问题都有简短的回答，以及一张用真实运行的集群来演示的图。"],
   try: ["Try it yourself", "动手试试"],
   lesson: ["Go deeper", "深入学习"],
+  game: ["Be the node", "你来当节点"],
+  decide: ["Make this decision yourself", "亲自做这个决定"],
   next: ["Next question", "下一个问题"],
   tour: ["Five-minute tour", "五分钟导览"],
   embed: ["Put this figure in your page", "把这张图嵌入你的页面"],
@@ -91,6 +93,7 @@ function questionPage(question, still, recordings, lang, { questions, courses, r
   /** @type {(href: string, key: string, text: string) => string} */
   const card = (href, key, text) => `<a href="${href}"><small>${say(lang, key)}</small> ${inPhrases(escape(text))}</a>\n`;
   const onward = [
+    question.decision ? card(`../${decisionHref(topic.protocol, question.decision, lang)}`, "game", say(lang, "decide")) : "",
     card(`../${lessonHref(question.lesson, lang)}`, "lesson", lesson.texts[lang].head.title),
     next ? card(`../${questionHref(next, lang)}`, "next", next.texts[lang].title) : "",
   ];

@@ -27,7 +27,7 @@ const PREVIEW_WIDTH = 1200;
 /** @param {string} file */
 export function readQuestion(file) {
   const source = `${readFileSync(file, "utf8").replaceAll("\r\n", "\n").trimEnd()}\n`;
-  const { head } = readFields(file, source.split("\n"), ["lesson", "still", "words_en", "words_zh"], ["story", "covers", "featured"]);
+  const { head } = readFields(file, source.split("\n"), ["lesson", "still", "words_en", "words_zh"], ["story", "covers", "featured", "decision"]);
   const fence = FENCE.exec(source);
   const [en, zh, ...surplus] = [...source.replace(FENCE, "").matchAll(SECTION)].map(([, title, answer, task], at) => ({
     title,
@@ -51,6 +51,7 @@ export function readQuestion(file) {
     protocol,
     family,
     lesson: head.lesson,
+    decision: head.decision ? Number(head.decision) : undefined,
     still: Number(head.still),
     covers: [head.story ?? [], head.covers?.split(/\s+/) ?? []].flat(),
     isFeatured: head.featured === "yes",

@@ -6,6 +6,7 @@ import { FOREIGN_ATTRIBUTE } from "../../../embed/markup-warnings.ts";
 import { scriptProtocol } from "../../../embed/script-source.ts";
 import { message } from "../npx/messages.mjs";
 import type { Found } from "./found.ts";
+import { checkGame } from "./game.mjs";
 import { type Location, located } from "./input.ts";
 import type { Span } from "./posters.ts";
 import { type Run, checkScript, goTo, stopsOf } from "./runs.ts";
@@ -62,6 +63,7 @@ export async function checkRun(run: Run, desired: Desired, scriptEnd: number | u
   if (challenge) await run.holds(challenge);
   if (/^\s*control\s/im.test(desired.run.file ?? "")) {
     await trySettings(run);
+    await checkGame(run, desired.run.file ?? "");
     await run.reset();
   }
   const names = run.state().stage.parties.flatMap(({ name, address }) => [name, "node" in address ? `n${address.node + 1}` : `c${address.client + 1}`]);

@@ -6,7 +6,16 @@
 
 const SETTINGS_MAX = 256;
 /** Beyond every script's last stop. */
-const LAST_STOP = 1_000;
+export const LAST_STOP = 1_000;
+
+/**
+ * Sends a figure's actions to a `Cluster`, without playback.
+ * @type {(run: object) => (action: FigureAction) => Promise<Reply>}
+ */
+export function askerOf(run) {
+  const setting = { reach: "paused", glides: false, loops: false, holds_moves: false };
+  return (action) => Reflect.get(run, Symbol.for("lamplight.advance")).call(run, { action, setting, is_fresh: true, elapsed_us: 0 });
+}
 
 /**
  * A field has only its own value.
@@ -27,9 +36,7 @@ const describe = ({ label, options }, value) => `${label} = ${"text" in value ? 
  * @param {object} run A `Cluster` that has opened a script.
  */
 export async function trySettings(run) {
-  const setting = { reach: "paused", glides: false, loops: false, holds_moves: false };
-  /** @type {(action: FigureAction) => Promise<Reply>} */
-  const ask = (action) => Reflect.get(run, Symbol.for("lamplight.advance")).call(run, { action, setting, is_fresh: true, elapsed_us: 0 });
+  const ask = askerOf(run);
   const { controls = [] } = (await ask({ open: { end: undefined } })).controls ?? {};
   /** @type {{ setting: string, outcome: string, caption: string }[]} */
   const results = [];
