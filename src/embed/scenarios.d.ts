@@ -51,6 +51,11 @@ export type ScenarioId =
   | "paxos/minority"
   | "paxos/flexible"
   | "paxos/flexible-broken"
+  | "paxos/one-proposer"
+  | "paxos/second-proposer"
+  | "paxos/livelock"
+  | "paxos/lost-promise"
+  | "paxos/disjoint-quorums"
   | "multi-paxos/calm"
   | "multi-paxos/gap"
   | "multi-paxos/leader-crash"
@@ -1012,6 +1017,11 @@ export interface PaxosFile {
     | "minority"
     | "flexible"
     | "flexible-broken"
+    | "one-proposer"
+    | "second-proposer"
+    | "livelock"
+    | "lost-promise"
+    | "disjoint-quorums"
     | "paxos/calm"
     | "paxos/duel"
     | "paxos/duel-back-off"
@@ -1020,7 +1030,12 @@ export interface PaxosFile {
     | "paxos/forgotten"
     | "paxos/minority"
     | "paxos/flexible"
-    | "paxos/flexible-broken";
+    | "paxos/flexible-broken"
+    | "paxos/one-proposer"
+    | "paxos/second-proposer"
+    | "paxos/livelock"
+    | "paxos/lost-promise"
+    | "paxos/disjoint-quorums";
   protocol: "paxos";
   seed?: number | null;
   setup?: {
