@@ -61,6 +61,8 @@ function lesson() {
   let stop = 0;
   let current = -1;
   let isTouched = false;
+  /** Whether the reader has used the picture's controls, at a step that invites that. The lesson's buttons then stay. */
+  let isAdjusted = false;
   let shown = "";
   let pointed = "";
   let wishes = Promise.resolve();
@@ -80,7 +82,7 @@ function lesson() {
   /** Brings the run to a place; only the last of those that were wished meanwhile. The way from the place before is played. */
   function show(at, isReplay = false) {
     const place = places[at];
-    const isNext = isReplay || (at === current + 1 && current >= 0 && !isTouched);
+    const isNext = isReplay || (at === current + 1 && current >= 0 && !isTouched && !isAdjusted);
     current = at;
     if (stops[stop].place !== at) stop = stopOf(place);
     places.forEach((one, index) => one.classList.toggle("current", index === at));
@@ -178,9 +180,11 @@ function lesson() {
     aside.querySelector(".changed").textContent = data.change ?? "";
     await comparison.open(beside, data.parts);
     if (run !== shown) loadRun(figure, data);
-    else if (isTouched || isChallenge) await figure.reset();
+    else if (isTouched || isAdjusted || isChallenge) await figure.reset();
     await (await figure.ready()).restrict(offers);
     shown = run;
+    isAdjusted = false;
+    aside.classList.remove("adjusted");
     setTouched(isChallenge);
     aside.classList.toggle("is-at-start", isChallenge);
   }
@@ -193,16 +197,17 @@ function lesson() {
     aside.classList.toggle("has-controls", is);
     // Two runs side by side have no room for a sentence, and take no interventions.
     if (is && !aside.matches(".comparing")) panels.narrate();
-    if (!is) aside.classList.remove("changed-run", "has-inputs");
+    if (!is) aside.classList.remove("changed-run");
     task.ariaPressed = "false";
     if (hadFocus) (is ? toLesson : next.disabled ? back : next).focus({ preventScroll: true });
   }
 
   shown = runOf(Object.fromEntries(["scenario", "seed", "settings"].map((name) => [name, figure.getAttribute(name)])));
   figure.addEventListener("intervention", () => {
-    // A picture with controls of its own needs the room of the fault controls on a phone.
-    if (!isTouched) aside.classList.toggle("has-inputs", Boolean(figure.shadowRoot.querySelector(".picture-input")));
-    setTouched(true);
+    isAdjusted = !isTouched && Boolean(figure.shadowRoot.querySelector(".picture-input"));
+    aside.classList.toggle("adjusted", isAdjusted);
+    if (!isAdjusted) setTouched(true);
+    else if (!isPaged.matches) panels.narrate();
   });
   figure.addEventListener("step", async () => {
     if (isTouched) aside.classList.toggle("changed-run", (await figure.ready()).isChanged);

@@ -23,7 +23,7 @@ const say = speaker({
   resume: ["Continue", "继续学习"],
   minutes: ["{0} min", "{0} 分钟"],
   tour: ["Five-minute tour", "五分钟导览"],
-  game: ["Game: be the node", "游戏：你来当节点"],
+  game: ["Be the node", "你来当节点"],
   lab: ["Lab", "实验"],
   labSummary: ["Write it yourself in JavaScript, and test it against faults.", "用 JavaScript 自己实现，再用故障来检验。"],
   glossary: ["Glossary", "术语表"],

@@ -21,7 +21,7 @@ function numberedText() {
 }
 
 /** Runs in the page. What a phone's reader would have to scroll. */
-function overflows() {
+export function overflows() {
   const [article, figure] = [document.querySelector("article"), document.querySelector("lamplight-cluster")];
   const shown = [...(article?.querySelectorAll(":scope > :not(.off-page, .source, .to-lab, .to-review, nav)") ?? [])].filter((element) => element.checkVisibility());
   const end = shown.at(-1)?.querySelector(".goals") ?? shown.at(-1);
@@ -32,7 +32,7 @@ function overflows() {
 }
 
 /** @param {any} page */
-async function settle(page) {
+export async function settle(page) {
   const frames = () => page.evaluate(() => new Promise((done) => requestAnimationFrame(() => requestAnimationFrame(done))));
   await frames();
   await page.locator("aside:not([data-moving])").waitFor({ state: "attached" });
@@ -60,7 +60,7 @@ async function* steps(page) {
  * Presses Next through a phone's pages.
  * @param {any} page
  */
-async function* taps(page) {
+export async function* taps(page) {
   const next = page.locator('[data-walk="next"]');
   for (yield; (await next.textContent()) !== (await next.getAttribute("data-onward")); yield) {
     await next.click();
