@@ -62,9 +62,8 @@ fn content(message: &Message, names: &dyn Names) -> Option<String> {
     match message {
         Message::Promise { accepted: Some(it), .. } => Some(say!(
             lang,
-            "It has accepted {} in ballot {}.",
-            "它已接受{}，编号为 {}。",
-            quoted(&it.value),
+            "It accepted that value in ballot {}.",
+            "该值是在编号 {} 下接受的。",
             name(it.ballot)
         )),
         Message::Promise { accepted: None, .. } => {
