@@ -27,7 +27,7 @@ export interface Moment {
 function kindsOf(lines: string[]): Kind[] {
   let isInWhatIf = false;
   return lines.map((line) => {
-    const text = line.normalize("NFKC").trim().replace(/^if \{\w+\} is [^:]*:\s*/, "");
+    const text = line.normalize("NFKC").trim().replace(/^(if \{\w+\} is [^:]*:\s*)+/, "");
     isInWhatIf ||= /^whatif\b/i.test(text);
     const kind = isInWhatIf ? "what-if" : (KINDS.find(([, pattern]) => pattern.test(text))?.[0] ?? "statement");
     isInWhatIf &&= !/^end\b/i.test(text);

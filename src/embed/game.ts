@@ -136,7 +136,8 @@ export class Game {
         replay();
       };
     });
-    select(Math.max(0, runs.findIndex(({ mood }) => mood === "bad")));
+    const harmful = runs.findIndex(({ mood }) => mood === "bad");
+    select(harmful < 0 ? runs.length - 1 : harmful);
     const heading = html("p", { tabIndex: -1 }, decision.likeness ?? this.#say("only"));
     this.#runs.style.setProperty("--_runs", String(runs.length));
     this.#runs.replaceChildren(heading, ...figures.flatMap((figure, at) => (names[at] ? [html("span", { className: "title" }, names[at]), switches[at], figure] : [figure])));

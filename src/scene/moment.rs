@@ -372,7 +372,9 @@ pub(crate) fn picture<P: Portray>(
     if let Some(own) = crate::narration::own_labels(names) {
         picture.relabel(own);
     }
-    if !P::RULES.is_empty() {
+    if !P::RULES.is_empty()
+        && !choice.is_some_and(|choice| choice.omits(lamplight_scenario::script::BROKEN_RULE))
+    {
         let broken = broken_rules(P::RULES, &value_of(&cluster.setup().options));
         picture.bug = bug(&broken, P::rule_text, lang);
     }

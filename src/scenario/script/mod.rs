@@ -32,7 +32,7 @@ pub use report::{Expectation, ScriptError};
 pub use run::{Execution, run};
 pub use slots::Slot;
 pub use variation::Variation;
-pub use viewpoint::Viewpoint;
+pub use viewpoint::{BROKEN_RULE, Viewpoint};
 pub use what_if::{Mood, Trial, VerdictId, WhatIf};
 
 /// The newest version of the language. A script without a `format` line has version 1.

@@ -110,7 +110,8 @@ impl Filled {
         // Spaces keep the columns of errors.
         let guard = raw.chars().position(|letter| matches!(letter, ':' | '：')).map_or(0, |at| at + 1);
         let rest = raw.chars().enumerate().map(|(at, letter)| if at < guard { ' ' } else { letter });
-        Ok(if holds { rest.collect() } else { "\n".to_owned() })
+        let rest = String::from_iter(rest);
+        if holds { self.unguarded(words, &rest) } else { Ok("\n".to_owned()) }
     }
 
     fn declare(&mut self, start: Words<'_>, name: &str, value: &str) -> Parsed<()> {

@@ -11,6 +11,9 @@ use crate::protocol::NodeId;
 use crate::sim::Address;
 use crate::{say, word};
 
+/// The part of a picture that names its broken rule. Only a game hides it.
+pub const BROKEN_RULE: &str = "broken_rule";
+
 /// The node whose knowledge a picture shows.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub struct Viewpoint {
@@ -109,6 +112,8 @@ impl Guide {
             };
             (stop.text, stop.chinese) = (lifted(Lang::En), Some(lifted(Lang::Zh)));
             self.stops.drain(..position);
+            // The broken rule is the reader's own choice.
+            self.stops.iter_mut().for_each(|stop| stop.hidden.push(BROKEN_RULE.to_owned()));
             self.stops.get_mut(1).into_iter().for_each(|next| next.leg_start = step);
         }
         self.chapters.clear();

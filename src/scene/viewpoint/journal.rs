@@ -8,13 +8,13 @@ use crate::detail::Detail;
 use crate::names::{Names, RunNames, phrase, sentence};
 use crate::picture::JournalEntry;
 use crate::playback::{Parties, still};
-use crate::protocol::{EffectBody, Input, NodeId, wal};
+use crate::protocol::{Effect, EffectBody, Input, NodeId, wal};
 use crate::scenario::json::value_of;
 use crate::sim::cluster::kind_code;
 use crate::sim::disk::Disk;
 use crate::sim::recording::StepInfo;
-use crate::sim::step::{Body, Envelope};
-use crate::sim::{Address, Cluster, ClusterSetup, EventId, Happening, Recording};
+use crate::sim::step::{self, Body, Envelope};
+use crate::sim::{Address, Cluster, ClusterSetup, EventId, Happening, Intervention, Recording};
 use crate::{Lang, Portray, narration, say, word};
 
 /// Each costs a replay.
@@ -44,6 +44,21 @@ pub(super) fn own_steps<P: Portray>(
 
 pub(super) fn is_decided_on(step: &StepInfo) -> bool {
     step.kind < kind_code::SYNCED
+}
+
+/// The message to a node that a step drops. To ignore a message is to act as if it were lost.
+pub(super) fn ignored_at<P: Portray>(recording: &Recording<P>, node: NodeId, index: u32) -> Option<Input<P>> {
+    let Happening::Intervention { act: Intervention::Drop { event }, .. } =
+        Detail::of(recording, index)?.happening
+    else {
+        return None;
+    };
+    match recording.at(index).queue().get(event)?.event.clone() {
+        step::Event::Message(Envelope {
+            from: Address::Node(from), to, body: Body::Peer(message), ..
+        }) if to == node.into() => Some(Input::Message { from, message }),
+        _ => None,
+    }
 }
 
 pub(super) fn unsynced_records(disk: &Disk) -> usize {
@@ -101,15 +116,21 @@ impl<P: Portray> History<P> {
         // A crash has erased everything but the disk.
         let restart = start.filter(|step| step.kind == kind_code::RESTART);
         history.events.extend(restart.map(|step| Event::Restart(records(&recording.at(step.index), node))));
-        for detail in Detail::of_all(recording, &indexes) {
-            history.add(detail.index == cursor, detail);
+        for Detail { index, happening, effects, .. } in Detail::of_all(recording, &indexes) {
+            let input = if let Happening::Input { input, .. } = happening { input } else { None };
+            history.add(input, (index != cursor).then_some(effects));
+        }
+        if let Some(input) = viewpoint.is_deciding.then(|| ignored_at(recording, node, cursor)).flatten() {
+            history.add(Some(input), None);
         }
         history
     }
 
-    fn add(&mut self, is_pending: bool, Detail { happening, effects, .. }: Detail<P>) {
+    /// An input that the node has yet to act on has no `effects`.
+    fn add(&mut self, input: Option<Input<P>>, effects: Option<Vec<Effect<P>>>) {
+        let is_pending = effects.is_none();
         let mut events = Vec::new();
-        if let Happening::Input { input: Some(input), .. } = happening {
+        if let Some(input) = input {
             let received = |body, from| Event::Message { body, is_sent: false, parties: vec![from] };
             events.extend(match input.clone() {
                 Input::Message { from, message } => Some(received(Body::Peer(message), from.into())),
@@ -124,7 +145,7 @@ impl<P: Portray> History<P> {
             self.inputs.push(input);
         }
         let sent = |body, to| Some(Event::Message { body, is_sent: true, parties: vec![to] });
-        events.extend(effects.into_iter().filter(|_| !is_pending).filter_map(|effect| match effect.body {
+        events.extend(effects.into_iter().flatten().filter_map(|effect| match effect.body {
             EffectBody::Send { to, message } => sent(Body::Peer(message), to.into()),
             EffectBody::Reply { client, request, answer } => {
                 sent(Body::Answer { request, answer }, client.into())
@@ -216,7 +237,8 @@ impl<P: Portray> History<P> {
             (Parties::reader(self.node, is_sent, names), Parties::new(parties.to_vec(), names));
         let (from, to) = if is_sent { (&you, &others) } else { (&others, &you) };
         let Body::Peer(message) = body else {
-            let content = crate::stage::body_text(body, names);
+            let plain = names.of_run().map(RunNames::for_picture);
+            let content = crate::stage::body_text(body, plain.as_ref().map_or(names, |it| it));
             return match is_sent {
                 true => say!(lang, "To {others}, {content}", "发给 {others} 的{content}"),
                 false => say!(lang, "From {others}, {content}", "来自 {others} 的{content}"),

@@ -75,9 +75,12 @@ impl<P: Portray> Viewpoints for crate::open_run::OpenRun<P> {
     }
 
     fn input_before(&self, node: NodeId, cursor: u32) -> Option<u32> {
-        journal::own_steps(self.history.recording()?, node, cursor)
-            .find(journal::is_decided_on)
-            .map(|it| it.index)
+        let recording = self.history.recording()?;
+        let ignored =
+            cursor.checked_sub(1).filter(|last| journal::ignored_at(recording, node, *last).is_some());
+        ignored.or_else(|| {
+            journal::own_steps(recording, node, cursor).find(journal::is_decided_on).map(|it| it.index)
+        })
     }
 
     fn evidence(&self, node: NodeId, decision: u32, lang: Lang) -> Option<Evidence> {

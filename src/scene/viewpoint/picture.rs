@@ -54,7 +54,7 @@ pub(super) fn journal(entries: Vec<JournalEntry>, is_cut: bool, lang: Lang) -> J
     Journal { title: word!(lang, "All that you know", "你所知道的一切").into(), entries, is_cut }
 }
 
-fn fogged(others: &[NodeId], names: &RunNames) -> Block {
+fn fogged(others: &[NodeId], clients: &[Address], names: &RunNames) -> Block {
     let lang = names.lang();
     let card = |nodes: &[NodeId]| {
         let title = match nodes {
@@ -68,7 +68,11 @@ fn fogged(others: &[NodeId], names: &RunNames) -> Block {
         card.with(Text::new("?").bold().centered()).block()
     };
     let size = if others.len() > FOGGED_CARDS_MAX { others.len() } else { 1 };
-    Block::row(others.chunks(size).map(card).collect()).gaps(6, 0)
+    let client = |client: &Address| {
+        let card = Card::new([*client], Label::from(names.party(*client))).style(CardStyle::Fogged);
+        card.with(Text::new("?").bold().centered()).block()
+    };
+    Block::row(clients.iter().map(client).chain(others.chunks(size).map(card)).collect()).gaps(6, 0)
 }
 
 /// `own` is `None` while the node is down.
@@ -91,7 +95,9 @@ pub(super) fn frame(
     let status = if role == names.of(node) { String::new() } else { role.clone() };
     let card = Card { body: parts, ..Card::new([node.into()], title.as_str()).status(status, tone) };
     let others = Vec::from_iter((0..nodes).map(NodeId).filter(|other| *other != node));
-    let machines = Block::column(vec![fogged(&others, names), card.block()]).gaps(0, 44);
+    let ends = tokens.iter().flat_map(|token| [token.from, token.to]);
+    let client = Vec::from_iter(ends.filter(|address| address.node().is_none()).take(1));
+    let machines = Block::column(vec![fogged(&others, &client, names), card.block()]).gaps(0, 44);
     let root = Block::wrap(COLUMN_WIDTH_MIN, vec![machines, Part::Journal(journal).into()]).gaps(32, 12);
     let headline = word!(lang, "You see only your own disk and messages.", "你只看得到自己的磁盘和消息。");
     let picture = Picture { omits_key: true, ..Picture::new(root).headline(headline, Tone::Plain, "") };

@@ -39,7 +39,7 @@ async function play(run, game) {
   return {
     ...game,
     .../** @type {Evidence} */ (JSON.parse(await run.draw({ picture: "evidence" }))),
-    claims: expectations.map(({ line }) => lines[line - 1].replace(/^\s*if [^:]*:/, "").trim()),
+    claims: expectations.map(({ line }) => lines[line - 1].replace(/^(\s*if [^:]*:)*/, "").trim()),
     hasViolation: (await run.tape()).marks.some((mark) => mark.kind === "violation" && mark.step <= step),
     outcome: controls?.outcomes.find((_, at) => at === controls.shown)?.label ?? "",
     caption: commentary?.caption.map(({ text }) => text).join("") ?? "",

@@ -17,9 +17,10 @@ const ENTRIES_SHOWN: u64 = 4;
 
 pub(in crate::scene) const HINTS: Hints<Server> = Hints { state, record, content };
 
-fn state(server: &Server, _: NodeId, _: &Options, names: &dyn Names) -> Vec<Block> {
+fn state(server: &Server, id: NodeId, _: &Options, names: &dyn Names) -> Vec<Block> {
     let (lang, log, term) = (names.lang(), server.log(), server.term());
     let vote = match server.voted_for() {
+        Some(node) if node == id => say!(lang, "term {term}, voted for yourself", "任期 {term}，已投给自己"),
         Some(node) => say!(lang, "term {term}, voted for {}", "任期 {term}，已投给 {}", names.of(node)),
         None => say!(lang, "term {term}, no vote yet", "任期 {term}，尚未投票"),
     };
