@@ -55,6 +55,30 @@ const LAYERS: [(&str, &[&str]); 16] = [
     ("testkit", &["protocol", "sim", "check", "scene", "wire"]),
 ];
 
+/// `bug!` is the one form of a deliberate bug in the functions that the main protocols' READMEs list.
+#[test]
+fn the_listed_rules_can_be_read_without_their_bugs() {
+    let mut functions = 0;
+    for family in ["raft", "paxos", "commit", "hashing"] {
+        let readme = fs::read_to_string(format!("src/families/{family}/README.md")).unwrap();
+        for row in readme.lines().filter(|line| line.starts_with('|')) {
+            let Some((path, rest)) = row.split_once("](protocol/").and_then(|(_, it)| it.split_once("): `"))
+            else {
+                continue;
+            };
+            let name = rest.split('`').next().unwrap();
+            let text = fs::read_to_string(format!("src/families/{family}/protocol/{path}")).unwrap();
+            let (_, body) =
+                text.split_once(&format!("fn {name}(")).unwrap_or_else(|| panic!("{path} has no {name}"));
+            let body = body.split("\n    }\n").next().unwrap();
+            let guards = body.matches("breaks(").count() + body.matches("break_rules.").count();
+            assert_eq!(guards, body.matches("bug!(").count(), "{name} in {family}/{path}");
+            functions += 1;
+        }
+    }
+    assert!(functions >= 30, "{functions}");
+}
+
 pub(crate) fn families() -> Vec<String> {
     let entries = fs::read_dir("src/families").unwrap().map(Result::unwrap);
     entries

@@ -186,6 +186,26 @@ macro_rules! rules {
     };
 }
 
+/// A deliberate bug: `bug!(GUARD => EFFECT);`. Its guard may follow a `let`, and asks last whether a rule is broken.
+///
+/// Deleting the statement leaves the correct rule. "The code that ran" does that while the rule is kept.
+#[doc(hidden)]
+#[macro_export]
+macro_rules! bug {
+    (let $pattern:pat = $value:expr, $guard:expr => $effect:expr) => {
+        if let $pattern = $value
+            && $guard
+        {
+            $effect;
+        }
+    };
+    ($guard:expr => $effect:expr) => {
+        if $guard {
+            $effect;
+        }
+    };
+}
+
 /// Declares more rules for a protocol whose `Rule` and `BreakRules` are released, and so cannot grow.
 ///
 /// `AddedRule` names their guards, and its places follow those of `Rule`. `AllRules` is the `break_rules` of a file.

@@ -3,7 +3,7 @@
 
 use std::sync::Arc;
 
-use lamplight_protocol::NodeId;
+use lamplight_protocol::{NodeId, bug};
 
 use super::log::Then;
 use super::message::{Message, Record, Timer, Vote};
@@ -43,38 +43,41 @@ impl<V: Variant> Node<V> {
         match branch.state {
             BranchState::Preparing | BranchState::Committing => {}
             BranchState::Prepared | BranchState::PreCommitted => {
-                if cx.breaks(Rule::VoteOtherwiseWhenAskedAgain) {
-                    return self.send_no(cx, transaction, incarnation, NoVote::AlreadyAborted);
-                }
+                bug!(cx.breaks(Rule::VoteOtherwiseWhenAskedAgain)
+                    => return self.send_no(cx, transaction, incarnation, NoVote::AlreadyAborted));
                 let message = Message::Vote { transaction, incarnation, vote: Vote::Yes };
                 cx.effects.send(COORDINATOR, message, Reason::VotesAgain { transaction });
             }
             // The coordinator speaks of work that was done before a crash: what is here now is what a late
             // copy of its request has begun anew.
             BranchState::Working => self.refuse_lost_work(cx, transaction, incarnation),
-            BranchState::Worked
-                if incarnation != self.incarnation && !cx.breaks(Rule::CommitWorkDoneAnew) =>
-            {
-                self.refuse_lost_work(cx, transaction, incarnation);
-            }
             BranchState::Worked => {
+                let mut is_same_work = incarnation == self.incarnation;
+                bug!(!is_same_work && cx.breaks(Rule::CommitWorkDoneAnew) => is_same_work = true);
+                if !is_same_work {
+                    return self.refuse_lost_work(cx, transaction, incarnation);
+                }
                 branch.voted_as = incarnation;
                 branch.participants = participants;
-                let has_only_read = branch.undo.is_empty();
-                match branch.objection(&self.site.store) {
-                    Some(why) if !cx.breaks(Rule::VoteYesWhenOverdrawn) => self.vote_no(cx, transaction, why),
-                    _ if cx.settings.read_only_vote
-                        && (has_only_read || cx.breaks(Rule::VoteReadOnlyAfterWriting)) =>
-                    {
-                        self.vote_read_only(cx, transaction, incarnation);
-                    }
-                    _ => self.prepare(cx, transaction),
+                let mut objection = branch.objection(&self.site.store);
+                bug!(objection.is_some() && cx.breaks(Rule::VoteYesWhenOverdrawn) => objection = None);
+                if let Some(why) = objection {
+                    return self.vote_no(cx, transaction, why);
+                }
+                let mut is_read_only = cx.settings.read_only_vote && branch.undo.is_empty();
+                bug!(cx.settings.read_only_vote && !is_read_only && cx.breaks(Rule::VoteReadOnlyAfterWriting)
+                    => is_read_only = true);
+                if is_read_only {
+                    self.vote_read_only(cx, transaction, incarnation);
+                } else {
+                    self.prepare(cx, transaction);
                 }
             }
         }
     }
 
-    /// Writes down by force all that is needed to go either way after a crash.
+    /// A participant writes its yes record before it votes yes (Bernstein et al. §7.4). After a crash, it can then still commit
+    /// or abort, and knows whom to ask.
     fn prepare(&mut self, cx: &mut Context<'_, V>, transaction: TransactionId) {
         let Some(branch) = self.site.branches.get_mut(&transaction) else { return };
         branch.state = BranchState::Preparing;
@@ -82,13 +85,11 @@ impl<V: Variant> Node<V> {
         cx.effects.cancel_timer(Timer::Prepare(transaction), why);
         let participants = Arc::clone(&branch.participants);
         let record = Record::Prepared { transaction, participants, reads: branch.reads() };
-        if cx.breaks(Rule::VoteBeforePrepareIsDurable) {
-            let why = Reason::VotesTooEarly { transaction };
-            self.log.force(record, Then::Nothing, why, cx.effects);
-            self.vote_yes(cx, transaction);
-        } else {
-            self.log.force(record, Then::VoteYes(transaction), why, cx.effects);
-        }
+        bug!(cx.breaks(Rule::VoteBeforePrepareIsDurable) => {
+            self.log.force(record, Then::Nothing, Reason::VotesTooEarly { transaction }, cx.effects);
+            return self.vote_yes(cx, transaction);
+        });
+        self.log.force(record, Then::VoteYes(transaction), why, cx.effects);
     }
 
     /// From here on the participant is in doubt: it has given the decision out of its hands.
@@ -100,9 +101,7 @@ impl<V: Variant> Node<V> {
         branch.state = BranchState::Prepared;
         branch.in_doubt_since_us = Some(cx.now_us);
         let message = Message::Vote { transaction, incarnation: branch.voted_as, vote: Vote::Yes };
-        if cx.breaks(Rule::ReleaseLocksWithTheVote) {
-            self.site.release(transaction);
-        }
+        bug!(cx.breaks(Rule::ReleaseLocksWithTheVote) => self.site.release(transaction));
         cx.effects.send(COORDINATOR, message, Reason::VotesYes { transaction });
         self.limit_doubt(cx, transaction);
     }
@@ -246,9 +245,7 @@ impl<V: Variant> Node<V> {
         let prepared_is_on_record = branch.state >= BranchState::Preparing;
         let has_updates = !branch.undo.is_empty();
         let leads = branch.leads();
-        if leads && cx.breaks(Rule::IgnoreDecisionAsBackup) {
-            return;
-        }
+        bug!(leads && cx.breaks(Rule::IgnoreDecisionAsBackup) => return);
         let participants = Arc::clone(&branch.participants);
         // Without a prepared record a restart aborts anyway; with one, it would ask, and whoever may have
         // forgotten by then must not have been told before that this record is durable.
@@ -265,14 +262,13 @@ impl<V: Variant> Node<V> {
         }
         match (forced, acknowledge) {
             (true, true) => {
-                let rule = match outcome {
+                bug!(cx.breaks(match outcome {
                     Outcome::Commit => Rule::AcknowledgeCommitBeforeDurable,
                     Outcome::Abort => Rule::AcknowledgeAbortBeforeDurable,
-                };
-                if cx.breaks(rule) {
+                }) => {
                     self.log.write(record, why, cx.effects);
                     return self.acknowledge(cx, transaction);
-                }
+                });
                 self.log.force(record, Then::Acknowledge(transaction), why, cx.effects);
             }
             (true, false) => self.log.force(record, Then::Nothing, why, cx.effects),

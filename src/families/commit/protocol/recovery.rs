@@ -6,8 +6,8 @@
 
 use std::sync::Arc;
 
-use lamplight_protocol::NodeId;
 use lamplight_protocol::sorted::{SortedMap, SortedSet};
+use lamplight_protocol::{NodeId, bug};
 
 use super::coordinator::{Coordination, Coordinator, Phase, count};
 use super::locks::LockMode;
@@ -146,13 +146,9 @@ impl Coordinator {
         let is_undecided = |coordination: &Coordination| {
             coordination.phase == Phase::Asking && !coordination.participants.is_empty()
         };
-        if settings.presumption == Presumption::Commit
-            && self.transactions.values().any(is_undecided)
-            && breaks(Rule::ForgetInitiationAtRecovery)
-        {
-            self.transactions.retain(|_, coordination| !is_undecided(coordination));
-        }
         if settings.presumption == Presumption::Commit {
+            bug!(self.transactions.values().any(is_undecided) && breaks(Rule::ForgetInitiationAtRecovery)
+                => self.transactions.retain(|_, coordination| !is_undecided(coordination)));
             // It is on record that votes were asked for and not that the transaction was committed: then it
             // was not. (Three-phase commit presumes nothing and asks instead.)
             let mut aborted = Vec::new();
@@ -241,17 +237,15 @@ impl Site {
             .partition(|(_, branch)| branch.state.is_in_doubt());
         for (transaction, branch) in &losers {
             // Each key was locked by one of them at most, so their order makes no difference.
-            if !branch.undo.is_empty() && !breaks(Rule::SkipUndoAtRecovery) {
-                self.store.undo(&branch.undo);
-            }
+            let mut undo = branch.undo.as_slice();
+            bug!(!undo.is_empty() && breaks(Rule::SkipUndoAtRecovery) => undo = &[]);
+            self.store.undo(undo);
             self.end(*transaction, Ended::Aborted);
         }
         self.branches = in_doubt;
         for (transaction, branch) in &mut self.branches {
             branch.in_doubt_since_us = Some(now_us);
-            if !branch.undo.is_empty() && breaks(Rule::RecoverWithoutLocks) {
-                continue;
-            }
+            bug!(!branch.undo.is_empty() && breaks(Rule::RecoverWithoutLocks) => continue);
             for (key, _) in &branch.undo {
                 self.locks.request(*transaction, key, LockMode::Exclusive);
             }

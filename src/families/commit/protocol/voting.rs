@@ -3,7 +3,7 @@
 
 use std::sync::Arc;
 
-use lamplight_protocol::NodeId;
+use lamplight_protocol::{NodeId, bug};
 
 use super::coordinator::{Phase, count};
 use super::log::Then;
@@ -42,41 +42,50 @@ impl<V: Variant> Node<V> {
         vote: Vote,
     ) {
         let Some(coordination) = self.coordinator.transactions.get_mut(&transaction) else { return };
+        if !coordination.participants.contains(&site) {
+            return;
+        }
         // A vote about work that was lost in a crash says nothing about the work that was done since.
-        if !coordination.participants.contains(&site)
-            || coordination.worked.get(&site).is_none_or(|work| work.incarnation != incarnation)
-                && !cx.breaks(Rule::CountVotesOfEarlierStarts)
-        {
+        let mut is_current =
+            coordination.worked.get(&site).is_some_and(|work| work.incarnation == incarnation);
+        bug!(!is_current && cx.breaks(Rule::CountVotesOfEarlierStarts) => is_current = true);
+        if !is_current {
             return;
         }
         match (coordination.phase, vote) {
-            (Phase::Voting, _) => {}
+            (Phase::Voting, _) => self.count_vote(cx, site, transaction, vote),
             (Phase::OnePhase, Vote::No(why)) => {
                 let cause = AbortCause::VotedNo { site, why };
-                return self.only_participant_decided(cx, site, transaction, Outcome::Abort, cause);
+                self.only_participant_decided(cx, site, transaction, Outcome::Abort, cause);
             }
             (Phase::OnePhase, Vote::ReadOnly) => {
                 let cause = AbortCause::Termination;
-                return self.only_participant_decided(cx, site, transaction, Outcome::Commit, cause);
+                self.only_participant_decided(cx, site, transaction, Outcome::Commit, cause);
             }
-            _ => return,
+            _ => {}
         }
+    }
+
+    /// The coordinator decides to commit only if every participant has voted yes, and one no aborts (Bernstein et al. §7.4, AC3).
+    fn count_vote(&mut self, cx: &mut Context<'_, V>, site: NodeId, transaction: TransactionId, vote: Vote) {
+        let Some(coordination) = self.coordinator.transactions.get_mut(&transaction) else { return };
         // A participant's first vote counts: it cannot take it back.
         let vote = *coordination.votes.entry(site).or_insert(vote);
-        let (votes, participants) = (coordination.votes.len(), coordination.participants.len());
+        let participants = coordination.participants.len();
+        let have_all_voted = coordination.votes.len() >= participants;
         let yes = coordination.yes_votes();
-        let majority = yes * 2 > participants && cx.breaks(Rule::CommitOnMajority);
-        match vote {
-            _ if majority && votes < participants => {
-                let (yes, participants) = (count(yes), count(participants));
-                cx.effects.note(Reason::DecidesOnMajority { transaction, yes, participants });
-                V::all_voted_yes(self, cx, transaction);
+        bug!(yes * 2 > participants && cx.breaks(Rule::CommitOnMajority) => {
+            if !have_all_voted {
+                cx.effects.note(Reason::DecidesOnMajority { transaction, yes: count(yes), participants: count(participants) });
             }
-            Vote::No(_) if majority => V::all_voted_yes(self, cx, transaction),
+            return V::all_voted_yes(self, cx, transaction);
+        });
+        match vote {
             Vote::No(why) => self.decide_abort(cx, transaction, AbortCause::VotedNo { site, why }),
-            Vote::Yes | Vote::ReadOnly if votes < participants => {}
-            Vote::Yes | Vote::ReadOnly if yes == 0 => self.commit_read_only(cx, transaction),
-            Vote::Yes | Vote::ReadOnly => V::all_voted_yes(self, cx, transaction),
+            _ if !have_all_voted => {}
+            // All have only read, so none needs the decision (Mohan et al., 1986).
+            _ if yes == 0 => self.commit_read_only(cx, transaction),
+            _ => V::all_voted_yes(self, cx, transaction),
         }
     }
 
@@ -105,17 +114,17 @@ impl<V: Variant> Node<V> {
         self.answer_client(cx, transaction, &coordination, Outcome::Commit);
     }
 
-    /// Decides to commit. The decision holds as soon as its record is durable, and is told only then.
+    /// The coordinator writes its commit record before it sends COMMIT (Bernstein et al. §7.4). That write is the commit point.
     pub(super) fn decide_commit(&mut self, cx: &mut Context<'_, V>, transaction: TransactionId, why: Reason) {
         self.voting_is_over(cx, transaction, why);
         let Some(coordination) = self.coordinator.transactions.get_mut(&transaction) else { return };
         coordination.phase = Phase::Deciding(Outcome::Commit);
         let participants = coordination.to_tell().into();
         let record = Record::Commit { transaction, participants, origin: coordination.origin.clone() };
-        if cx.breaks(Rule::TellCommitBeforeDurable) {
+        bug!(cx.breaks(Rule::TellCommitBeforeDurable) => {
             self.log.force(record, Then::Nothing, why, cx.effects);
             return self.tell_commit(cx, transaction);
-        }
+        });
         self.log.force(record, Then::TellCommit(transaction), why, cx.effects);
     }
 
@@ -183,7 +192,9 @@ impl<V: Variant> Node<V> {
         let Some(coordination) = self.coordinator.transactions.get_mut(&transaction) else { return };
         if let Phase::Completing(outcome) = coordination.phase {
             coordination.awaited.remove(&site);
-            if coordination.awaited.is_empty() || cx.breaks(Rule::ForgetBeforeAllAcknowledged) {
+            bug!(!coordination.awaited.is_empty() && cx.breaks(Rule::ForgetBeforeAllAcknowledged)
+                => return self.forget(cx, transaction, outcome));
+            if coordination.awaited.is_empty() {
                 self.forget(cx, transaction, outcome);
             }
         }

@@ -1,12 +1,13 @@
 //! Log replication, the follower's side (Raft §5.3, Figure 2 "AppendEntries RPC: Receiver implementation").
 
-use lamplight_protocol::NodeId;
+use lamplight_protocol::{NodeId, bug};
 
 use super::log::{Index, Term};
 use super::message::{AppendEntriesOf, AppendResult, EntriesOf, Response};
 use super::{BaseReason, Context, Group, LogPayload, PayloadRef, Reason, Rule, StateMachine};
 
 impl<M: StateMachine, P: LogPayload<M>> Group<M, P> {
+    /// The receiver of AppendEntries. The numbers are those of Raft Figure 2.
     pub(super) fn on_append_entries(
         &mut self,
         from: NodeId,
@@ -14,59 +15,72 @@ impl<M: StateMachine, P: LogPayload<M>> Group<M, P> {
         cx: &mut Context<M, P>,
     ) {
         let AppendEntriesOf { term, previous_log_index, previous_log_term, round, .. } = append;
+        // 1. Refuse a leader of an old term.
         if !self.follow(from, term, cx) {
-            // The round is one of the old term. Were it repeated, and were the old leader elected again, it would
-            // take this refusal for an answer to a round of the new term, and answer a read with an old value.
-            let round = if cx.breaks(Rule::CountOldRounds) { round } else { 0 };
-            let (result, counts) = (AppendResult::OldTerm, !self.is_out());
-            let message = Response::AppendEntries { term: self.term, round, result, counts };
-            self.respond(
-                from,
-                message,
-                BaseReason::RefusedOldLeader { leader: from, term, own_term: self.term },
-                cx,
-            );
-            self.keep_election_timer(from, cx);
-            return;
+            // If that leader were elected again, it would count an echoed round in its new term, and serve a stale read.
+            let mut echoed_round = 0;
+            bug!(cx.breaks(Rule::CountOldRounds) => echoed_round = round);
+            return self.refuse_old_leader(from, term, echoed_round, cx);
         }
-        if !self.agrees_at(previous_log_index, previous_log_term)
-            && (previous_log_index > self.log.last_index() || !cx.breaks(Rule::SkipConsistencyCheck))
-        {
-            let hint_index = self.log.last_index_of_term_at_most(previous_log_index, previous_log_term);
-            let hint_term = self.log.term(hint_index).unwrap_or(0);
-            let result = AppendResult::Rejected { previous_log_index, hint_index, hint_term };
-            let why = BaseReason::RefusedNoSuchEntry { previous_log_index, previous_log_term, hint_index };
-            let message = Response::AppendEntries { term, round, result, counts: !self.is_out() };
-            self.respond(from, message, why, cx);
-            return;
+        // 2. Refuse unless this log has the entry that precedes the new ones.
+        let mut is_consistent = self.agrees_at(previous_log_index, previous_log_term);
+        bug!(!is_consistent && previous_log_index <= self.log.last_index() && cx.breaks(Rule::SkipConsistencyCheck)
+            => is_consistent = true);
+        if !is_consistent {
+            return self.refuse_entries(from, &append, cx);
         }
-        let (match_index, had_entries) =
-            (previous_log_index + append.entries.len(), !append.entries.is_empty());
+        // 3 and 4. Delete the entries that conflict, and append those that are new.
+        let last_new_index = previous_log_index + append.entries.len();
+        let had_entries = !append.entries.is_empty();
         let Ok(has_appended) = self.take_entries(from, previous_log_index, append.entries, cx) else {
             return;
         };
-        let mut committed = append.leader_commit.min(match_index);
-        let beyond = append.leader_commit.min(self.log.last_index());
-        if beyond > committed && cx.breaks(Rule::CommitBeyondVerified) {
-            committed = beyond;
+        // 5. Commit what the leader has committed, as far as the logs are known to match.
+        let mut commit = append.leader_commit.min(last_new_index);
+        bug!(append.leader_commit.min(self.log.last_index()) > commit && cx.breaks(Rule::CommitBeyondVerified)
+            => commit = append.leader_commit.min(self.log.last_index()));
+        bug!(has_appended && self.log.last_index() > commit && cx.breaks(Rule::ApplyUncommitted)
+            => commit = self.log.last_index());
+        if commit > self.commit {
+            cx.effects.note(BaseReason::CommitLearned { leader: from, commit });
+            self.commit_to(commit, cx);
         }
-        let received = self.log.last_index();
-        if has_appended && received > committed && cx.breaks(Rule::ApplyUncommitted) {
-            committed = received;
-        }
-        if committed > self.commit {
-            cx.effects.note(BaseReason::CommitLearned { leader: from, commit: committed });
-            self.commit_to(committed, cx);
-        }
-        self.acknowledge(from, round, match_index, had_entries, cx);
+        self.acknowledge(from, round, last_new_index, had_entries, cx);
+    }
+
+    /// Tells a leader that its term has passed.
+    #[track_caller]
+    pub(super) fn refuse_old_leader(
+        &mut self,
+        leader: NodeId,
+        term: Term,
+        round: u64,
+        cx: &mut Context<M, P>,
+    ) {
+        let result = AppendResult::OldTerm;
+        let message = Response::AppendEntries { term: self.term, round, result, counts: !self.is_out() };
+        self.respond(leader, message, BaseReason::RefusedOldLeader { leader, term, own_term: self.term }, cx);
+        self.keep_election_timer(leader, cx);
+    }
+
+    /// The refusal has a hint, with which the leader skips whole terms (Raft §5.3).
+    #[track_caller]
+    fn refuse_entries(&mut self, leader: NodeId, append: &AppendEntriesOf<P>, cx: &mut Context<M, P>) {
+        let AppendEntriesOf { term, previous_log_index, previous_log_term, round, .. } = *append;
+        let hint_index = self.log.last_index_of_term_at_most(previous_log_index, previous_log_term);
+        let hint_term = self.log.term(hint_index).unwrap_or(0);
+        let result = AppendResult::Rejected { previous_log_index, hint_index, hint_term };
+        let why = BaseReason::RefusedNoSuchEntry { previous_log_index, previous_log_term, hint_index };
+        let message = Response::AppendEntries { term, round, result, counts: !self.is_out() };
+        self.respond(leader, message, why, cx);
     }
 
     /// Takes a leader for what it says it is, unless its term has passed (Raft §5.1, §5.2).
     pub(super) fn follow(&mut self, from: NodeId, term: Term, cx: &mut Context<M, P>) -> bool {
-        // Two leaders in one term contradict Election Safety (§5.2). It happens only when a rule is broken on
-        // purpose; neither takes orders from the other.
-        if (term == self.term && self.is_leader()) || (term < self.term && !cx.breaks(Rule::FollowOldLeader))
-        {
+        let mut is_old_term = term < self.term;
+        bug!(is_old_term && cx.breaks(Rule::FollowOldLeader) => is_old_term = false);
+        // Only a broken rule gives a term two leaders (Election Safety, §5.2). Neither then follows the other.
+        if is_old_term || (term == self.term && self.is_leader()) {
             return false;
         }
         let why = match self.may_campaign() {
@@ -118,8 +132,8 @@ impl<M: StateMachine, P: LogPayload<M>> Group<M, P> {
                     });
                     return Err(Conflict);
                 }
-                Some(_) if cx.breaks(Rule::KeepConflicts) => continue,
                 Some(term) => {
+                    bug!(cx.breaks(Rule::KeepConflicts) => continue);
                     let count = self.log.last_index() + 1 - index;
                     cx.effects.note(BaseReason::RemovedConflict {
                         index,
@@ -142,10 +156,8 @@ impl<M: StateMachine, P: LogPayload<M>> Group<M, P> {
             }
             has_appended = true;
         }
-        // What follows the entries of a message that all match was acknowledged, perhaps, and stays.
-        if behind.max(self.commit + 1) <= self.log.last_index() && cx.breaks(Rule::TruncateOnStale) {
-            self.truncate_log(behind.max(self.commit + 1), cx);
-        }
+        bug!(behind.max(self.commit + 1) <= self.log.last_index() && cx.breaks(Rule::TruncateOnStale)
+            => self.truncate_log(behind.max(self.commit + 1), cx));
         Ok(has_appended)
     }
 
@@ -166,31 +178,21 @@ impl<M: StateMachine, P: LogPayload<M>> Group<M, P> {
             let result = AppendResult::Matched { match_index };
             Response::AppendEntries { term, round, result, counts }
         };
-        let message = response(self.term, index);
         if !counts {
             // It is not on disk, and does not count; the leader only needs to know what to send next.
-            cx.effects.send(
-                leader,
-                message.into_message(),
-                BaseReason::ReceivedWithoutCounting { match_index: index },
-            );
-        } else if (self.disk.hangs(cx)
-            || index > durable_index && (had_entries || !self.disk.hard_state_is_durable()))
-            && !cx.breaks(Rule::AcknowledgeBeforeSync)
-        {
-            self.respond_when_durable(leader, message, BaseReason::Acknowledges { match_index: index }, cx);
-        } else {
-            let match_index = match cx.options.break_rules.acknowledge_before_sync {
-                true => index,
-                false => index.min(durable_index),
-            };
-            self.respond(
-                leader,
-                response(self.term, match_index),
-                BaseReason::Acknowledges { match_index },
-                cx,
-            );
+            let why = BaseReason::ReceivedWithoutCounting { match_index: index };
+            return cx.effects.send(leader, response(self.term, index).into_message(), why);
         }
+        let mut must_wait = self.disk.hangs(cx)
+            || index > durable_index && (had_entries || !self.disk.hard_state_is_durable());
+        bug!(must_wait && cx.breaks(Rule::AcknowledgeBeforeSync) => must_wait = false);
+        if must_wait {
+            let why = BaseReason::Acknowledges { match_index: index };
+            return self.respond_when_durable(leader, response(self.term, index), why, cx);
+        }
+        let mut match_index = index.min(durable_index);
+        bug!(cx.options.break_rules.acknowledge_before_sync => match_index = index);
+        self.respond(leader, response(self.term, match_index), BaseReason::Acknowledges { match_index }, cx);
     }
 }
 

@@ -2,7 +2,7 @@
 
 use std::collections::VecDeque;
 
-use lamplight_protocol::{ClientId, NodeId, RequestId};
+use lamplight_protocol::{ClientId, NodeId, RequestId, bug};
 
 use super::log::Index;
 use super::message::Unavailable;
@@ -100,21 +100,12 @@ impl<M: StateMachine, P: LogPayload<M>> Group<M, P> {
     fn admit(&mut self, client: ClientId, request: RequestId, asked: Request<M>, cx: &mut Context<M, P>) {
         let uncommitted = self.log.last_index() - self.commit;
         let RoleState::Leader(leadership) = &mut self.role else {
-            match (asked, self.read_index_source(cx)) {
-                (Request::Read(query), _) if cx.breaks(Rule::ReadAtFollower) => {
-                    self.answer_read(client, request, &query, 0, self.applied, cx);
-                }
-                (Request::Read(query), Some(leader)) => {
-                    self.on_follower_read((client, request), query, leader, cx)
-                }
-                _ => self.redirect(client, request, cx),
-            }
-            return;
+            return self.admit_as_follower(client, request, asked, cx);
         };
         // The session knows the answer: the command was applied before, so it must not be applied again.
-        if let Some(outcome) = self.machine.store.remembered(client, request)
-            && !cx.breaks(Rule::IgnoreSessions)
-        {
+        let mut remembered = self.machine.store.remembered(client, request);
+        bug!(remembered.is_some() && cx.breaks(Rule::IgnoreSessions) => remembered = None);
+        if let Some(outcome) = remembered {
             let answer = Answer::Done(outcome);
             cx.effects.reply(client, request, answer, BaseReason::AnsweredFromSession { client, request });
             return;
@@ -152,15 +143,32 @@ impl<M: StateMachine, P: LogPayload<M>> Group<M, P> {
             return;
         }
         let index = self.log.last_index() + 1;
-        let answers_now = cx.breaks(Rule::AnswerBeforeCommit);
-        leadership.proposals.put(client, Proposal { request, index, is_awaited: !answers_now });
-        if answers_now {
+        leadership.proposals.put(client, Proposal { request, index, is_awaited: true });
+        bug!(cx.breaks(Rule::AnswerBeforeCommit) => {
+            leadership.proposals.put(client, Proposal { request, index, is_awaited: false });
             let outcome = self.machine.store.clone().apply(index, Some((client, request)), &command);
             let why = BaseReason::AppliedAndAnswered { index, term: self.term };
             cx.effects.reply(client, request, Answer::Done(outcome), why);
-        }
+        });
         let why = BaseReason::AppendedForClient { client, request, index };
         self.append_as_leader(Payload::Command { client, request, command }, why, cx);
+    }
+
+    /// A follower redirects the client (Raft §8), or serves a read with the leader's read index (thesis §6.4).
+    fn admit_as_follower(
+        &mut self,
+        client: ClientId,
+        request: RequestId,
+        asked: Request<M>,
+        cx: &mut Context<M, P>,
+    ) {
+        let leader = self.read_index_source(cx);
+        let Request::Read(query) = asked else { return self.redirect(client, request, cx) };
+        bug!(cx.breaks(Rule::ReadAtFollower) => return self.answer_read(client, request, &query, 0, self.applied, cx));
+        match leader {
+            Some(leader) => self.on_follower_read((client, request), query, leader, cx),
+            None => self.redirect(client, request, cx),
+        }
     }
 
     /// A leader proposes a command that no client waits for.

@@ -1,53 +1,64 @@
 //! Committing and applying (Raft §5.3, §5.4.2, Figure 2 "Rules for Servers").
 
-use lamplight_protocol::NodeSet;
+use lamplight_protocol::{NodeSet, bug};
 
 use super::log::{Index, Term};
 use super::state::RoleState;
 use super::{Answer, BaseReason, Context, Group, LogPayload, PayloadRef, Reason, Rule, StateMachine};
 
+/// An entry that the leader could commit.
+#[derive(Clone, Copy)]
+struct Stored {
+    index: Index,
+    term: Term,
+    holders: NodeSet,
+    /// It is, unless a rule is broken.
+    is_on_majority: bool,
+}
+
 impl<M: StateMachine, P: LogPayload<M>> Group<M, P> {
-    /// A leader commits what a majority holds durably, if the last of it is of the leader's own term; earlier
-    /// entries are committed with it (Raft §5.4.2: an entry of an earlier term on a majority may still be
-    /// overwritten, Figure 8).
+    /// A leader commits the last entry that a majority has, and all before it, if that entry is of its own term (Raft
+    /// Figure 2). An entry of an earlier term may still be overwritten, even on a majority (§5.4.2, Figure 8).
     pub(super) fn advance_commit(&mut self, cx: &mut Context<M, P>) {
-        let RoleState::Leader(leadership) = &self.role else { return };
-        let (mut own_index, last_index) = (self.disk.durable_index(), self.log.last_index());
-        if own_index < last_index && cx.breaks(Rule::LeaderCountsUnsynced) {
-            own_index = last_index;
+        let Some(stored) = self.last_uncommitted_on_majority(cx) else { return };
+        let Stored { index, term, .. } = stored;
+        let mut is_of_own_term = term == self.term;
+        bug!(!is_of_own_term && cx.breaks(Rule::CommitEarlierTerm) => is_of_own_term = true);
+        if is_of_own_term {
+            cx.effects.note(self.commit_reason(stored));
+            self.commit_to(index, cx);
+        } else if stored.is_on_majority {
+            cx.effects.note(BaseReason::NotCommittedByCounting { index, term, own_term: self.term });
         }
-        // Most answers come before or after the one that completes a majority.
+    }
+
+    /// Figure 2's N: the highest index above commitIndex with a majority of matchIndex[i] ≥ N. Only durable copies count.
+    #[inline]
+    fn last_uncommitted_on_majority(&self, cx: &mut Context<M, P>) -> Option<Stored> {
+        let RoleState::Leader(leadership) = &self.role else { return None };
+        let last_index = self.log.last_index();
+        let mut own_index = self.disk.durable_index();
+        bug!(own_index < last_index && cx.breaks(Rule::LeaderCountsUnsynced) => own_index = last_index);
+        // Most responses come before or after the one that completes a majority.
         if self.commit >= last_index {
-            return;
+            return None;
         }
-        let (quorums, own) = (self.quorums(cx), (self.id, own_index));
+        let quorums = self.quorums(cx);
+        let own = (self.id, own_index);
         if !leadership.may_have_copied_beyond(self.commit, quorums.voters.len(), own) {
-            return;
+            return None;
         }
         let mut copies = leadership.copies(&quorums, own, false);
-        if copies.kept_out_has_more && cx.breaks(Rule::CountKeptOut) {
-            copies = leadership.copies(&quorums, own, true);
-        }
+        bug!(copies.kept_out_has_more && cx.breaks(Rule::CountKeptOut) => copies = leadership.copies(&quorums, own, true));
         let mut index = copies.majority;
-        if copies.one_less > index.max(self.commit) && cx.breaks(Rule::CommitWithoutMajority) {
-            index = copies.one_less;
-        }
-        if index <= self.commit {
-            return;
-        }
-        let Some(term) = self.log.term(index) else { return };
-        if term != self.term && !cx.breaks(Rule::CommitEarlierTerm) {
-            if index == copies.majority {
-                cx.effects.note(BaseReason::NotCommittedByCounting { index, term, own_term: self.term });
-            }
-            return;
-        }
-        cx.effects.note(self.commit_reason(index, term, leadership.holders(index, own, false)));
-        self.commit_to(index, cx);
+        bug!(copies.one_less > index.max(self.commit) && cx.breaks(Rule::CommitWithoutMajority) => index = copies.one_less);
+        let term = self.log.term(index).filter(|_| index > self.commit)?;
+        let holders = leadership.holders(index, own, false);
+        Some(Stored { index, term, holders, is_on_majority: index == copies.majority })
     }
 
     /// Explains a commit by the nodes that really hold the entry, which are too few if a rule is broken.
-    fn commit_reason(&self, index: Index, term: Term, holders: NodeSet) -> Reason {
+    fn commit_reason(&self, Stored { index, term, holders, .. }: Stored) -> Reason {
         let (stored, own_term) = (self.configuration().tally(holders), self.term);
         match self.configuration().old_tally(holders) {
             Some(old) => Reason::JointCommitted { index, old, new: stored },

@@ -1,6 +1,6 @@
 //! Elections (Raft §5.2, §5.4.1), PreVote (thesis §9.6) and CheckQuorum (thesis §6.2, §4.2.3).
 
-use lamplight_protocol::{NodeId, NodeSet, disk_clock};
+use lamplight_protocol::{NodeId, NodeSet, bug, disk_clock};
 
 use super::log::{Index, Term};
 use super::message::{Response, Timer};
@@ -172,13 +172,10 @@ impl<M: StateMachine, P: LogPayload<M>> Group<M, P> {
         self.persist_hard_state(why, cx);
         self.elections = self.elections.saturating_add(1);
         self.wait_for_votes(0, cx);
-        // Were the vote for itself forgotten in a crash, this node could vote for somebody else in the same
-        // term; were entries forgotten, it would have asked for votes with a log that it no longer has.
-        if cx.breaks(Rule::CampaignBeforeSync) {
-            self.ask_for_votes(self.term, leadership_transfer, cx);
-        } else {
-            self.campaign_when_durable(leadership_transfer, cx);
-        }
+        bug!(cx.breaks(Rule::CampaignBeforeSync) => return self.ask_for_votes(term, leadership_transfer, cx));
+        // If a crash erased its own vote, this server could vote again in this term. If it erased entries, the server would
+        // have asked for votes with a log that it no longer has.
+        self.campaign_when_durable(leadership_transfer, cx);
     }
 
     /// Waits for votes before it stands for election anew: for an election timeout, and for as long again as its own disk took.
@@ -222,13 +219,10 @@ impl<M: StateMachine, P: LogPayload<M>> Group<M, P> {
         self.count_votes(cx);
     }
 
+    /// The receiver of RequestVote (Raft Figure 2). A server votes for at most one candidate in a term (§5.2).
     pub(super) fn on_request_vote(&mut self, from: NodeId, asked: Ballot, cx: &mut Context<M, P>) {
-        let Ballot { term, last_log_index, last_log_term, leadership_transfer } = asked;
-        let is_protected = |cx: &mut Context<M, P>| {
-            (term > self.term && self.protects_leader(from, term, (last_log_term, last_log_index), cx))
-                || (term >= self.term && self.honors_lease(from, cx))
-        };
-        if !leadership_transfer && is_protected(cx) {
+        let Ballot { term, last_log_index, last_log_term, .. } = asked;
+        if self.still_trusts_leader(from, &asked, cx) {
             return;
         }
         if term > self.term {
@@ -240,19 +234,28 @@ impl<M: StateMachine, P: LogPayload<M>> Group<M, P> {
             return;
         }
         let why = self.grant_reason(from, term, (last_log_index, last_log_term), false);
-        if self.voted_for != Some(from) {
-            self.voted_for = Some(from);
-            if !cx.breaks(Rule::VoteNotPersisted) {
-                self.persist_hard_state(why, cx);
-            }
+        let mut is_new_vote = self.voted_for != Some(from);
+        bug!(is_new_vote && cx.breaks(Rule::VoteNotPersisted) => is_new_vote = false);
+        self.voted_for = Some(from);
+        if is_new_vote {
+            self.persist_hard_state(why, cx);
         }
         self.reset_election_timer(why, cx);
-        let message = Response::RequestVote { term, vote_granted: true };
-        if !self.disk.hard_state_is_durable() && cx.breaks(Rule::VoteBeforeSync) {
-            cx.effects.send(from, message.into_message(), why);
-        } else {
-            self.respond(from, message, why, cx);
-        }
+        let vote = Response::RequestVote { term, vote_granted: true };
+        bug!(!self.disk.hard_state_is_durable() && cx.breaks(Rule::VoteBeforeSync)
+            => return cx.effects.send(from, vote.into_message(), why));
+        // The response waits until the vote is on disk.
+        self.respond(from, vote, why, cx);
+    }
+
+    /// A server disregards RequestVote while it believes that a leader exists (Raft §6), unless that leader has asked for the
+    /// election (thesis §4.2.3).
+    fn still_trusts_leader(&mut self, candidate: NodeId, asked: &Ballot, cx: &mut Context<M, P>) -> bool {
+        let Ballot { term, last_log_index, last_log_term, leadership_transfer } = *asked;
+        !leadership_transfer
+            && ((term > self.term
+                && self.protects_leader(candidate, term, (last_log_term, last_log_index), cx))
+                || (term >= self.term && self.honors_lease(candidate, cx)))
     }
 
     /// Explains a vote that [`Self::refusal`] allowed, which it may have done only because a rule is broken.
@@ -284,8 +287,8 @@ impl<M: StateMachine, P: LogPayload<M>> Group<M, P> {
         }
     }
 
-    /// Why this node does not vote for a candidate; the same for a vote and for one asked about in advance,
-    /// except that only the former is limited to one in a term.
+    /// Why this server does not grant a vote or a pre-vote (Raft Figure 2, RequestVote). The candidate's term must be current,
+    /// the vote still free, and its log at least as up to date as this server's (§5.4.1).
     fn refusal(
         &self,
         candidate: NodeId,
@@ -294,30 +297,35 @@ impl<M: StateMachine, P: LogPayload<M>> Group<M, P> {
         last_log_term: Term,
         cx: &mut Context<M, P>,
     ) -> Option<BaseReason> {
-        if term < self.term && !cx.breaks(Rule::VoteInOldTerm) {
+        let mut is_old_term = term < self.term;
+        bug!(is_old_term && cx.breaks(Rule::VoteInOldTerm) => is_old_term = false);
+        if is_old_term {
             return Some(BaseReason::RefusedOldTerm { candidate, term, own_term: self.term });
         }
         if term == self.term {
-            match self.voted_for {
-                Some(other) if other != candidate && !cx.breaks(Rule::VoteTwice) => {
-                    return Some(BaseReason::RefusedVotedAlready { candidate, voted_for: other, term });
-                }
-                None if self.leader.is_some() => {
-                    let leader = self.leader.unwrap_or(candidate);
-                    return Some(BaseReason::RefusedLeaderKnown { candidate, leader, term });
-                }
-                _ => {}
+            let mut other_vote = self.voted_for.filter(|other| *other != candidate);
+            bug!(other_vote.is_some() && cx.breaks(Rule::VoteTwice) => other_vote = None);
+            if let Some(voted_for) = other_vote {
+                return Some(BaseReason::RefusedVotedAlready { candidate, voted_for, term });
+            }
+            // Beyond the paper: a term that has a leader cannot elect another.
+            if let (None, Some(leader)) = (self.voted_for, self.leader) {
+                return Some(BaseReason::RefusedLeaderKnown { candidate, leader, term });
             }
         }
-        if !self.log.is_not_ahead_of(last_log_index, last_log_term) && !cx.breaks(Rule::SkipLogCheckOnVote) {
-            let (own_last_index, own_last_term) = (self.log.last_index(), self.log.last_term());
-            return Some(if last_log_term < own_last_term {
-                BaseReason::RefusedOlderLastTerm { candidate, last_log_term, own_last_term }
-            } else {
-                BaseReason::RefusedShorterLog { candidate, last_log_index, own_last_index, last_log_term }
-            });
+        let mut is_up_to_date = self.log.is_not_ahead_of(last_log_index, last_log_term);
+        bug!(!is_up_to_date && cx.breaks(Rule::SkipLogCheckOnVote) => is_up_to_date = true);
+        (!is_up_to_date).then(|| self.stale_log_reason(candidate, last_log_index, last_log_term))
+    }
+
+    fn stale_log_reason(&self, candidate: NodeId, last_log_index: Index, last_log_term: Term) -> BaseReason {
+        let own_last_index = self.log.last_index();
+        let own_last_term = self.log.last_term();
+        if last_log_term < own_last_term {
+            BaseReason::RefusedOlderLastTerm { candidate, last_log_term, own_last_term }
+        } else {
+            BaseReason::RefusedShorterLog { candidate, last_log_index, own_last_index, last_log_term }
         }
-        None
     }
 
     /// Whether a request for votes is ignored because there is a leader that works (thesis §4.2.3): a node
@@ -378,13 +386,16 @@ impl<M: StateMachine, P: LogPayload<M>> Group<M, P> {
         }
     }
 
+    /// A candidate with the votes of a majority becomes the leader (Raft §5.2).
     fn count_votes(&mut self, cx: &mut Context<M, P>) {
         let RoleState::Candidate(votes) = &self.role else { return };
         let quorums = self.quorums(cx);
-        let mut tallies = quorums.old_tally(votes.granted).into_iter().chain([quorums.tally(votes.granted)]);
-        if quorums.is_quorum(votes.granted)
-            || (tallies.all(|tally| tally.count + 1 >= tally.needed()) && cx.breaks(Rule::WinWithoutMajority))
-        {
+        let mut has_won = quorums.is_quorum(votes.granted);
+        bug!(!has_won
+            && quorums.old_tally(votes.granted).into_iter().chain([quorums.tally(votes.granted)])
+                .all(|tally| tally.count + 1 >= tally.needed())
+            && cx.breaks(Rule::WinWithoutMajority) => has_won = true);
+        if has_won {
             self.become_leader(votes.granted, cx);
         } else if !quorums.is_quorum(quorums.all_voters().without(votes.refused)) {
             self.lose_election(cx);
@@ -402,9 +413,8 @@ impl<M: StateMachine, P: LogPayload<M>> Group<M, P> {
     }
 
     pub(super) fn become_leader(&mut self, votes: NodeSet, cx: &mut Context<M, P>) {
-        if self.log.last_index() > self.commit && cx.breaks(Rule::LeaderDropsUncommitted) {
-            self.truncate_log(self.commit + 1, cx);
-        }
+        bug!(self.log.last_index() > self.commit && cx.breaks(Rule::LeaderDropsUncommitted)
+            => self.truncate_log(self.commit + 1, cx));
         let mut leadership = Leadership::new(cx.nodes, self.log.last_index() + 1);
         leadership.remember_uncommitted(self.log.iter_from(self.commit + 1));
         self.role = RoleState::Leader(Box::new(leadership));
@@ -437,21 +447,21 @@ impl<M: StateMachine, P: LogPayload<M>> Group<M, P> {
         why: impl Into<Reason> + Copy,
         cx: &mut Context<M, P>,
     ) {
-        if term > self.term && self.is_leader() && cx.breaks(Rule::IgnoreHigherTerm) {
-            return;
-        }
+        bug!(term > self.term && self.is_leader() && cx.breaks(Rule::IgnoreHigherTerm) => return);
         let led = match std::mem::replace(&mut self.role, RoleState::Follower) {
             RoleState::Leader(leadership) => Some(leadership),
             _ => None,
         };
-        if term > self.term {
+        let mut is_new_term = term > self.term;
+        if is_new_term {
             self.term = term;
             self.voted_for = None;
             self.leader = None;
             self.disk.forget_held();
-            if !cx.breaks(Rule::TermNotPersisted) {
-                self.persist_hard_state(why, cx);
-            }
+        }
+        bug!(is_new_term && cx.breaks(Rule::TermNotPersisted) => is_new_term = false);
+        if is_new_term {
+            self.persist_hard_state(why, cx);
         }
         if led.is_some() {
             self.leader = None;

@@ -8,7 +8,7 @@
 use std::collections::VecDeque;
 
 use lamplight_protocol::sorted::SortedSet;
-use lamplight_protocol::{ClientId, NodeId, RequestId};
+use lamplight_protocol::{ClientId, NodeId, RequestId, bug};
 
 use super::log::Index;
 use super::message::Unavailable;
@@ -169,7 +169,6 @@ impl<M: StateMachine, P: LogPayload<M>> Group<M, P> {
         self.confirm_reads(cx);
     }
 
-    /// Answers the reads whose round a majority has answered and whose index is applied.
     #[inline]
     pub(super) fn confirm_reads(&mut self, cx: &mut Context<M, P>) {
         if self.waiting_reads() > 0 {
@@ -177,10 +176,13 @@ impl<M: StateMachine, P: LogPayload<M>> Group<M, P> {
         }
     }
 
+    /// A leader answers a read once a majority has acknowledged a round of heartbeats that began after the read arrived, and
+    /// the state machine has reached the read index (Raft §8; thesis §6.4, steps 3 to 5).
     fn confirm_waiting_reads(&mut self, cx: &mut Context<M, P>) {
         let quorums = self.quorums(cx);
         let mut confirmed_round = 0;
-        let count_kept_out = cx.options.break_rules.count_kept_out;
+        let mut count_kept_out = false;
+        bug!(cx.options.break_rules.count_kept_out => count_kept_out = true);
         while let RoleState::Leader(leadership) = &mut self.role
             && let Some((round, read_index)) = leadership.reads.first_round()
         {

@@ -3,10 +3,10 @@
 
 use std::sync::Arc;
 
-use lamplight_protocol::NodeId;
+use lamplight_protocol::{NodeId, bug};
 
 use super::log::{Index, LogOf, Term};
-use super::message::{AppendResult, InstallSnapshot, Response};
+use super::message::{InstallSnapshot, Response};
 use super::progress::ProgressState;
 use super::reconfiguration::{Configurations, Indexed};
 use super::state::RoleState;
@@ -232,6 +232,7 @@ impl<M: StateMachine, P: LogPayload<M>> Group<M, P> {
         }
     }
 
+    /// The receiver of InstallSnapshot (Raft §7, Figure 13).
     pub(super) fn on_install_snapshot(
         &mut self,
         from: NodeId,
@@ -248,17 +249,12 @@ impl<M: StateMachine, P: LogPayload<M>> Group<M, P> {
             counts,
         };
         if !self.follow(from, term, cx) {
-            let why = BaseReason::RefusedOldLeader { leader: from, term, own_term: self.term };
-            // The leader of this term sends a snapshot of its own, perhaps to this node, and the bytes of the old one say
-            // nothing of it.
-            let (result, counts) = (AppendResult::OldTerm, !self.is_out());
-            let message = Response::AppendEntries { term: self.term, round: 0, result, counts };
-            self.respond(from, message, why, cx);
-            self.keep_election_timer(from, cx);
-            return;
+            // The current leader may be sending its own snapshot, so the response must not be about a snapshot's bytes.
+            return self.refuse_old_leader(from, term, 0, cx);
         }
-        let is_old = last_included_index < self.commit;
-        if last_included_index <= self.commit && !(is_old && cx.breaks(Rule::InstallOldSnapshot)) {
+        let mut is_needed = last_included_index > self.commit;
+        bug!(last_included_index < self.commit && cx.breaks(Rule::InstallOldSnapshot) => is_needed = true);
+        if !is_needed {
             // It may be a late part of one that was installed long ago, while a newer one arrives.
             let commit = self.commit;
             self.incoming_snapshot.take_if(|incoming| incoming.last_included_index <= commit);
@@ -297,12 +293,9 @@ impl<M: StateMachine, P: LogPayload<M>> Group<M, P> {
         );
         let why = BaseReason::InstalledSnapshot { leader: from, last_included_index, last_included_term };
         let message = response(term, install.total_bytes, true, counts);
+        bug!(counts && cx.breaks(Rule::SnapshotBeforeSync) => return cx.effects.send(from, message.into_message(), why));
         if counts {
-            if cx.breaks(Rule::SnapshotBeforeSync) {
-                cx.effects.send(from, message.into_message(), why);
-            } else {
-                self.respond_when_durable(from, message, why, cx);
-            }
+            self.respond_when_durable(from, message, why, cx);
         } else {
             cx.effects.send(from, message.into_message(), why);
         }

@@ -6,7 +6,7 @@
 //! * TR3: everybody that is up is uncertain, so nobody can have committed: abort.
 //! * TR4: somebody is committable, so nobody can have aborted: the uncertain are told first, then all commit.
 
-use lamplight_protocol::NodeId;
+use lamplight_protocol::{NodeId, bug};
 
 use super::super::coordinator::count;
 use super::super::log::Then;
@@ -217,20 +217,21 @@ impl Node<ThreePhase> {
         let own = usize::from(branch.state == BranchState::PreCommitted);
         let committable = own + peers(ProcessState::Committable).count();
         let up = count(1 + uncertain.len() + committable - own);
-        if committable == 0 && cx.breaks(Rule::CommitThoughAllAreUncertain) {
-            let why = Reason::SomeCommittable { transaction, committable: 0, up };
-            return self.commit_as_backup(cx, transaction, why);
-        }
-        if committable == 0 || cx.breaks(Rule::AbortThoughSomeAreCommittable) {
+        let why = Reason::SomeCommittable { transaction, committable: count(committable), up };
+        // TR3: all are uncertain, so nobody can have committed.
+        if committable == 0 {
+            bug!(cx.breaks(Rule::CommitThoughAllAreUncertain) => return self.commit_as_backup(cx, transaction, why));
             return self.abort_as_backup(cx, transaction, up);
         }
-        let why = Reason::SomeCommittable { transaction, committable: count(committable), up };
+        bug!(cx.breaks(Rule::AbortThoughSomeAreCommittable) => return self.abort_as_backup(cx, transaction, up));
+        // TR4: some are committable, so the uncertain ones get PRE-COMMIT, and then all commit.
         branch.state = BranchState::PreCommitted;
         branch.stage = Stage::CollectingAcknowledgements;
         branch.peers.retain(|other, _| uncertain.contains(other));
-        if uncertain.is_empty() || cx.breaks(Rule::CommitWithoutTellingTheUncertain) {
+        if uncertain.is_empty() {
             return self.commit_as_backup(cx, transaction, why);
         }
+        bug!(cx.breaks(Rule::CommitWithoutTellingTheUncertain) => return self.commit_as_backup(cx, transaction, why));
         for other in uncertain {
             cx.effects.send(other, Message::PreCommit { transaction }, why);
         }

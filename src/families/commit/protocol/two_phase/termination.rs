@@ -2,7 +2,7 @@
 //! termination is cooperative, the other participants (Bernstein, Hadzilacos and Goodman §7.4). If all that
 //! can be reached are in doubt too, it stays blocked, with its locks held.
 
-use lamplight_protocol::NodeId;
+use lamplight_protocol::{NodeId, bug};
 
 use super::super::coordinator::{Phase, count};
 use super::super::message::{Message, ProcessState};
@@ -23,10 +23,10 @@ impl Node<TwoPhase> {
         if !branch.state.is_in_doubt() {
             return;
         }
-        if cx.breaks(Rule::AbortAloneWhileInDoubt) {
+        bug!(cx.breaks(Rule::AbortAloneWhileInDoubt) => {
             cx.effects.note(Reason::AbortsAloneInDoubt { transaction });
             return self.participant_is_told(cx, self.id, transaction, Outcome::Abort, false);
-        }
+        });
         self.ask_for_decision(cx, transaction);
     }
 
@@ -57,6 +57,8 @@ impl Node<TwoPhase> {
         }
     }
 
+    /// The coordinator answers an inquiry with its decision. Without any record, it answers with the presumed outcome, which is
+    /// usually abort (Mohan et al., 1986).
     fn coordinator_is_asked(
         &mut self,
         cx: &mut Context<'_, TwoPhase>,
@@ -70,17 +72,18 @@ impl Node<TwoPhase> {
             }
             // It has not decided yet, and will tell as soon as it has.
             Some(_) => return,
-            // No information is information, too. Nobody waits for an acknowledgement of it.
+            // It has forgotten the transaction, or crashed before deciding. Nobody waits for an acknowledgement.
             None => {
-                let presumed = cx.options.presumption.outcome();
-                let outcome =
-                    if cx.breaks(Rule::PresumeTheOpposite) { presumed.opposite() } else { presumed };
+                let mut outcome = cx.options.presumption.outcome();
+                bug!(cx.breaks(Rule::PresumeTheOpposite) => outcome = outcome.opposite());
                 (outcome, false, Reason::Presumes { transaction, outcome })
             }
         };
         cx.effects.send(from, Message::Decision { transaction, outcome, acknowledge }, why);
     }
 
+    /// Cooperative termination (Bernstein et al. §7.4). A participant that has decided tells its decision, and one that has not
+    /// voted aborts. One that is in doubt cannot help.
     fn participant_is_asked(
         &mut self,
         cx: &mut Context<'_, TwoPhase>,

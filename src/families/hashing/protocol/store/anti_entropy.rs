@@ -113,6 +113,8 @@ impl<O> Store<O> {
         }
     }
 
+    /// Two replicas compare one level of their Merkle trees. Equal hashes need no synchronization. Where hashes differ, the
+    /// replicas go on to the children, and at the leaves they exchange keys (Dynamo §4.7).
     pub(super) fn on_tree(
         &mut self,
         from: NodeId,

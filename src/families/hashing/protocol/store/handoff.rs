@@ -24,8 +24,8 @@
 use std::ops::Bound;
 use std::sync::Arc;
 
-use lamplight_protocol::NodeId;
 use lamplight_protocol::sorted::{SharedMap, SharedSet, SortedMap, SortedSet};
+use lamplight_protocol::{NodeId, bug};
 
 use super::deque::SharedDeque;
 use super::disk::Action;
@@ -441,9 +441,7 @@ impl<O> Store<O> {
         } else {
             self.let_go(cx);
         }
-        if self.handoff.is_any_due() && cx.breaks(Rule::RangeHandedOverBeforeItArrived) {
-            self.let_go_unconfirmed(cx);
-        }
+        bug!(self.handoff.is_any_due() && cx.breaks(Rule::RangeHandedOverBeforeItArrived) => self.let_go_unconfirmed(cx));
         if self.handoff.is_any_due() || !self.handoff.tombstones.is_empty() {
             self.plan_handoff(cx);
         }
@@ -489,27 +487,23 @@ impl<O> Store<O> {
                     && held.durable == held.siblings
                     && held.durable.digest() == *digest
             };
-            if *may_go
+            let mut has_old_tombstone = *may_go
                 && cx.options.tombstone_grace_us > 0
                 && !self.handoff.is_aged(place)
-                && self.data.get(place).is_some_and(is_old)
-                && !cx.breaks(Rule::OldTombstoneBroughtBack)
-            {
+                && self.data.get(place).is_some_and(is_old);
+            bug!(has_old_tombstone && cx.breaks(Rule::OldTombstoneBroughtBack) => has_old_tombstone = false);
+            if has_old_tombstone {
                 self.age(place, cx);
             }
-            let has = match self.data.get(place) {
-                // Nothing at all is as good as a tombstone.
-                None => *may_go,
-                // What it keeps for somebody else only, it might give away again.
-                Some(held) if !held.own => false,
-                Some(held) if held.durable.digest() == *digest => true,
-                Some(held) => {
-                    held.siblings.digest() == *digest && cx.breaks(Rule::OfferAnsweredFromMemory) && {
-                        answers_at_once = true;
-                        true
-                    }
-                }
-            };
+            let held = self.data.get(place);
+            // Nothing at all is as good as a tombstone. What it keeps only for another node, it might give away again.
+            let has = held.map_or(*may_go, |held| held.own && held.durable.digest() == *digest);
+            bug!(!has
+                && held.is_some_and(|held| held.own && held.siblings.digest() == *digest)
+                && cx.breaks(Rule::OfferAnsweredFromMemory) => {
+                answers_at_once = true;
+                continue;
+            });
             if !has {
                 wanted.insert(place.clone());
             }

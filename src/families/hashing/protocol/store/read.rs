@@ -1,6 +1,6 @@
 //! Reads: R answers, and read repair (§4.5, §5).
 
-use lamplight_protocol::NodeId;
+use lamplight_protocol::{NodeId, bug};
 
 use super::coordinator::{Request, Work};
 use super::message::{Answer, Message, RequestNumber};
@@ -50,7 +50,8 @@ impl<O> Store<O> {
         let Work::Read { then_write } = &request.work else { return };
         let (have, needed) = self.quorum(request, cx.options);
         let all_answered = request.slots.iter().all(|slot| slot.answer.is_some());
-        let is_enough = have >= needed || have.saturating_add(1) == needed && cx.breaks(Rule::ReadOfTooFew);
+        let mut is_enough = have >= needed;
+        bug!(!is_enough && have + 1 == needed && cx.breaks(Rule::ReadOfTooFew) => is_enough = true);
         if is_enough && !request.is_answered {
             let (asked, then_write) = (request.asked, then_write.clone());
             let siblings = merged(request);

@@ -6,7 +6,7 @@ use std::rc::{Rc, Weak};
 use std::sync::Arc;
 
 use lamplight_protocol::sorted::LongMap;
-use lamplight_protocol::{NodeId, shared};
+use lamplight_protocol::{NodeId, bug, shared};
 use serde::{Deserialize, Serialize};
 
 use super::options::Options;
@@ -177,11 +177,8 @@ impl Ring {
     /// The preference list: N distinct nodes, the coordinator of the key first (§4.3).
     pub fn owners(&self, place: &Place, options: &Options) -> Vec<NodeId> {
         let mut owners = self.walk(place, usize::from(options.replicas));
-        if options.break_rules.two_replicas_on_one_node
-            && let [first, second, ..] = owners.as_mut_slice()
-        {
-            *second = *first;
-        }
+        bug!(let [first, second, ..] = owners.as_mut_slice(), options.break_rules.two_replicas_on_one_node
+            => *second = *first);
         owners
     }
 

@@ -1,7 +1,7 @@
 //! Writes: a new version on W disks (§4.4, §4.5).
 
-use lamplight_protocol::NodeId;
 use lamplight_protocol::sorted::SortedSet;
+use lamplight_protocol::{NodeId, bug};
 
 use super::coordinator::{Change, Request, Slot, Work};
 use super::disk::Action;
@@ -146,7 +146,7 @@ impl<O> Store<O> {
         }
     }
 
-    /// Answers once the version is on W disks.
+    /// The coordinator acknowledges a write once W replicas have it on disk (Dynamo §4.5).
     pub(super) fn conclude_write(&mut self, number: RequestNumber, cx: &mut Context) {
         let Some(request) = self.requests.get(&number) else { return };
         let Work::Write { dot, is_sent: true, .. } = request.work else { return };
@@ -155,8 +155,8 @@ impl<O> Store<O> {
             cx.effects.reached(Rule::JoiningOwnerMissed);
         }
         let all_answered = request.slots.iter().all(|slot| slot.answer.is_some());
-        let is_enough =
-            have >= needed || have.saturating_add(1) == needed && cx.breaks(Rule::AcknowledgedByTooFew);
+        let mut is_enough = have >= needed;
+        bug!(!is_enough && have + 1 == needed && cx.breaks(Rule::AcknowledgedByTooFew) => is_enough = true);
         if is_enough && !request.is_answered {
             let (asked, place) = (request.asked, request.place.clone());
             if let Some(request) = self.requests.get_mut(&number) {

@@ -1,7 +1,7 @@
 //! Becoming the leader: one phase 1 for all slots.
 
 use lamplight_protocol::sorted::SortedMap;
-use lamplight_protocol::{NodeId, NodeSet, disk_clock};
+use lamplight_protocol::{NodeId, NodeSet, bug, disk_clock};
 
 use super::leader::Leading;
 use super::slots::{Slot, Slots, Value};
@@ -199,19 +199,19 @@ impl MultiPaxos {
                 Some(Report { accepted: None, value, .. }) => {
                     self.choose(slot, value.clone(), Reason::ChosenHeard { slot }, turn);
                 }
-                Some(Report { accepted: Some(from), value, .. })
-                    if *value != Value::NoOp && turn.breaks(Rule::IgnoreAcceptedValue) =>
-                {
-                    let why = Reason::AcceptedValueIgnored { slot, ballot, from: *from };
-                    self.propose(slot, Value::NoOp, why, turn);
-                }
                 Some(Report { accepted: Some(from), value, .. }) => {
+                    bug!(*value != Value::NoOp && turn.breaks(Rule::IgnoreAcceptedValue) => {
+                        self.propose(slot, Value::NoOp, Reason::AcceptedValueIgnored { slot, ballot, from: *from }, turn);
+                        continue;
+                    });
                     // P2c: the value may have been chosen, so no other may be proposed.
                     let why = Reason::TakenOver { slot, ballot, from: *from };
                     self.propose(slot, value.clone(), why, turn);
                 }
-                None if turn.breaks(Rule::LeaveGaps) => {}
-                None => self.propose(slot, Value::NoOp, Reason::GapFilled { slot, ballot }, turn),
+                None => {
+                    bug!(turn.breaks(Rule::LeaveGaps) => continue);
+                    self.propose(slot, Value::NoOp, Reason::GapFilled { slot, ballot }, turn);
+                }
             }
         }
         self.apply(turn);

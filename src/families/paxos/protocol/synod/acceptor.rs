@@ -1,6 +1,6 @@
 //! The acceptor: promises and accepts, and never goes back on either.
 
-use lamplight_protocol::{NodeId, NodeSet};
+use lamplight_protocol::{NodeId, NodeSet, bug};
 use serde::Serialize;
 
 use super::turn::Turn;
@@ -39,16 +39,15 @@ impl Acceptor {
         self.accepted.as_ref().map(|proposal| proposal.ballot)
     }
 
-    /// Phase 1b. Returns the records to write and the answer that has to wait for them.
+    /// Phase 1b ("Paxos Made Simple" §2.2). Unless it has promised a higher ballot, an acceptor promises this one, and reports
+    /// the highest proposal that it has accepted. Returns the record to write, and the response that waits for it.
     pub(super) fn prepare(
         &mut self,
         from: NodeId,
         ballot: Ballot,
         turn: &mut Turn<'_, '_>,
     ) -> Option<Recorded> {
-        if self.promised > Some(ballot) && turn.breaks(Rule::PromiseBelowPromise) {
-            self.promised = None;
-        }
+        bug!(self.promised > Some(ballot) && turn.breaks(Rule::PromiseBelowPromise) => self.promised = None);
         if let Some(promised) = self.promised.filter(|promised| *promised > ballot) {
             let why = Reason::PrepareRefused { ballot, promised };
             turn.say(from, Message::Refused { ballot, promised }, why);
@@ -66,7 +65,8 @@ impl Acceptor {
         Some(Recorded { record, to: NodeSet::of(from), message, why })
     }
 
-    /// Phase 2b. The answer goes to the proposer and to every learner ("Paxos Made Simple" §2.3).
+    /// Phase 2b. An acceptor accepts a proposal unless it has promised a higher ballot ("Paxos Made Simple" §2.2, P1a). It tells
+    /// the proposer and every learner (§2.3).
     pub(super) fn accept(
         &mut self,
         from: NodeId,
@@ -74,10 +74,9 @@ impl Acceptor {
         turn: &mut Turn<'_, '_>,
     ) -> Option<Recorded> {
         let ballot = proposal.ballot;
-        let below = self.promised.filter(|promised| *promised > ballot);
-        if let Some(promised) = below
-            && !turn.breaks(Rule::AcceptBelowPromise)
-        {
+        let mut higher_promise = self.promised.filter(|promised| *promised > ballot);
+        bug!(higher_promise.is_some() && turn.breaks(Rule::AcceptBelowPromise) => higher_promise = None);
+        if let Some(promised) = higher_promise {
             let why = Reason::AcceptRefused { ballot, promised };
             turn.say(from, Message::Refused { ballot, promised }, why);
             return None;
@@ -90,9 +89,10 @@ impl Acceptor {
             // A faulty proposer may reuse its ballot for another value, which this acceptor has not accepted.
             return Some(Recorded { record: None, to, message: Message::Accepted(accepted.clone()), why });
         }
-        if self.promised < Some(ballot) && !turn.breaks(Rule::AcceptWithoutPromise) {
-            self.promised = Some(ballot);
-        }
+        // To accept a ballot is also to promise it. Otherwise, a lower one could replace it.
+        let mut promised = self.promised.max(Some(ballot));
+        bug!(promised != self.promised && turn.breaks(Rule::AcceptWithoutPromise) => promised = self.promised);
+        self.promised = promised;
         self.accepted = Some(proposal.clone());
         Some(Recorded { record: Some(Record::Accepted(proposal)), to, message, why })
     }

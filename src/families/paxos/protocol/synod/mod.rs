@@ -34,7 +34,7 @@ use acceptor::{Journal, Recorded};
 use lamplight_protocol::wal::{Recovered, Tail};
 use lamplight_protocol::{
     ClientId, Disposition, Effects, Input, Invalid, NodeId, Participant, RequestId, RuleName, Setup,
-    Surroundings,
+    Surroundings, bug,
 };
 use turn::Turn;
 
@@ -133,18 +133,14 @@ impl Synod {
         }
     }
 
-    /// Lets an answer of the acceptor wait for the record that it rests on.
+    /// An acceptor records its response in stable storage before it sends it ("Paxos Made Simple" §2.5).
     fn answer(&mut self, rule: Rule, recorded: Option<Recorded>, turn: &mut Turn<'_, '_>) {
         let Some(Recorded { record, to, message, why }) = recorded else { return };
         if let Some(record) = record {
             self.write(record, why, turn);
         }
-        if !self.journal.waiting.is_settled() && turn.breaks(rule) {
-            for node in to.iter() {
-                turn.say(node, message.clone(), why);
-            }
-            return;
-        }
+        bug!(!self.journal.waiting.is_settled() && turn.breaks(rule)
+            => return to.iter().for_each(|node| turn.say(node, message.clone(), why)));
         self.journal.waiting.hold(Waiting::Answer { to, message, why });
         self.release(turn);
     }
@@ -193,11 +189,12 @@ impl Synod {
         let Some(ballot) = self.proposer.begin(turn) else { return };
         self.write(Record::Tried { ballot }, Reason::BallotBegun { ballot, above }, turn);
         self.journal.waiting.hold(Waiting::Prepare(ballot));
-        if !self.journal.waiting.is_settled() && turn.breaks(Rule::PrepareBeforeDurable) {
-            self.proposer.recorded(ballot, turn);
-        }
+        bug!(!self.journal.waiting.is_settled() && turn.breaks(Rule::PrepareBeforeDurable)
+            => self.proposer.recorded(ballot, turn));
     }
 
+    /// A value is chosen once a quorum of acceptors has accepted the same proposal. Its proposer counts their responses, and so
+    /// does every learner ("Paxos Made Simple" §2.3).
     fn on_accepted(&mut self, from: NodeId, proposal: Proposal, proposes: bool, turn: &mut Turn<'_, '_>) {
         if self.chosen.is_some() {
             return;
@@ -207,27 +204,29 @@ impl Synod {
             quorum = self.proposer.accepted(from, &proposal, turn);
         }
         if turn.learners().contains(turn.me()) {
-            let needed = turn.quorums().phase_2;
-            let again = self.learner.has_counted(from, &proposal);
-            let mut count = self.learner.count(from, &proposal);
-            if count < needed && again && turn.breaks(Rule::CountDuplicates) {
-                count += 1;
-            }
-            if count < needed
-                && self.learner.count_of_all_ballots() >= needed
-                && turn.breaks(Rule::CountMixedBallots)
-            {
-                count = needed;
-            }
-            if count < needed && turn.breaks(Rule::LearnFromOne) {
-                count = needed;
-            }
-            quorum = quorum.or((count >= needed).then_some(count));
+            quorum = quorum.or(self.count_as_learner(from, &proposal, turn));
         }
         if let Some(count) = quorum {
             let why = Reason::Chosen { ballot: proposal.ballot, count };
             self.learn(proposal, why, turn);
         }
+    }
+
+    /// Returns how many acceptors have accepted this proposal, if they are a quorum.
+    fn count_as_learner(
+        &mut self,
+        from: NodeId,
+        proposal: &Proposal,
+        turn: &mut Turn<'_, '_>,
+    ) -> Option<u16> {
+        let needed = turn.quorums().phase_2;
+        let is_duplicate = self.learner.has_counted(from, proposal);
+        let mut count = self.learner.count(from, proposal);
+        bug!(count < needed && is_duplicate && turn.breaks(Rule::CountDuplicates) => count += 1);
+        bug!(count < needed && self.learner.count_of_all_ballots() >= needed && turn.breaks(Rule::CountMixedBallots)
+            => count = needed);
+        bug!(count < needed && turn.breaks(Rule::LearnFromOne) => count = needed);
+        (count >= needed).then_some(count)
     }
 
     /// The value is known: nothing is left to propose or to ask.

@@ -1,7 +1,7 @@
 //! The proposer: leads a value through both phases, and gives way to a higher ballot.
 
 use lamplight_protocol::sorted::SortedMap;
-use lamplight_protocol::{ClientId, NodeId, NodeSet, RequestId};
+use lamplight_protocol::{ClientId, NodeId, NodeSet, RequestId, bug};
 use serde::Serialize;
 
 use super::turn::Turn;
@@ -51,6 +51,19 @@ pub(crate) struct Tally {
     /// What each counted promise has reported.
     pub reports: SortedMap<NodeId, Proposal>,
     pub accepted_by: NodeSet,
+}
+
+impl Tally {
+    /// `highest` is the highest report so far, including this one.
+    fn add_promise(&mut self, from: NodeId, reported: Option<Proposal>, highest: Option<&Proposal>) {
+        self.promised_by.insert(from);
+        if let Some(reported) = reported {
+            self.reports.insert(from, reported);
+        }
+        if self.report.as_ref().map(|(_, report)| report) != highest {
+            self.report = highest.map(|report| (from, report.clone()));
+        }
+    }
 }
 
 /// What a proposer remembers.
@@ -144,98 +157,97 @@ impl Proposer {
         turn.effects.set_timer(Timer::Resend, turn.setup.options.resend_us, why);
     }
 
-    /// A promise came in; with a quorum of them phase 2 begins.
+    /// Phase 1 ("Paxos Made Simple" §2.2). A proposer collects promises for its ballot until it has a quorum, and keeps the
+    /// highest proposal that they report.
     pub(super) fn promise(
         &mut self,
         from: NodeId,
         promised: Ballot,
-        accepted: Option<Proposal>,
+        reported: Option<Proposal>,
         turn: &mut Turn<'_, '_>,
     ) {
-        let needed = turn.quorums().phase_1;
         let Phase::Preparing { ballot, promised_by, highest } = &mut self.phase else {
-            turn.effects.note(Reason::AnswerTooLate { ballot: promised });
-            return;
+            return turn.effects.note(Reason::AnswerTooLate { ballot: promised });
         };
         let ballot = *ballot;
-        let is_older = promised < ballot && promised.node == turn.me();
-        if promised != ballot && !(is_older && turn.breaks(Rule::CountPromiseOfOlderBallot)) {
-            turn.effects.note(Reason::AnswerTooLate { ballot: promised });
-            return;
+        let mut is_for_this_ballot = promised == ballot;
+        bug!(promised < ballot && promised.node == turn.me() && turn.breaks(Rule::CountPromiseOfOlderBallot)
+            => is_for_this_ballot = true);
+        if !is_for_this_ballot || promised_by.contains(from) {
+            return turn.effects.note(Reason::AnswerTooLate { ballot: promised });
         }
-        if !promised_by.insert(from) {
-            turn.effects.note(Reason::AnswerTooLate { ballot: promised });
-            return;
-        }
-        if let (Some(tally), Some(report)) = (&mut self.tally, &accepted) {
-            tally.reports.insert(from, report.clone());
-        }
-        let is_higher = accepted.as_ref().map(|a| a.ballot) > highest.as_ref().map(|h| h.ballot);
-        let differ = accepted.is_some() && highest.is_some() && accepted != *highest;
-        if is_higher != (differ && turn.breaks(Rule::AdoptLowestBallot)) {
-            *highest = accepted;
+        promised_by.insert(from);
+        let mut is_highest = reported.as_ref().map(|it| it.ballot) > highest.as_ref().map(|it| it.ballot);
+        bug!(reported.is_some() && highest.is_some() && reported != *highest && turn.breaks(Rule::AdoptLowestBallot)
+            => is_highest = !is_highest);
+        if is_highest {
+            highest.clone_from(&reported);
         }
         if let Some(tally) = &mut self.tally {
-            tally.promised_by = *promised_by;
-            if tally.report.as_ref().map(|(_, report)| report) != highest.as_ref() {
-                tally.report = highest.clone().map(|report| (from, report));
-            }
+            tally.add_promise(from, reported, highest.as_ref());
         }
         let count = promised_by.len();
+        let needed = turn.quorums().phase_1;
         turn.effects.note(Reason::PromiseCounted { ballot, count, needed });
         if count < needed {
-            turn.note_larger_quorum(count, needed);
-            return;
+            return turn.note_larger_quorum(count, needed);
         }
         let highest = highest.take();
-        let (value, why) = match (highest, &self.wish) {
-            (Some(reported), Some(wish))
-                if reported.value != *wish && turn.breaks(Rule::IgnoreAcceptedValue) =>
-            {
-                (wish.clone(), Reason::AcceptedValueIgnored { ballot, from: reported.ballot })
-            }
-            // P2c: the value may have been chosen, so no other may be proposed.
+        self.begin_phase_2(ballot, highest, turn);
+    }
+
+    /// Phase 2a. The proposal has the value of the highest proposal that the promises have reported, because that value may
+    /// have been chosen. Only if none was reported may it have the proposer's own ("Paxos Made Simple" §2.2, P2c).
+    fn begin_phase_2(&mut self, ballot: Ballot, highest: Option<Proposal>, turn: &mut Turn<'_, '_>) {
+        let (mut value, mut why) = match (&highest, &self.wish) {
             (Some(reported), _) => {
-                (reported.value, Reason::AcceptedValueTakenOver { ballot, from: reported.ballot })
+                (reported.value.clone(), Reason::AcceptedValueTakenOver { ballot, from: reported.ballot })
             }
-            (None, Some(wish)) => (wish.clone(), Reason::OwnValueProposed { ballot }),
+            (None, Some(own)) => (own.clone(), Reason::OwnValueProposed { ballot }),
             (None, None) => {
                 turn.effects.note(Reason::NothingToFinish { ballot });
-                self.stop(Reason::NothingToFinish { ballot }, turn);
-                return;
+                return self.stop(Reason::NothingToFinish { ballot }, turn);
             }
         };
+        bug!(let (Some(reported), Some(own)) = (&highest, &self.wish), value != *own && turn.breaks(Rule::IgnoreAcceptedValue)
+            => (value, why) = (own.clone(), Reason::AcceptedValueIgnored { ballot, from: reported.ballot }));
         let proposal = Proposal { ballot, value };
         self.phase = Phase::Proposing { proposal: proposal.clone(), accepted_by: NodeSet::EMPTY };
         // Any acceptor may accept, whether it was in the quorum of phase 1 or not.
         self.propose(turn.acceptors(), &proposal, why, turn);
     }
 
-    /// An acceptance came in. Returns how many acceptors accepted if that makes a quorum.
+    /// A value is chosen once a quorum has accepted the same proposal ("Paxos Made Simple" §2.2). Returns its size then.
     pub(super) fn accepted(
         &mut self,
         from: NodeId,
         accepted: &Proposal,
         turn: &mut Turn<'_, '_>,
     ) -> Option<u16> {
-        let needed = turn.quorums().phase_2;
         let Phase::Proposing { proposal, accepted_by } = &mut self.phase else { return None };
-        if proposal != accepted && !turn.breaks(Rule::CountMixedBallots) {
+        let mut is_this_proposal = proposal == accepted;
+        bug!(!is_this_proposal && turn.breaks(Rule::CountMixedBallots) => is_this_proposal = true);
+        if !is_this_proposal {
             return None;
         }
-        if !accepted_by.insert(from) {
-            let silent = turn.acceptors().without(*accepted_by).first();
-            accepted_by.insert(silent.filter(|_| turn.breaks(Rule::CountDuplicates))?);
+        let mut is_new = accepted_by.insert(from);
+        bug!(let Some(silent) = turn.acceptors().without(*accepted_by).first(), !is_new && turn.breaks(Rule::CountDuplicates)
+            => is_new = accepted_by.insert(silent));
+        if !is_new {
+            return None;
         }
         if let Some(tally) = &mut self.tally {
             tally.accepted_by = *accepted_by;
         }
-        let (ballot, count) = (proposal.ballot, accepted_by.len());
-        turn.effects.note(Reason::AcceptanceCounted { ballot, count, needed });
-        (count >= needed || (count + 1 == needed && turn.breaks(Rule::ChooseBeforeQuorum))).then_some(count)
+        let count = accepted_by.len();
+        let needed = turn.quorums().phase_2;
+        turn.effects.note(Reason::AcceptanceCounted { ballot: proposal.ballot, count, needed });
+        bug!(count + 1 == needed && turn.breaks(Rule::ChooseBeforeQuorum) => return Some(count));
+        (count >= needed).then_some(count)
     }
 
-    /// An acceptor has promised a higher ballot. Returns whether the next ballot has to begin at once.
+    /// An acceptor has promised a higher ballot, so the proposer abandons its own. Two proposers that retry at once can outbid
+    /// each other forever, so it waits for a random time ("Paxos Made Simple" §2.4). Returns whether it retries at once instead.
     pub(super) fn refused(&mut self, refused: Ballot, promised: Ballot, turn: &mut Turn<'_, '_>) -> bool {
         self.highest = self.highest.max(Some(promised));
         let Some(ballot) = self.ballot().filter(|ballot| *ballot == refused && promised > refused) else {
