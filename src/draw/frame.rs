@@ -75,6 +75,9 @@ pub struct Annotations {
     /// What replaces or follows the narration.
     #[doc(hidden)]
     pub commentary: Option<super::kit::commentary::Commentary>,
+    /// The names of the rules that the run breaks on purpose.
+    #[doc(hidden)]
+    pub broken_rules: Vec<String>,
     /// Set if the frame has only what one node knows.
     #[doc(hidden)]
     pub fog: Option<Fog>,

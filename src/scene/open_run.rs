@@ -354,6 +354,11 @@ impl<P: Portray> Position<'_, P> {
             return super::viewpoint::frame(cluster, recording, viewpoint, names);
         }
         let mut annotations = Annotations::default();
+        let broken = crate::broken_rules::broken_rules(
+            P::RULES,
+            &crate::scenario::json::value_of(&cluster.setup().options),
+        );
+        annotations.broken_rules = broken.iter().map(|rule| rule.name.to_owned()).collect();
         annotations.names =
             names.naming().given().map(|(address, forms)| (address, Label::of_name(forms))).collect();
         annotations.violation = self.recording.and_then(|recording| {

@@ -25,6 +25,7 @@ pub(crate) struct InspectorProps {
     pub causes: Rc<Vec<Cause>>,
     /// Where in the source.
     pub spots: Rc<Vec<SourceSpot>>,
+    pub broken_rules: Vec<String>,
 }
 
 /// The inspector.
@@ -34,7 +35,7 @@ pub(crate) fn Inspector(props: &InspectorProps) -> Html {
         <div class="inspector">
             { fields(&props.ui, props.inspection.as_deref(), props.node) }
             <Why ui={props.ui.clone()} causes={props.causes.clone()} />
-            <Source ui={props.ui.clone()} spots={props.spots.clone()} />
+            <Source ui={props.ui.clone()} spots={props.spots.clone()} broken_rules={props.broken_rules.clone()} />
         </div>
     }
 }

@@ -10,14 +10,9 @@ use yew::prelude::*;
 use super::ask::Ui;
 use super::{dom, lab};
 use crate::scene::model::SourceSpot;
+use crate::support::excerpt::excerpt;
 use crate::support::highlight::{Kind, line as highlight};
 use crate::word;
-
-/// How many lines are shown around those that ran.
-const AROUND: usize = 3;
-
-/// The most lines that are shown.
-const LINES_MAX: usize = 24;
 
 /// Files that were fetched already; the page has few of them.
 const FILES_KEPT: usize = 16;
@@ -29,6 +24,7 @@ pub(crate) struct SourceProps {
     pub ui: Ui,
     /// The lines that ran.
     pub spots: Rc<Vec<SourceSpot>>,
+    pub broken_rules: Vec<String>,
 }
 
 /// A fetched file, or that it could not be fetched.
@@ -80,19 +76,16 @@ pub(crate) fn Source(props: &SourceProps) -> Html {
                 (None, _) => html! { <p class="empty">{ word!(lang, "No protocol code ran in this step.", "这一步没有运行协议代码。") }</p> },
                 (_, None) => html! { <p class="empty">{ word!(lang, "Loading the source …", "正在加载源代码……") }</p> },
                 (_, Some((_, None))) => html! { <p class="empty">{ word!(lang, "This site does not include the source of this file.", "此站点没有该文件的源代码。") }</p> },
-                (Some(file), Some((_, Some(text)))) => lines(text, file, &props.spots),
+                (Some(file), Some((_, Some(text)))) => lines(text, file, props),
             } }
         </section>
     }
 }
 
-fn lines(text: &str, file: &str, spots: &[SourceSpot]) -> Html {
+fn lines(text: &str, file: &str, SourceProps { spots, broken_rules, .. }: &SourceProps) -> Html {
     let marked: Vec<usize> =
         spots.iter().filter(|spot| spot.file == file).map(|spot| spot.line as usize).collect();
-    let first = marked.iter().min().copied().unwrap_or(1).saturating_sub(AROUND).max(1);
-    let last = (marked.iter().max().copied().unwrap_or(1) + AROUND).min(first + LINES_MAX - 1);
-    let shown: Vec<(usize, &str)> =
-        (1..).zip(text.lines()).filter(|(number, _)| (first..=last).contains(number)).collect();
+    let shown = excerpt(text, &marked, broken_rules);
     let indent = shown.iter().filter(|(_, line)| !line.trim().is_empty());
     let indent = indent.map(|(_, line)| line.len() - line.trim_start().len()).min().unwrap_or(0);
     html! {

@@ -315,7 +315,8 @@ impl Page {
                 html! { <TableView ui={ui.clone()} tables={shot.tables.clone()} {shown} {chosen} /> }
             }
             Panel::Inspector => html! {
-                <Inspector ui={ui.clone()} inspection={shot.inspection.clone()} node={shot.inspected} causes={shot.causes.clone()} spots={shot.spots.clone()} />
+                <Inspector ui={ui.clone()} inspection={shot.inspection.clone()} node={shot.inspected} causes={shot.causes.clone()} spots={shot.spots.clone()}
+                    broken_rules={shot.annotations.broken_rules.clone()} />
             },
             Panel::Story => html! { <Story ui={ui.clone()} story={shot.story.clone()} /> },
             Panel::Metrics => html! { <MetricsPanel ui={ui.clone()} metrics={shot.metrics.clone()} /> },

@@ -77,7 +77,7 @@ impl Page {
                     <WhyCard ui={ui.clone()} why={Rc::new(why)}>
                         { self.context() }
                         <Why ui={ui.clone()} causes={shot.causes.clone()} />
-                        <Source ui={ui.clone()} spots={shot.spots.clone()} />
+                        <Source ui={ui.clone()} spots={shot.spots.clone()} broken_rules={shot.annotations.broken_rules.clone()} />
                     </WhyCard>
                 }
             </section>
