@@ -4,7 +4,7 @@ type Kind = "blank" | "header" | "picture" | "stop" | "annotation" | "new-run" |
 
 const KINDS: [Kind, RegExp][] = [
   ["blank", /^(#|\/\/|$)/],
-  ["stop", /^((when|at)\b[^#]*?:\s*)?say(\s|")/i],
+  ["stop", /^(((when|at)\b[^#]*?:\s*)?say|decide)(\s|")/i],
   ["header", /^(protocol|scenario|format|seed|nodes|clients|break|set|name|group|region|zone|rack|rtt|replicas|word|figure|slot|control|option|\{\w+\})(\s|$)/i],
   ["picture", /^(show|hide|follow|chapter|view)(\s|$)/i],
   ["annotation", /^(zh|why|invite|goal|reach|outcome|histogram)(\s|$)/i],
