@@ -7,8 +7,8 @@ import { test } from "node:test";
 const learn = new URL(`../../${process.env.PAGE || "dist"}/learn/`, import.meta.url);
 // A sub-path, so that a link that assumes the root of the host fails.
 const site = new URL("https://example.org/some/sub-path/");
-const MANUAL = ["index.html", "index.zh.html", "guides/embedding.html", "guides/embedding.zh.html"].map((name) => `${site.pathname}manual/${name}`);
-const EDITORS = ["editor.html", "editor.zh.html"].filter((name) => existsSync(new URL(`../${name}`, learn))).map((name) => site.pathname + name);
+const MANUAL = ["index.html", "index.zh.html", "guides/embedding.html", "guides/embedding.zh.html", "guides/games.html", "guides/games.zh.html"].map((name) => `${site.pathname}manual/${name}`);
+const AT_ROOT = ["editor.html", "editor.zh.html", "welcome.html", "welcome.zh.html"].filter((name) => existsSync(new URL(`../${name}`, learn))).map((name) => site.pathname + name);
 const isPartial = existsSync(new URL("../partial.json", learn));
 const names = readdirSync(learn, { recursive: true }).filter((name) => name.endsWith(".html"));
 const pages = new Map(names.map((name) => [`${site.pathname}learn/${name}`, readFileSync(new URL(name, learn), "utf8")]));
@@ -24,7 +24,7 @@ test("every link in a lesson leads to an existing page and anchor", () => {
       // Only the pages about outages cite other sites.
       if (path.includes("/learn/outages/") && href.startsWith("https://")) continue;
       const { pathname, hash } = new URL(href, new URL(path, site));
-      if ([site.pathname, ...MANUAL, ...EDITORS].includes(pathname)) continue;
+      if ([site.pathname, ...MANUAL, ...AT_ROOT].includes(pathname)) continue;
       assert.ok(pages.has(pathname), `${path} links to ${href}`);
       const isPlaceholder = isPartial && pages.get(pathname).includes("data-needs-family");
       if (hash && !isPlaceholder) assert.ok(pages.get(pathname).includes(`id="${hash.slice(1)}"`), `${path} links to ${href}`);

@@ -99,7 +99,7 @@ test("every link of the built manual, its search and `npx lamplight` leads to a 
     ...readFileSync("src/site/package/npx/messages.mjs", "utf8").match(/manual\/[\w/.-]+\.html(#[\w-]+)?/g).map((href) => ["", href]),
   ];
   const dead = links.filter(([from, href]) => {
-    const [path, anchor] = decodeURIComponent(new URL(href, site + from).href.replace(site, "")).split("#");
+    const [path, anchor] = decodeURIComponent(new URL(href, site + from).href.replace(site, "").replace(/\?[^#]*/, "")).split("#");
     return anchor && path.endsWith(".html") ? !anchors.get(path)?.includes(anchor) : !existsSync(join(folder, path));
   });
   assert.deepEqual(dead, []);
