@@ -55,7 +55,7 @@ const LAYERS: [(&str, &[&str]); 16] = [
     ("testkit", &["protocol", "sim", "check", "scene", "wire"]),
 ];
 
-/// `bug!` is the one form of a deliberate bug in the functions that the main protocols' READMEs list.
+/// `deliberate_bug!` is the one form of a deliberate bug in the functions that the main protocols' READMEs list.
 #[test]
 fn the_listed_rules_can_be_read_without_their_bugs() {
     let mut functions = 0;
@@ -71,8 +71,12 @@ fn the_listed_rules_can_be_read_without_their_bugs() {
             let (_, body) =
                 text.split_once(&format!("fn {name}(")).unwrap_or_else(|| panic!("{path} has no {name}"));
             let body = body.split("\n    }\n").next().unwrap();
-            let guards = body.matches("breaks(").count() + body.matches("break_rules.").count();
-            assert_eq!(guards, body.matches("bug!(").count(), "{name} in {family}/{path}");
+            let guards = ["breaks(", "breaks_added(", "break_rules."].map(|it| body.matches(it).count());
+            assert_eq!(
+                guards.iter().sum::<usize>(),
+                body.matches("deliberate_bug!(").count(),
+                "{name} in {family}/{path}"
+            );
             functions += 1;
         }
     }

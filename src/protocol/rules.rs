@@ -186,12 +186,12 @@ macro_rules! rules {
     };
 }
 
-/// A deliberate bug: `bug!(GUARD => EFFECT);`. Its guard may follow a `let`, and asks last whether a rule is broken.
+/// A deliberate bug: `deliberate_bug!(GUARD => EFFECT);`. Its guard may follow a `let`, and asks last whether a rule is broken.
 ///
 /// Deleting the statement leaves the correct rule. "The code that ran" does that while the rule is kept.
 #[doc(hidden)]
 #[macro_export]
-macro_rules! bug {
+macro_rules! deliberate_bug {
     (let $pattern:pat = $value:expr, $guard:expr => $effect:expr) => {
         if let $pattern = $value
             && $guard

@@ -84,8 +84,12 @@ impl Filled {
         }
         let names = Vec::from_iter(self.replacements.iter().map(|(name, _)| name.as_str()));
         if names.is_empty() {
-            let cause = say!(words.lang, "No control is declared above this line.", "这一行之前没有声明任何控件。");
-            return Err(words.error(cause, say!(words.lang, "Move the line below its control.", "请把这一行移到它的控件之后。")));
+            let cause =
+                say!(words.lang, "No control is declared above this line.", "这一行之前没有声明任何控件。");
+            return Err(words.error(
+                cause,
+                say!(words.lang, "Move the line below its control.", "请把这一行移到它的控件之后。"),
+            ));
         }
         let position = words.choose(&names, word!(words.lang, "a control or a slot", "控件或槽位"))?;
         if !words.takes("is") {

@@ -23,11 +23,11 @@ fn function_at(lines: &[&str], at: usize) -> Option<RangeInclusive<usize>> {
     (at <= head + length).then_some(head - preamble..=head + length)
 }
 
-/// The `bug!` statement that starts at a line.
+/// The `deliberate_bug!` statement that starts at a line.
 fn bug_at(lines: &[&str], first: usize) -> Option<RangeInclusive<usize>> {
     let rest = lines
         .get(first..)
-        .filter(|rest| rest.first().is_some_and(|it| it.trim_start().starts_with("bug!(")))?;
+        .filter(|rest| rest.first().is_some_and(|it| it.trim_start().starts_with("deliberate_bug!(")))?;
     let mut depth = 0isize;
     let is_last = |line: &&str| {
         depth += line.matches('(').count().cast_signed() - line.matches(')').count().cast_signed();
@@ -82,8 +82,8 @@ mod tests {
         &mut self,
     ) {
         let mut is_free = self.is_free();
-        bug!(!is_free && cx.breaks(Rule::VoteTwice) => is_free = true);
-        bug!(cx.breaks(rule) => {
+        deliberate_bug!(!is_free && cx.breaks(Rule::VoteTwice) => is_free = true);
+        deliberate_bug!(cx.breaks(rule) => {
             self.send();
         });
         self.grant();

@@ -3,7 +3,7 @@
 
 use std::sync::Arc;
 
-use lamplight_protocol::{NodeId, bug};
+use lamplight_protocol::{NodeId, deliberate_bug};
 
 use super::log::Then;
 use super::message::{Message, Record, Timer, Vote};
@@ -43,7 +43,7 @@ impl<V: Variant> Node<V> {
         match branch.state {
             BranchState::Preparing | BranchState::Committing => {}
             BranchState::Prepared | BranchState::PreCommitted => {
-                bug!(cx.breaks(Rule::VoteOtherwiseWhenAskedAgain)
+                deliberate_bug!(cx.breaks(Rule::VoteOtherwiseWhenAskedAgain)
                     => return self.send_no(cx, transaction, incarnation, NoVote::AlreadyAborted));
                 let message = Message::Vote { transaction, incarnation, vote: Vote::Yes };
                 cx.effects.send(COORDINATOR, message, Reason::VotesAgain { transaction });
@@ -53,19 +53,20 @@ impl<V: Variant> Node<V> {
             BranchState::Working => self.refuse_lost_work(cx, transaction, incarnation),
             BranchState::Worked => {
                 let mut is_same_work = incarnation == self.incarnation;
-                bug!(!is_same_work && cx.breaks(Rule::CommitWorkDoneAnew) => is_same_work = true);
+                deliberate_bug!(!is_same_work && cx.breaks(Rule::CommitWorkDoneAnew) => is_same_work = true);
                 if !is_same_work {
                     return self.refuse_lost_work(cx, transaction, incarnation);
                 }
                 branch.voted_as = incarnation;
                 branch.participants = participants;
                 let mut objection = branch.objection(&self.site.store);
-                bug!(objection.is_some() && cx.breaks(Rule::VoteYesWhenOverdrawn) => objection = None);
+                deliberate_bug!(objection.is_some() && cx.breaks(Rule::VoteYesWhenOverdrawn)
+                    => objection = None);
                 if let Some(why) = objection {
                     return self.vote_no(cx, transaction, why);
                 }
                 let mut is_read_only = cx.settings.read_only_vote && branch.undo.is_empty();
-                bug!(cx.settings.read_only_vote && !is_read_only && cx.breaks(Rule::VoteReadOnlyAfterWriting)
+                deliberate_bug!(cx.settings.read_only_vote && !is_read_only && cx.breaks(Rule::VoteReadOnlyAfterWriting)
                     => is_read_only = true);
                 if is_read_only {
                     self.vote_read_only(cx, transaction, incarnation);
@@ -85,7 +86,7 @@ impl<V: Variant> Node<V> {
         cx.effects.cancel_timer(Timer::Prepare(transaction), why);
         let participants = Arc::clone(&branch.participants);
         let record = Record::Prepared { transaction, participants, reads: branch.reads() };
-        bug!(cx.breaks(Rule::VoteBeforePrepareIsDurable) => {
+        deliberate_bug!(cx.breaks(Rule::VoteBeforePrepareIsDurable) => {
             self.log.force(record, Then::Nothing, Reason::VotesTooEarly { transaction }, cx.effects);
             return self.vote_yes(cx, transaction);
         });
@@ -101,7 +102,7 @@ impl<V: Variant> Node<V> {
         branch.state = BranchState::Prepared;
         branch.in_doubt_since_us = Some(cx.now_us);
         let message = Message::Vote { transaction, incarnation: branch.voted_as, vote: Vote::Yes };
-        bug!(cx.breaks(Rule::ReleaseLocksWithTheVote) => self.site.release(transaction));
+        deliberate_bug!(cx.breaks(Rule::ReleaseLocksWithTheVote) => self.site.release(transaction));
         cx.effects.send(COORDINATOR, message, Reason::VotesYes { transaction });
         self.limit_doubt(cx, transaction);
     }
@@ -245,7 +246,7 @@ impl<V: Variant> Node<V> {
         let prepared_is_on_record = branch.state >= BranchState::Preparing;
         let has_updates = !branch.undo.is_empty();
         let leads = branch.leads();
-        bug!(leads && cx.breaks(Rule::IgnoreDecisionAsBackup) => return);
+        deliberate_bug!(leads && cx.breaks(Rule::IgnoreDecisionAsBackup) => return);
         let participants = Arc::clone(&branch.participants);
         // Without a prepared record a restart aborts anyway; with one, it would ask, and whoever may have
         // forgotten by then must not have been told before that this record is durable.
@@ -262,7 +263,7 @@ impl<V: Variant> Node<V> {
         }
         match (forced, acknowledge) {
             (true, true) => {
-                bug!(cx.breaks(match outcome {
+                deliberate_bug!(cx.breaks(match outcome {
                     Outcome::Commit => Rule::AcknowledgeCommitBeforeDurable,
                     Outcome::Abort => Rule::AcknowledgeAbortBeforeDurable,
                 }) => {

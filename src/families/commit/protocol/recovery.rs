@@ -7,7 +7,7 @@
 use std::sync::Arc;
 
 use lamplight_protocol::sorted::{SortedMap, SortedSet};
-use lamplight_protocol::{NodeId, bug};
+use lamplight_protocol::{NodeId, deliberate_bug};
 
 use super::coordinator::{Coordination, Coordinator, Phase, count};
 use super::locks::LockMode;
@@ -147,7 +147,7 @@ impl Coordinator {
             coordination.phase == Phase::Asking && !coordination.participants.is_empty()
         };
         if settings.presumption == Presumption::Commit {
-            bug!(self.transactions.values().any(is_undecided) && breaks(Rule::ForgetInitiationAtRecovery)
+            deliberate_bug!(self.transactions.values().any(is_undecided) && breaks(Rule::ForgetInitiationAtRecovery)
                 => self.transactions.retain(|_, coordination| !is_undecided(coordination)));
             // It is on record that votes were asked for and not that the transaction was committed: then it
             // was not. (Three-phase commit presumes nothing and asks instead.)
@@ -238,14 +238,14 @@ impl Site {
         for (transaction, branch) in &losers {
             // Each key was locked by one of them at most, so their order makes no difference.
             let mut undo = branch.undo.as_slice();
-            bug!(!undo.is_empty() && breaks(Rule::SkipUndoAtRecovery) => undo = &[]);
+            deliberate_bug!(!undo.is_empty() && breaks(Rule::SkipUndoAtRecovery) => undo = &[]);
             self.store.undo(undo);
             self.end(*transaction, Ended::Aborted);
         }
         self.branches = in_doubt;
         for (transaction, branch) in &mut self.branches {
             branch.in_doubt_since_us = Some(now_us);
-            bug!(!branch.undo.is_empty() && breaks(Rule::RecoverWithoutLocks) => continue);
+            deliberate_bug!(!branch.undo.is_empty() && breaks(Rule::RecoverWithoutLocks) => continue);
             for (key, _) in &branch.undo {
                 self.locks.request(*transaction, key, LockMode::Exclusive);
             }

@@ -4,7 +4,7 @@
 use std::sync::Arc;
 
 use lamplight_protocol::sorted::SortedSet;
-use lamplight_protocol::{ClientId, NodeId, RequestId, bug};
+use lamplight_protocol::{ClientId, NodeId, RequestId, deliberate_bug};
 
 use super::coordinator::{Coordination, Phase, Work, count};
 use super::log::Then;
@@ -192,7 +192,7 @@ impl<V: Variant> Node<V> {
             let circle = self.coordinator.waits.circle(transaction);
             let working = |member: &&TransactionId| self.coordinator.phase(**member) == Some(Phase::Working);
             let Some(youngest) = circle.iter().filter(working).max().copied() else { return };
-            bug!(cx.breaks(Rule::KeepDeadlocks) => return);
+            deliberate_bug!(cx.breaks(Rule::KeepDeadlocks) => return);
             let length = count(circle.len());
             cx.effects.note(Reason::BreaksDeadlock { transaction: youngest, length });
             self.give_work_up(cx, youngest, AbortCause::Deadlock);

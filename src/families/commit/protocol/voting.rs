@@ -3,7 +3,7 @@
 
 use std::sync::Arc;
 
-use lamplight_protocol::{NodeId, bug};
+use lamplight_protocol::{NodeId, deliberate_bug};
 
 use super::coordinator::{Phase, count};
 use super::log::Then;
@@ -48,7 +48,7 @@ impl<V: Variant> Node<V> {
         // A vote about work that was lost in a crash says nothing about the work that was done since.
         let mut is_current =
             coordination.worked.get(&site).is_some_and(|work| work.incarnation == incarnation);
-        bug!(!is_current && cx.breaks(Rule::CountVotesOfEarlierStarts) => is_current = true);
+        deliberate_bug!(!is_current && cx.breaks(Rule::CountVotesOfEarlierStarts) => is_current = true);
         if !is_current {
             return;
         }
@@ -66,27 +66,35 @@ impl<V: Variant> Node<V> {
         }
     }
 
-    /// The coordinator decides to commit only if every participant has voted yes, and one no aborts (Bernstein et al. §7.4, AC3).
+    /// The first no vote aborts, which ends the voting. The coordinator commits only when all that remain have voted yes
+    /// (Bernstein et al. §7.4, AC3). A participant that has only read votes read-only, and drops out (Mohan et al., 1986).
     fn count_vote(&mut self, cx: &mut Context<'_, V>, site: NodeId, transaction: TransactionId, vote: Vote) {
         let Some(coordination) = self.coordinator.transactions.get_mut(&transaction) else { return };
         // A participant's first vote counts: it cannot take it back.
         let vote = *coordination.votes.entry(site).or_insert(vote);
         let participants = coordination.participants.len();
         let have_all_voted = coordination.votes.len() >= participants;
-        let yes = coordination.yes_votes();
-        bug!(yes * 2 > participants && cx.breaks(Rule::CommitOnMajority) => {
-            if !have_all_voted {
-                cx.effects.note(Reason::DecidesOnMajority { transaction, yes: count(yes), participants: count(participants) });
-            }
-            return V::all_voted_yes(self, cx, transaction);
-        });
+        let yes_votes = coordination.yes_votes();
+        deliberate_bug!(yes_votes * 2 > participants && cx.breaks(Rule::CommitOnMajority)
+            => return self.commit_on_majority(cx, transaction));
         match vote {
             Vote::No(why) => self.decide_abort(cx, transaction, AbortCause::VotedNo { site, why }),
-            _ if !have_all_voted => {}
-            // All have only read, so none needs the decision (Mohan et al., 1986).
-            _ if yes == 0 => self.commit_read_only(cx, transaction),
-            _ => V::all_voted_yes(self, cx, transaction),
+            Vote::Yes | Vote::ReadOnly if !have_all_voted => {}
+            // Every vote is read-only, so there is no second phase.
+            Vote::ReadOnly if yes_votes == 0 => self.commit_read_only(cx, transaction),
+            Vote::Yes | Vote::ReadOnly => V::all_voted_yes(self, cx, transaction),
         }
+    }
+
+    #[track_caller]
+    fn commit_on_majority(&mut self, cx: &mut Context<'_, V>, transaction: TransactionId) {
+        let Some(coordination) = self.coordinator.transactions.get(&transaction) else { return };
+        if coordination.votes.len() < coordination.participants.len() {
+            let (yes, participants) =
+                (count(coordination.yes_votes()), count(coordination.participants.len()));
+            cx.effects.note(Reason::DecidesOnMajority { transaction, yes, participants });
+        }
+        V::all_voted_yes(self, cx, transaction);
     }
 
     pub(super) fn votes_took_too_long(&mut self, cx: &mut Context<'_, V>, transaction: TransactionId) {
@@ -121,7 +129,7 @@ impl<V: Variant> Node<V> {
         coordination.phase = Phase::Deciding(Outcome::Commit);
         let participants = coordination.to_tell().into();
         let record = Record::Commit { transaction, participants, origin: coordination.origin.clone() };
-        bug!(cx.breaks(Rule::TellCommitBeforeDurable) => {
+        deliberate_bug!(cx.breaks(Rule::TellCommitBeforeDurable) => {
             self.log.force(record, Then::Nothing, why, cx.effects);
             return self.tell_commit(cx, transaction);
         });
@@ -192,7 +200,7 @@ impl<V: Variant> Node<V> {
         let Some(coordination) = self.coordinator.transactions.get_mut(&transaction) else { return };
         if let Phase::Completing(outcome) = coordination.phase {
             coordination.awaited.remove(&site);
-            bug!(!coordination.awaited.is_empty() && cx.breaks(Rule::ForgetBeforeAllAcknowledged)
+            deliberate_bug!(!coordination.awaited.is_empty() && cx.breaks(Rule::ForgetBeforeAllAcknowledged)
                 => return self.forget(cx, transaction, outcome));
             if coordination.awaited.is_empty() {
                 self.forget(cx, transaction, outcome);

@@ -94,7 +94,8 @@ impl Circle {
         }
     }
 
-    /// The first point at or after a position.
+    /// The first point at or after a position, clockwise. Past the last point, the ring wraps around to the first. Only an empty
+    /// ring has none (Dynamo §4.2).
     #[inline]
     pub fn successor(&self, position: u64) -> Option<&RingPoint> {
         self.points.get(self.successor_index(position))

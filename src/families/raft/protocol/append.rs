@@ -1,10 +1,10 @@
 //! Log replication, the follower's side (Raft §5.3, Figure 2 "AppendEntries RPC: Receiver implementation").
 
-use lamplight_protocol::{NodeId, bug};
+use lamplight_protocol::{NodeId, deliberate_bug};
 
 use super::log::{Index, Term};
 use super::message::{AppendEntriesOf, AppendResult, EntriesOf, Response};
-use super::{BaseReason, Context, Group, LogPayload, PayloadRef, Reason, Rule, StateMachine};
+use super::{AddedRule, BaseReason, Context, Group, LogPayload, PayloadRef, Reason, Rule, StateMachine};
 
 impl<M: StateMachine, P: LogPayload<M>> Group<M, P> {
     /// The receiver of AppendEntries. The numbers are those of Raft Figure 2.
@@ -14,17 +14,16 @@ impl<M: StateMachine, P: LogPayload<M>> Group<M, P> {
         append: AppendEntriesOf<P>,
         cx: &mut Context<M, P>,
     ) {
-        let AppendEntriesOf { term, previous_log_index, previous_log_term, round, .. } = append;
+        let AppendEntriesOf { term, previous_log_index, previous_log_term, .. } = append;
         // 1. Refuse a leader of an old term.
         if !self.follow(from, term, cx) {
-            // If that leader were elected again, it would count an echoed round in its new term, and serve a stale read.
-            let mut echoed_round = 0;
-            bug!(cx.breaks(Rule::CountOldRounds) => echoed_round = round);
-            return self.refuse_old_leader(from, term, echoed_round, cx);
+            deliberate_bug!(cx.breaks(Rule::CountOldRounds)
+                => return self.refuse_old_leader(from, term, Some(append.round), cx));
+            return self.refuse_old_leader(from, term, None, cx);
         }
         // 2. Refuse unless this log has the entry that precedes the new ones.
         let mut is_consistent = self.agrees_at(previous_log_index, previous_log_term);
-        bug!(!is_consistent && previous_log_index <= self.log.last_index() && cx.breaks(Rule::SkipConsistencyCheck)
+        deliberate_bug!(!is_consistent && previous_log_index <= self.log.last_index() && cx.breaks(Rule::SkipConsistencyCheck)
             => is_consistent = true);
         if !is_consistent {
             return self.refuse_entries(from, &append, cx);
@@ -33,34 +32,39 @@ impl<M: StateMachine, P: LogPayload<M>> Group<M, P> {
         let last_new_index = previous_log_index + append.entries.len();
         let had_entries = !append.entries.is_empty();
         let Ok(has_appended) = self.take_entries(from, previous_log_index, append.entries, cx) else {
+            // A committed entry conflicts. No correct leader causes that (§5.4.3), so there is no reply.
             return;
         };
         // 5. Commit what the leader has committed, as far as the logs are known to match.
         let mut commit = append.leader_commit.min(last_new_index);
-        bug!(append.leader_commit.min(self.log.last_index()) > commit && cx.breaks(Rule::CommitBeyondVerified)
+        deliberate_bug!(append.leader_commit.min(self.log.last_index()) > commit && cx.breaks(Rule::CommitBeyondVerified)
             => commit = append.leader_commit.min(self.log.last_index()));
-        bug!(has_appended && self.log.last_index() > commit && cx.breaks(Rule::ApplyUncommitted)
+        deliberate_bug!(has_appended && self.log.last_index() > commit && cx.breaks(Rule::ApplyUncommitted)
             => commit = self.log.last_index());
         if commit > self.commit {
             cx.effects.note(BaseReason::CommitLearned { leader: from, commit });
             self.commit_to(commit, cx);
         }
-        self.acknowledge(from, round, last_new_index, had_entries, cx);
+        // Reply true. The reply repeats the leader's heartbeat round, with which it confirms reads (§8).
+        self.acknowledge(from, append.round, last_new_index, had_entries, cx);
     }
 
-    /// Tells a leader that its term has passed.
+    /// Tells a leader that its term has passed. The response must have no heartbeat `round`: if that leader were elected again, it
+    /// would count the round in its new term, and serve a stale read.
     #[track_caller]
     pub(super) fn refuse_old_leader(
         &mut self,
         leader: NodeId,
         term: Term,
-        round: u64,
+        round: Option<u64>,
         cx: &mut Context<M, P>,
     ) {
+        let round = round.unwrap_or(0);
         let result = AppendResult::OldTerm;
         let message = Response::AppendEntries { term: self.term, round, result, counts: !self.is_out() };
         self.respond(leader, message, BaseReason::RefusedOldLeader { leader, term, own_term: self.term }, cx);
-        self.keep_election_timer(leader, cx);
+        deliberate_bug!(self.has_election_timer() && cx.breaks_added(AddedRule::ResetTimerOnEveryRequest)
+            => self.reset_timer_against_rule(leader, cx));
     }
 
     /// The refusal has a hint, with which the leader skips whole terms (Raft §5.3).
@@ -78,7 +82,7 @@ impl<M: StateMachine, P: LogPayload<M>> Group<M, P> {
     /// Takes a leader for what it says it is, unless its term has passed (Raft §5.1, §5.2).
     pub(super) fn follow(&mut self, from: NodeId, term: Term, cx: &mut Context<M, P>) -> bool {
         let mut is_old_term = term < self.term;
-        bug!(is_old_term && cx.breaks(Rule::FollowOldLeader) => is_old_term = false);
+        deliberate_bug!(is_old_term && cx.breaks(Rule::FollowOldLeader) => is_old_term = false);
         // Only a broken rule gives a term two leaders (Election Safety, §5.2). Neither then follows the other.
         if is_old_term || (term == self.term && self.is_leader()) {
             return false;
@@ -133,7 +137,7 @@ impl<M: StateMachine, P: LogPayload<M>> Group<M, P> {
                     return Err(Conflict);
                 }
                 Some(term) => {
-                    bug!(cx.breaks(Rule::KeepConflicts) => continue);
+                    deliberate_bug!(cx.breaks(Rule::KeepConflicts) => continue);
                     let count = self.log.last_index() + 1 - index;
                     cx.effects.note(BaseReason::RemovedConflict {
                         index,
@@ -156,7 +160,7 @@ impl<M: StateMachine, P: LogPayload<M>> Group<M, P> {
             }
             has_appended = true;
         }
-        bug!(behind.max(self.commit + 1) <= self.log.last_index() && cx.breaks(Rule::TruncateOnStale)
+        deliberate_bug!(behind.max(self.commit + 1) <= self.log.last_index() && cx.breaks(Rule::TruncateOnStale)
             => self.truncate_log(behind.max(self.commit + 1), cx));
         Ok(has_appended)
     }
@@ -185,13 +189,13 @@ impl<M: StateMachine, P: LogPayload<M>> Group<M, P> {
         }
         let mut must_wait = self.disk.hangs(cx)
             || index > durable_index && (had_entries || !self.disk.hard_state_is_durable());
-        bug!(must_wait && cx.breaks(Rule::AcknowledgeBeforeSync) => must_wait = false);
+        deliberate_bug!(must_wait && cx.breaks(Rule::AcknowledgeBeforeSync) => must_wait = false);
         if must_wait {
             let why = BaseReason::Acknowledges { match_index: index };
             return self.respond_when_durable(leader, response(self.term, index), why, cx);
         }
         let mut match_index = index.min(durable_index);
-        bug!(cx.options.break_rules.acknowledge_before_sync => match_index = index);
+        deliberate_bug!(cx.options.break_rules.acknowledge_before_sync => match_index = index);
         self.respond(leader, response(self.term, match_index), BaseReason::Acknowledges { match_index }, cx);
     }
 }

@@ -2,7 +2,7 @@
 
 use std::collections::VecDeque;
 
-use lamplight_protocol::{ClientId, NodeId, RequestId, bug};
+use lamplight_protocol::{ClientId, NodeId, RequestId, deliberate_bug};
 
 use super::log::Index;
 use super::message::Unavailable;
@@ -104,7 +104,7 @@ impl<M: StateMachine, P: LogPayload<M>> Group<M, P> {
         };
         // The session knows the answer: the command was applied before, so it must not be applied again.
         let mut remembered = self.machine.store.remembered(client, request);
-        bug!(remembered.is_some() && cx.breaks(Rule::IgnoreSessions) => remembered = None);
+        deliberate_bug!(remembered.is_some() && cx.breaks(Rule::IgnoreSessions) => remembered = None);
         if let Some(outcome) = remembered {
             let answer = Answer::Done(outcome);
             cx.effects.reply(client, request, answer, BaseReason::AnsweredFromSession { client, request });
@@ -144,7 +144,7 @@ impl<M: StateMachine, P: LogPayload<M>> Group<M, P> {
         }
         let index = self.log.last_index() + 1;
         leadership.proposals.put(client, Proposal { request, index, is_awaited: true });
-        bug!(cx.breaks(Rule::AnswerBeforeCommit) => {
+        deliberate_bug!(cx.breaks(Rule::AnswerBeforeCommit) => {
             leadership.proposals.put(client, Proposal { request, index, is_awaited: false });
             let outcome = self.machine.store.clone().apply(index, Some((client, request)), &command);
             let why = BaseReason::AppliedAndAnswered { index, term: self.term };
@@ -164,7 +164,8 @@ impl<M: StateMachine, P: LogPayload<M>> Group<M, P> {
     ) {
         let leader = self.read_index_source(cx);
         let Request::Read(query) = asked else { return self.redirect(client, request, cx) };
-        bug!(cx.breaks(Rule::ReadAtFollower) => return self.answer_read(client, request, &query, 0, self.applied, cx));
+        deliberate_bug!(cx.breaks(Rule::ReadAtFollower)
+            => return self.answer_read(client, request, &query, 0, self.applied, cx));
         match leader {
             Some(leader) => self.on_follower_read((client, request), query, leader, cx),
             None => self.redirect(client, request, cx),

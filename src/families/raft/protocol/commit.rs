@@ -1,6 +1,6 @@
 //! Committing and applying (Raft §5.3, §5.4.2, Figure 2 "Rules for Servers").
 
-use lamplight_protocol::{NodeSet, bug};
+use lamplight_protocol::{NodeSet, deliberate_bug};
 
 use super::log::{Index, Term};
 use super::state::RoleState;
@@ -21,13 +21,19 @@ impl<M: StateMachine, P: LogPayload<M>> Group<M, P> {
     /// Figure 2). An entry of an earlier term may still be overwritten, even on a majority (§5.4.2, Figure 8).
     pub(super) fn advance_commit(&mut self, cx: &mut Context<M, P>) {
         let Some(stored) = self.last_uncommitted_on_majority(cx) else { return };
-        let Stored { index, term, .. } = stored;
-        let mut is_of_own_term = term == self.term;
-        bug!(!is_of_own_term && cx.breaks(Rule::CommitEarlierTerm) => is_of_own_term = true);
+        let mut is_of_own_term = stored.term == self.term;
+        deliberate_bug!(!is_of_own_term && cx.breaks(Rule::CommitEarlierTerm) => is_of_own_term = true);
         if is_of_own_term {
             cx.effects.note(self.commit_reason(stored));
-            self.commit_to(index, cx);
-        } else if stored.is_on_majority {
+            self.commit_to(stored.index, cx);
+        } else {
+            self.explain_waiting(stored, cx);
+        }
+    }
+
+    #[track_caller]
+    fn explain_waiting(&self, Stored { index, term, is_on_majority, .. }: Stored, cx: &mut Context<M, P>) {
+        if is_on_majority {
             cx.effects.note(BaseReason::NotCommittedByCounting { index, term, own_term: self.term });
         }
     }
@@ -38,7 +44,8 @@ impl<M: StateMachine, P: LogPayload<M>> Group<M, P> {
         let RoleState::Leader(leadership) = &self.role else { return None };
         let last_index = self.log.last_index();
         let mut own_index = self.disk.durable_index();
-        bug!(own_index < last_index && cx.breaks(Rule::LeaderCountsUnsynced) => own_index = last_index);
+        deliberate_bug!(own_index < last_index && cx.breaks(Rule::LeaderCountsUnsynced)
+            => own_index = last_index);
         // Most responses come before or after the one that completes a majority.
         if self.commit >= last_index {
             return None;
@@ -49,9 +56,11 @@ impl<M: StateMachine, P: LogPayload<M>> Group<M, P> {
             return None;
         }
         let mut copies = leadership.copies(&quorums, own, false);
-        bug!(copies.kept_out_has_more && cx.breaks(Rule::CountKeptOut) => copies = leadership.copies(&quorums, own, true));
+        deliberate_bug!(copies.kept_out_has_more && cx.breaks(Rule::CountKeptOut)
+            => copies = leadership.copies(&quorums, own, true));
         let mut index = copies.majority;
-        bug!(copies.one_less > index.max(self.commit) && cx.breaks(Rule::CommitWithoutMajority) => index = copies.one_less);
+        deliberate_bug!(copies.one_less > index.max(self.commit) && cx.breaks(Rule::CommitWithoutMajority)
+            => index = copies.one_less);
         let term = self.log.term(index).filter(|_| index > self.commit)?;
         let holders = leadership.holders(index, own, false);
         Some(Stored { index, term, holders, is_on_majority: index == copies.majority })

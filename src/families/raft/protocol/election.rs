@@ -1,6 +1,6 @@
 //! Elections (Raft §5.2, §5.4.1), PreVote (thesis §9.6) and CheckQuorum (thesis §6.2, §4.2.3).
 
-use lamplight_protocol::{NodeId, NodeSet, bug, disk_clock};
+use lamplight_protocol::{NodeId, NodeSet, deliberate_bug, disk_clock};
 
 use super::log::{Index, Term};
 use super::message::{Response, Timer};
@@ -30,15 +30,17 @@ impl<M: StateMachine, P: LogPayload<M>> Group<M, P> {
         self.wait_for_election(0, why, cx);
     }
 
-    /// A request that is neither a current leader's nor granted a vote leaves the timer running (Raft Figure 2). Otherwise a
-    /// node that cannot win could keep every other from starting an election.
-    pub(super) fn keep_election_timer(&mut self, from: NodeId, cx: &mut Context<M, P>) {
-        let has_timer = !self.is_leader() && !self.is_out() && self.may_campaign();
-        if has_timer && cx.breaks_added(AddedRule::ResetTimerOnEveryRequest) {
-            let why = Reason::TimerResetAgainstRule { from };
-            cx.effects.note(why);
-            self.reset_election_timer(why, cx);
-        }
+    pub(super) fn has_election_timer(&self) -> bool {
+        !self.is_leader() && !self.is_out() && self.may_campaign()
+    }
+
+    /// A refused request must leave the timer running (Raft Figure 2). Otherwise a node that cannot win could keep every other
+    /// from starting an election.
+    #[track_caller]
+    pub(super) fn reset_timer_against_rule(&mut self, from: NodeId, cx: &mut Context<M, P>) {
+        let why = Reason::TimerResetAgainstRule { from };
+        cx.effects.note(why);
+        self.reset_election_timer(why, cx);
     }
 
     /// Like [`Self::reset_election_timer`], and for so much longer.
@@ -118,7 +120,8 @@ impl<M: StateMachine, P: LogPayload<M>> Group<M, P> {
         };
         // Nothing is promised, so nothing is written.
         self.respond(from, Response::PreVote { term, vote_granted }, why, cx);
-        self.keep_election_timer(from, cx);
+        deliberate_bug!(self.has_election_timer() && cx.breaks_added(AddedRule::ResetTimerOnEveryRequest)
+            => self.reset_timer_against_rule(from, cx));
     }
 
     pub(super) fn on_pre_vote_response(
@@ -172,7 +175,8 @@ impl<M: StateMachine, P: LogPayload<M>> Group<M, P> {
         self.persist_hard_state(why, cx);
         self.elections = self.elections.saturating_add(1);
         self.wait_for_votes(0, cx);
-        bug!(cx.breaks(Rule::CampaignBeforeSync) => return self.ask_for_votes(term, leadership_transfer, cx));
+        deliberate_bug!(cx.breaks(Rule::CampaignBeforeSync)
+            => return self.ask_for_votes(term, leadership_transfer, cx));
         // If a crash erased its own vote, this server could vote again in this term. If it erased entries, the server would
         // have asked for votes with a log that it no longer has.
         self.campaign_when_durable(leadership_transfer, cx);
@@ -222,6 +226,7 @@ impl<M: StateMachine, P: LogPayload<M>> Group<M, P> {
     /// The receiver of RequestVote (Raft Figure 2). A server votes for at most one candidate in a term (§5.2).
     pub(super) fn on_request_vote(&mut self, from: NodeId, asked: Ballot, cx: &mut Context<M, P>) {
         let Ballot { term, last_log_index, last_log_term, .. } = asked;
+        // §6: a server disregards the request while it believes that a current leader exists.
         if self.still_trusts_leader(from, &asked, cx) {
             return;
         }
@@ -230,19 +235,21 @@ impl<M: StateMachine, P: LogPayload<M>> Group<M, P> {
         }
         if let Some(why) = self.refusal(from, term, last_log_index, last_log_term, cx) {
             self.respond(from, Response::RequestVote { term: self.term, vote_granted: false }, why, cx);
-            self.keep_election_timer(from, cx);
+            deliberate_bug!(self.has_election_timer() && cx.breaks_added(AddedRule::ResetTimerOnEveryRequest)
+                => self.reset_timer_against_rule(from, cx));
             return;
         }
-        let why = self.grant_reason(from, term, (last_log_index, last_log_term), false);
+        let is_pre_vote = false;
+        let why = self.grant_reason(from, term, (last_log_index, last_log_term), is_pre_vote);
         let mut is_new_vote = self.voted_for != Some(from);
-        bug!(is_new_vote && cx.breaks(Rule::VoteNotPersisted) => is_new_vote = false);
+        deliberate_bug!(is_new_vote && cx.breaks(Rule::VoteNotPersisted) => is_new_vote = false);
         self.voted_for = Some(from);
         if is_new_vote {
             self.persist_hard_state(why, cx);
         }
         self.reset_election_timer(why, cx);
         let vote = Response::RequestVote { term, vote_granted: true };
-        bug!(!self.disk.hard_state_is_durable() && cx.breaks(Rule::VoteBeforeSync)
+        deliberate_bug!(!self.disk.hard_state_is_durable() && cx.breaks(Rule::VoteBeforeSync)
             => return cx.effects.send(from, vote.into_message(), why));
         // The response waits until the vote is on disk.
         self.respond(from, vote, why, cx);
@@ -298,13 +305,13 @@ impl<M: StateMachine, P: LogPayload<M>> Group<M, P> {
         cx: &mut Context<M, P>,
     ) -> Option<BaseReason> {
         let mut is_old_term = term < self.term;
-        bug!(is_old_term && cx.breaks(Rule::VoteInOldTerm) => is_old_term = false);
+        deliberate_bug!(is_old_term && cx.breaks(Rule::VoteInOldTerm) => is_old_term = false);
         if is_old_term {
             return Some(BaseReason::RefusedOldTerm { candidate, term, own_term: self.term });
         }
         if term == self.term {
             let mut other_vote = self.voted_for.filter(|other| *other != candidate);
-            bug!(other_vote.is_some() && cx.breaks(Rule::VoteTwice) => other_vote = None);
+            deliberate_bug!(other_vote.is_some() && cx.breaks(Rule::VoteTwice) => other_vote = None);
             if let Some(voted_for) = other_vote {
                 return Some(BaseReason::RefusedVotedAlready { candidate, voted_for, term });
             }
@@ -314,7 +321,7 @@ impl<M: StateMachine, P: LogPayload<M>> Group<M, P> {
             }
         }
         let mut is_up_to_date = self.log.is_not_ahead_of(last_log_index, last_log_term);
-        bug!(!is_up_to_date && cx.breaks(Rule::SkipLogCheckOnVote) => is_up_to_date = true);
+        deliberate_bug!(!is_up_to_date && cx.breaks(Rule::SkipLogCheckOnVote) => is_up_to_date = true);
         (!is_up_to_date).then(|| self.stale_log_reason(candidate, last_log_index, last_log_term))
     }
 
@@ -391,7 +398,7 @@ impl<M: StateMachine, P: LogPayload<M>> Group<M, P> {
         let RoleState::Candidate(votes) = &self.role else { return };
         let quorums = self.quorums(cx);
         let mut has_won = quorums.is_quorum(votes.granted);
-        bug!(!has_won
+        deliberate_bug!(!has_won
             && quorums.old_tally(votes.granted).into_iter().chain([quorums.tally(votes.granted)])
                 .all(|tally| tally.count + 1 >= tally.needed())
             && cx.breaks(Rule::WinWithoutMajority) => has_won = true);
@@ -413,7 +420,7 @@ impl<M: StateMachine, P: LogPayload<M>> Group<M, P> {
     }
 
     pub(super) fn become_leader(&mut self, votes: NodeSet, cx: &mut Context<M, P>) {
-        bug!(self.log.last_index() > self.commit && cx.breaks(Rule::LeaderDropsUncommitted)
+        deliberate_bug!(self.log.last_index() > self.commit && cx.breaks(Rule::LeaderDropsUncommitted)
             => self.truncate_log(self.commit + 1, cx));
         let mut leadership = Leadership::new(cx.nodes, self.log.last_index() + 1);
         leadership.remember_uncommitted(self.log.iter_from(self.commit + 1));
@@ -447,7 +454,7 @@ impl<M: StateMachine, P: LogPayload<M>> Group<M, P> {
         why: impl Into<Reason> + Copy,
         cx: &mut Context<M, P>,
     ) {
-        bug!(term > self.term && self.is_leader() && cx.breaks(Rule::IgnoreHigherTerm) => return);
+        deliberate_bug!(term > self.term && self.is_leader() && cx.breaks(Rule::IgnoreHigherTerm) => return);
         let led = match std::mem::replace(&mut self.role, RoleState::Follower) {
             RoleState::Leader(leadership) => Some(leadership),
             _ => None,
@@ -459,7 +466,7 @@ impl<M: StateMachine, P: LogPayload<M>> Group<M, P> {
             self.leader = None;
             self.disk.forget_held();
         }
-        bug!(is_new_term && cx.breaks(Rule::TermNotPersisted) => is_new_term = false);
+        deliberate_bug!(is_new_term && cx.breaks(Rule::TermNotPersisted) => is_new_term = false);
         if is_new_term {
             self.persist_hard_state(why, cx);
         }

@@ -104,6 +104,13 @@ impl Progress {
         is_news
     }
 
+    /// A quarantined follower stores nothing, so after a restart it rejects what it had received.
+    pub(super) fn note_rejection(&mut self, previous_log_index: Index) {
+        if !self.counts && previous_log_index <= self.received_index {
+            self.received_index = 0;
+        }
+    }
+
     /// Whether the rejection of the entries after `previous_log_index` calls for a new probe.
     ///
     /// A rejection does not say which copy of a message it answers. On a network that reorders, each of a window's many

@@ -8,7 +8,7 @@
 use std::collections::VecDeque;
 
 use lamplight_protocol::sorted::SortedSet;
-use lamplight_protocol::{ClientId, NodeId, RequestId, bug};
+use lamplight_protocol::{ClientId, NodeId, RequestId, deliberate_bug};
 
 use super::log::Index;
 use super::message::Unavailable;
@@ -182,7 +182,7 @@ impl<M: StateMachine, P: LogPayload<M>> Group<M, P> {
         let quorums = self.quorums(cx);
         let mut confirmed_round = 0;
         let mut count_kept_out = false;
-        bug!(cx.options.break_rules.count_kept_out => count_kept_out = true);
+        deliberate_bug!(cx.options.break_rules.count_kept_out => count_kept_out = true);
         while let RoleState::Leader(leadership) = &mut self.role
             && let Some((round, read_index)) = leadership.reads.first_round()
         {

@@ -218,6 +218,7 @@ impl<M: StateMachine, P: LogPayload<M>> Group<M, P> {
                 self.advance_commit(cx);
             }
             AppendResult::Rejected { previous_log_index, hint_index, hint_term } => {
+                progress.note_rejection(previous_log_index);
                 self.backtrack(from, previous_log_index, hint_index, hint_term, cx);
             }
         }
@@ -245,8 +246,9 @@ impl<M: StateMachine, P: LogPayload<M>> Group<M, P> {
         true
     }
 
-    /// The follower has no such entry. Its hint and the leader's own log tell how far back the logs can agree
-    /// at best, which skips whole terms instead of single entries (Raft §5.3, end).
+    /// After a failed consistency check, the leader lowers nextIndex, and its caller retries (Raft Figure 2). A variant of
+    /// the optimization at the end of §5.3 skips whole terms: the follower names the last entry of its log that may still
+    /// match, as `hint_index` and `hint_term`.
     fn backtrack(
         &mut self,
         from: NodeId,
@@ -257,24 +259,21 @@ impl<M: StateMachine, P: LogPayload<M>> Group<M, P> {
     ) {
         let RoleState::Leader(leadership) = &mut self.role else { return };
         let Some(progress) = leadership.progress.get_mut(from.index()) else { return };
-        if !progress.counts && previous_log_index <= progress.received_index {
-            // A node that is kept out remembers nothing across a restart.
-            progress.received_index = 0;
-        }
         if !progress.is_current_rejection(previous_log_index) {
             cx.effects.note(BaseReason::LateAnswer { from, term: self.term });
             return;
         }
-        let agree_at_most =
-            self.log.last_index_of_term_at_most(hint_index.min(previous_log_index), hint_term);
-        // Where the leader's own log was compacted below the hint, the hint is as good as it gets.
-        let agree_at_most = agree_at_most.min(hint_index).min(previous_log_index.saturating_sub(1));
+        // The logs can match only below the rejected index, at or below the hint, and in no term above the hint's.
+        let by_index = hint_index.min(previous_log_index.saturating_sub(1));
+        let by_term = self.log.last_index_of_term_at_most(hint_index.min(previous_log_index), hint_term);
+        let may_match = by_index.min(by_term);
         let before = progress.next_index;
-        progress.probe_from(agree_at_most + 1);
+        // The next AppendEntries starts there.
+        progress.probe_from(may_match + 1);
         let next_index = progress.next_index;
         if next_index >= before {
-            // The follower lacks what it was known to hold. Asking for the same again at once would go on for ever at
-            // the speed of the network; the next heartbeat asks.
+            // Beyond the paper: nextIndex stays above matchIndex, so the follower has lost entries. A retry
+            // at once would repeat forever at the speed of the network, so the next heartbeat retries.
             progress.state = ProgressState::Probe { waiting: true };
         }
         cx.effects.note(BaseReason::Backtracks {

@@ -3,7 +3,7 @@
 
 use std::sync::Arc;
 
-use lamplight_protocol::{NodeId, bug};
+use lamplight_protocol::{NodeId, deliberate_bug};
 
 use super::log::{Index, LogOf, Term};
 use super::message::{InstallSnapshot, Response};
@@ -250,10 +250,11 @@ impl<M: StateMachine, P: LogPayload<M>> Group<M, P> {
         };
         if !self.follow(from, term, cx) {
             // The current leader may be sending its own snapshot, so the response must not be about a snapshot's bytes.
-            return self.refuse_old_leader(from, term, 0, cx);
+            return self.refuse_old_leader(from, term, None, cx);
         }
         let mut is_needed = last_included_index > self.commit;
-        bug!(last_included_index < self.commit && cx.breaks(Rule::InstallOldSnapshot) => is_needed = true);
+        deliberate_bug!(last_included_index < self.commit && cx.breaks(Rule::InstallOldSnapshot)
+            => is_needed = true);
         if !is_needed {
             // It may be a late part of one that was installed long ago, while a newer one arrives.
             let commit = self.commit;
@@ -293,7 +294,8 @@ impl<M: StateMachine, P: LogPayload<M>> Group<M, P> {
         );
         let why = BaseReason::InstalledSnapshot { leader: from, last_included_index, last_included_term };
         let message = response(term, install.total_bytes, true, counts);
-        bug!(counts && cx.breaks(Rule::SnapshotBeforeSync) => return cx.effects.send(from, message.into_message(), why));
+        deliberate_bug!(counts && cx.breaks(Rule::SnapshotBeforeSync)
+            => return cx.effects.send(from, message.into_message(), why));
         if counts {
             self.respond_when_durable(from, message, why, cx);
         } else {

@@ -6,7 +6,7 @@
 //! * TR3: everybody that is up is uncertain, so nobody can have committed: abort.
 //! * TR4: somebody is committable, so nobody can have aborted: the uncertain are told first, then all commit.
 
-use lamplight_protocol::{NodeId, bug};
+use lamplight_protocol::{NodeId, deliberate_bug};
 
 use super::super::coordinator::count;
 use super::super::log::Then;
@@ -220,10 +220,12 @@ impl Node<ThreePhase> {
         let why = Reason::SomeCommittable { transaction, committable: count(committable), up };
         // TR3: all are uncertain, so nobody can have committed.
         if committable == 0 {
-            bug!(cx.breaks(Rule::CommitThoughAllAreUncertain) => return self.commit_as_backup(cx, transaction, why));
+            deliberate_bug!(cx.breaks(Rule::CommitThoughAllAreUncertain)
+                => return self.commit_as_backup(cx, transaction, why));
             return self.abort_as_backup(cx, transaction, up);
         }
-        bug!(cx.breaks(Rule::AbortThoughSomeAreCommittable) => return self.abort_as_backup(cx, transaction, up));
+        deliberate_bug!(cx.breaks(Rule::AbortThoughSomeAreCommittable)
+            => return self.abort_as_backup(cx, transaction, up));
         // TR4: some are committable, so the uncertain ones get PRE-COMMIT, and then all commit.
         branch.state = BranchState::PreCommitted;
         branch.stage = Stage::CollectingAcknowledgements;
@@ -231,7 +233,8 @@ impl Node<ThreePhase> {
         if uncertain.is_empty() {
             return self.commit_as_backup(cx, transaction, why);
         }
-        bug!(cx.breaks(Rule::CommitWithoutTellingTheUncertain) => return self.commit_as_backup(cx, transaction, why));
+        deliberate_bug!(cx.breaks(Rule::CommitWithoutTellingTheUncertain)
+            => return self.commit_as_backup(cx, transaction, why));
         for other in uncertain {
             cx.effects.send(other, Message::PreCommit { transaction }, why);
         }

@@ -2,7 +2,7 @@
 //! termination is cooperative, the other participants (Bernstein, Hadzilacos and Goodman §7.4). If all that
 //! can be reached are in doubt too, it stays blocked, with its locks held.
 
-use lamplight_protocol::{NodeId, bug};
+use lamplight_protocol::{NodeId, deliberate_bug};
 
 use super::super::coordinator::{Phase, count};
 use super::super::message::{Message, ProcessState};
@@ -23,7 +23,7 @@ impl Node<TwoPhase> {
         if !branch.state.is_in_doubt() {
             return;
         }
-        bug!(cx.breaks(Rule::AbortAloneWhileInDoubt) => {
+        deliberate_bug!(cx.breaks(Rule::AbortAloneWhileInDoubt) => {
             cx.effects.note(Reason::AbortsAloneInDoubt { transaction });
             return self.participant_is_told(cx, self.id, transaction, Outcome::Abort, false);
         });
@@ -72,10 +72,10 @@ impl Node<TwoPhase> {
             }
             // It has not decided yet, and will tell as soon as it has.
             Some(_) => return,
-            // It has forgotten the transaction, or crashed before deciding. Nobody waits for an acknowledgement.
+            // It has no record. It keeps one for as long as a participant in doubt could need the other outcome.
             None => {
-                let mut outcome = cx.options.presumption.outcome();
-                bug!(cx.breaks(Rule::PresumeTheOpposite) => outcome = outcome.opposite());
+                let mut outcome = cx.settings.presumption.outcome();
+                deliberate_bug!(cx.breaks(Rule::PresumeTheOpposite) => outcome = outcome.opposite());
                 (outcome, false, Reason::Presumes { transaction, outcome })
             }
         };
@@ -91,20 +91,25 @@ impl Node<TwoPhase> {
         transaction: TransactionId,
     ) {
         match self.site.ended(transaction) {
-            Some(Ended::DroppedOut) => return,
             Some(Ended::Committed) => return self.tell_once_durable(cx, from, transaction, Outcome::Commit),
             Some(Ended::Aborted) => return self.tell_once_durable(cx, from, transaction, Outcome::Abort),
+            // After a read-only vote, it never learns the decision (Mohan et al., 1986).
+            Some(Ended::DroppedOut) => return,
+            // It may have committed long ago, so it must not answer as if it had not voted.
             None if self.site.has_forgotten(transaction) => return,
             None => {}
         }
         match self.site.branches.get(&transaction).map(|branch| branch.state) {
-            Some(BranchState::Committing) => {}
+            // It has not voted, so it may abort.
+            None | Some(BranchState::Working | BranchState::Worked | BranchState::Preparing) => {
+                self.abort_unvoted_when_asked(cx, from, transaction);
+            }
+            // It is in doubt. The book's participant stays silent; this one says so, which changes no outcome.
             Some(BranchState::Prepared | BranchState::PreCommitted) => {
                 cx.effects.send(from, Message::InDoubt { transaction }, Reason::CannotHelp { transaction });
             }
-            Some(BranchState::Working | BranchState::Worked | BranchState::Preparing) | None => {
-                self.abort_unvoted_when_asked(cx, from, transaction);
-            }
+            // Not part of this rule: only one-phase commit has this state, and there it has no peer that could ask.
+            Some(BranchState::Committing) => {}
         }
     }
 

@@ -25,7 +25,7 @@ use std::ops::Bound;
 use std::sync::Arc;
 
 use lamplight_protocol::sorted::{SharedMap, SharedSet, SortedMap, SortedSet};
-use lamplight_protocol::{NodeId, bug};
+use lamplight_protocol::{NodeId, deliberate_bug};
 
 use super::deque::SharedDeque;
 use super::disk::Action;
@@ -441,7 +441,8 @@ impl<O> Store<O> {
         } else {
             self.let_go(cx);
         }
-        bug!(self.handoff.is_any_due() && cx.breaks(Rule::RangeHandedOverBeforeItArrived) => self.let_go_unconfirmed(cx));
+        deliberate_bug!(self.handoff.is_any_due() && cx.breaks(Rule::RangeHandedOverBeforeItArrived)
+            => self.let_go_unconfirmed(cx));
         if self.handoff.is_any_due() || !self.handoff.tombstones.is_empty() {
             self.plan_handoff(cx);
         }
@@ -491,14 +492,15 @@ impl<O> Store<O> {
                 && cx.options.tombstone_grace_us > 0
                 && !self.handoff.is_aged(place)
                 && self.data.get(place).is_some_and(is_old);
-            bug!(has_old_tombstone && cx.breaks(Rule::OldTombstoneBroughtBack) => has_old_tombstone = false);
+            deliberate_bug!(has_old_tombstone && cx.breaks(Rule::OldTombstoneBroughtBack)
+                => has_old_tombstone = false);
             if has_old_tombstone {
                 self.age(place, cx);
             }
             let held = self.data.get(place);
             // Nothing at all is as good as a tombstone. What it keeps only for another node, it might give away again.
             let has = held.map_or(*may_go, |held| held.own && held.durable.digest() == *digest);
-            bug!(!has
+            deliberate_bug!(!has
                 && held.is_some_and(|held| held.own && held.siblings.digest() == *digest)
                 && cx.breaks(Rule::OfferAnsweredFromMemory) => {
                 answers_at_once = true;

@@ -1,6 +1,6 @@
 //! Reads: R answers, and read repair (§4.5, §5).
 
-use lamplight_protocol::{NodeId, bug};
+use lamplight_protocol::{NodeId, deliberate_bug};
 
 use super::coordinator::{Request, Work};
 use super::message::{Answer, Message, RequestNumber};
@@ -51,7 +51,7 @@ impl<O> Store<O> {
         let (have, needed) = self.quorum(request, cx.options);
         let all_answered = request.slots.iter().all(|slot| slot.answer.is_some());
         let mut is_enough = have >= needed;
-        bug!(!is_enough && have + 1 == needed && cx.breaks(Rule::ReadOfTooFew) => is_enough = true);
+        deliberate_bug!(!is_enough && have + 1 == needed && cx.breaks(Rule::ReadOfTooFew) => is_enough = true);
         if is_enough && !request.is_answered {
             let (asked, then_write) = (request.asked, then_write.clone());
             let siblings = merged(request);

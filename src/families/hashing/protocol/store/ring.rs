@@ -6,7 +6,7 @@ use std::rc::{Rc, Weak};
 use std::sync::Arc;
 
 use lamplight_protocol::sorted::LongMap;
-use lamplight_protocol::{NodeId, bug, shared};
+use lamplight_protocol::{NodeId, deliberate_bug, shared};
 use serde::{Deserialize, Serialize};
 
 use super::options::Options;
@@ -174,10 +174,10 @@ impl Ring {
         nodes
     }
 
-    /// The preference list: N distinct nodes, the coordinator of the key first (§4.3).
+    /// The top N of the preference list: the first N distinct nodes clockwise, the key's coordinator first (§4.3).
     pub fn owners(&self, place: &Place, options: &Options) -> Vec<NodeId> {
         let mut owners = self.walk(place, usize::from(options.replicas));
-        bug!(let [first, second, ..] = owners.as_mut_slice(), options.break_rules.two_replicas_on_one_node
+        deliberate_bug!(let [first, second, ..] = owners.as_mut_slice(), options.break_rules.two_replicas_on_one_node
             => *second = *first);
         owners
     }

@@ -240,6 +240,29 @@ impl Default for Siblings {
     }
 }
 
+impl Version {
+    /// No context covers its own version's dot, so `others` may include this one.
+    fn is_ancestor_of_any(&self, others: &[&Version]) -> bool {
+        others.iter().any(|descendant| descendant.context.covers(&self.dot))
+    }
+}
+
+/// A truncated clock no longer covers all its ancestors. So a version is forgotten only for a descendant that is kept, or two
+/// replicas could restore each other's versions forever.
+fn keep_uncovered<'a>(mut undecided: Vec<&'a Version>, kept: &mut Vec<&'a Version>) {
+    loop {
+        undecided.retain(|version| !version.is_ancestor_of_any(kept));
+        let (ancestors, latest): (Vec<&Version>, Vec<&Version>) =
+            undecided.iter().partition(|version| version.is_ancestor_of_any(&undecided));
+        if latest.is_empty() {
+            // Nothing is left, unless corrupt clocks form a cycle. Keeping all of it loses no write.
+            return kept.extend(ancestors);
+        }
+        kept.extend(latest);
+        undecided = ancestors;
+    }
+}
+
 impl Siblings {
     /// One version alone.
     pub fn of(version: Version) -> Siblings {
@@ -283,13 +306,10 @@ impl Siblings {
         !self.is_empty() && self.versions.iter().all(|version| version.is_deleted)
     }
 
-    /// Both sets together, without the versions that others of them have replaced ("syntactic
-    /// reconciliation", §4.4). Merging is commutative and idempotent, and associative where no vector was cut.
+    /// Syntactic reconciliation (§4.4): both sets together, without the versions that are ancestors of others. The clocks are
+    /// dotted version vectors, so a version is an ancestor of another if the other's context covers its dot.
     ///
-    /// A vector that was cut no longer covers what the versions that it replaces had replaced. So a version goes only if
-    /// one that stays covers it: whatever was merged is included in what comes out, and replicas that give each other
-    /// what they have come to the same. Were it enough that one covers it which goes itself, two replicas could bring
-    /// each other's versions back for ever.
+    /// Merging is commutative and idempotent, and associative unless a clock was truncated.
     #[must_use]
     pub fn merge(&self, other: &Siblings) -> Siblings {
         if self == other || other.is_empty() {
@@ -298,22 +318,16 @@ impl Siblings {
         if self.is_empty() {
             return other.clone();
         }
-        let mut all: Vec<&Version> = self.versions.iter().chain(other.versions.iter()).collect();
-        all.sort_by_key(|item| item.dot);
-        all.dedup_by_key(|version| version.dot);
-        let covered =
-            |version: &Version, by: &[&Version]| by.iter().any(|later| later.context.covers(&version.dot));
-        let mut stay: Vec<&Version> = Vec::with_capacity(all.len());
-        while !all.is_empty() {
-            let (replaced, last): (Vec<&Version>, Vec<&Version>) =
-                all.iter().copied().partition(|version| covered(version, &all));
-            // Nothing replaces what replaces it, so there always is a last one.
-            stay.extend(if last.is_empty() { &replaced } else { &last });
-            all = replaced;
-            all.retain(|version| !last.is_empty() && !covered(version, &stay));
-        }
-        stay.sort_by_key(|item| item.dot);
-        Siblings { versions: stay.into_iter().cloned().collect() }
+        let mut versions: Vec<&Version> = self.versions.iter().chain(other.versions.iter()).collect();
+        versions.sort_by_key(|version| version.dot);
+        versions.dedup_by_key(|version| version.dot);
+        // An ancestor is forgotten. Versions that are concurrent all stay.
+        let (ancestors, mut kept): (Vec<&Version>, Vec<&Version>) =
+            versions.iter().partition(|version| version.is_ancestor_of_any(&versions));
+        // This adds nothing unless a clock was truncated.
+        keep_uncovered(ancestors, &mut kept);
+        kept.sort_by_key(|version| version.dot);
+        Siblings { versions: kept.into_iter().cloned().collect() }
     }
 
     /// The last of them alone: what a store would keep that does not know siblings.

@@ -1,7 +1,7 @@
 //! Writes: a new version on W disks (§4.4, §4.5).
 
 use lamplight_protocol::sorted::SortedSet;
-use lamplight_protocol::{NodeId, bug};
+use lamplight_protocol::{NodeId, deliberate_bug};
 
 use super::coordinator::{Change, Request, Slot, Work};
 use super::disk::Action;
@@ -119,7 +119,7 @@ impl<O> Store<O> {
         for slot in &slots {
             self.ask(number, slot, cx);
         }
-        self.conclude_write(number, cx);
+        self.acknowledge_write(number, cx);
     }
 
     pub(super) fn on_write_answer(
@@ -140,37 +140,40 @@ impl<O> Store<O> {
         let is_owner = is_owner || cx.breaks(Rule::FormerOwnerCounts);
         if self.count_answer(number, from, stored, is_owner, cx) {
             cx.effects.note(Reason::ReplicaWrote { from });
-            self.conclude_write(number, cx);
+            self.acknowledge_write(number, cx);
         } else {
             cx.effects.note(Reason::LateAnswer { from });
         }
     }
 
-    /// The coordinator acknowledges a write once W replicas have it on disk (Dynamo §4.5).
-    pub(super) fn conclude_write(&mut self, number: RequestNumber, cx: &mut Context) {
+    /// The coordinator acknowledges a write once W replicas have it on disk, its own copy included (Dynamo §4.5). With fewer, the
+    /// request waits for its timeout.
+    pub(super) fn acknowledge_write(&mut self, number: RequestNumber, cx: &mut Context) {
         let Some(request) = self.requests.get(&number) else { return };
         let Work::Write { dot, is_sent: true, .. } = request.work else { return };
-        let (have, needed) = self.quorum(request, cx.options);
+        let (have, needed) = self.write_quorum(request, cx);
+        let mut has_quorum = have >= needed;
+        deliberate_bug!(have + 1 == needed && cx.breaks(Rule::AcknowledgedByTooFew) => has_quorum = true);
+        let Some(request) = self.requests.get_mut(&number) else { return };
+        let client_was_answered = request.is_answered;
+        let all_replicas_responded = request.slots.iter().all(|slot| slot.answer.is_some());
+        if has_quorum && !client_was_answered {
+            request.is_answered = true;
+            let client_request = request.asked;
+            let written = Answer::Written { place: request.place.clone(), dot };
+            self.answer(client_request, written, Reason::WriteAcknowledged { have, needed }, cx);
+        }
+        // The request is kept for late replicas. A joining one can raise the quorum after the client has had its answer.
+        if all_replicas_responded && (has_quorum || client_was_answered) {
+            self.end_request(number, Reason::AllReplicasAnswered, cx);
+        }
+    }
+
+    /// [`Self::quorum`] for a write. A joining replica raises it, which tells the checker that its rule applies.
+    fn write_quorum(&self, request: &Request, cx: &mut Context) -> (u16, u16) {
         if !self.joining_owners(&request.place, cx.options).is_empty() {
             cx.effects.reached(Rule::JoiningOwnerMissed);
         }
-        let all_answered = request.slots.iter().all(|slot| slot.answer.is_some());
-        let mut is_enough = have >= needed;
-        bug!(!is_enough && have + 1 == needed && cx.breaks(Rule::AcknowledgedByTooFew) => is_enough = true);
-        if is_enough && !request.is_answered {
-            let (asked, place) = (request.asked, request.place.clone());
-            if let Some(request) = self.requests.get_mut(&number) {
-                request.is_answered = true;
-            }
-            self.answer(
-                asked,
-                Answer::Written { place, dot },
-                Reason::WriteAcknowledged { have, needed },
-                cx,
-            );
-        }
-        if all_answered && self.requests.get(&number).is_some_and(|request| request.is_answered) {
-            self.end_request(number, Reason::AllReplicasAnswered, cx);
-        }
+        self.quorum(request, cx.options)
     }
 }

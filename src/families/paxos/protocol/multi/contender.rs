@@ -1,7 +1,7 @@
 //! Becoming the leader: one phase 1 for all slots.
 
 use lamplight_protocol::sorted::SortedMap;
-use lamplight_protocol::{NodeId, NodeSet, bug, disk_clock};
+use lamplight_protocol::{NodeId, NodeSet, deliberate_bug, disk_clock};
 
 use super::leader::Leading;
 use super::slots::{Slot, Slots, Value};
@@ -200,7 +200,7 @@ impl MultiPaxos {
                     self.choose(slot, value.clone(), Reason::ChosenHeard { slot }, turn);
                 }
                 Some(Report { accepted: Some(from), value, .. }) => {
-                    bug!(*value != Value::NoOp && turn.breaks(Rule::IgnoreAcceptedValue) => {
+                    deliberate_bug!(*value != Value::NoOp && turn.breaks(Rule::IgnoreAcceptedValue) => {
                         self.propose(slot, Value::NoOp, Reason::AcceptedValueIgnored { slot, ballot, from: *from }, turn);
                         continue;
                     });
@@ -209,7 +209,7 @@ impl MultiPaxos {
                     self.propose(slot, value.clone(), why, turn);
                 }
                 None => {
-                    bug!(turn.breaks(Rule::LeaveGaps) => continue);
+                    deliberate_bug!(turn.breaks(Rule::LeaveGaps) => continue);
                     self.propose(slot, Value::NoOp, Reason::GapFilled { slot, ballot }, turn);
                 }
             }

@@ -2,7 +2,7 @@
 
 use std::sync::Arc;
 
-use lamplight_protocol::{NodeId, bug};
+use lamplight_protocol::{NodeId, deliberate_bug};
 
 use super::slots::{Slot, Slots, Value};
 use super::storage::write_chosen;
@@ -38,7 +38,7 @@ impl MultiPaxos {
         while let Some(value) = Self::next_to_apply(&self.slots, self.applied, turn) {
             self.applied += 1;
             if let Value::Command(command) = value {
-                bug!(self.store.remembered(command.client, command.request).is_some() && turn.breaks(Rule::IgnoreSessions)
+                deliberate_bug!(self.store.remembered(command.client, command.request).is_some() && turn.breaks(Rule::IgnoreSessions)
                     => self.store.forget_session(command.client));
                 let outcome = self.store.apply(command.client, command.request, &command.command);
                 self.answer_applied(self.applied, command.client, command.request, outcome, turn);
@@ -55,7 +55,7 @@ impl MultiPaxos {
     /// The value of the slot after the last that is applied, if it is known to be chosen.
     fn next_to_apply<'a>(slots: &'a Slots, applied: Slot, turn: &mut Turn<'_, '_>) -> Option<&'a Value> {
         let next = slots.chosen(applied + 1);
-        bug!(next.is_none() && slots.chosen(applied + 2).is_some() && turn.breaks(Rule::ApplyOverGaps)
+        deliberate_bug!(next.is_none() && slots.chosen(applied + 2).is_some() && turn.breaks(Rule::ApplyOverGaps)
             => return Some(&Value::NoOp));
         next
     }

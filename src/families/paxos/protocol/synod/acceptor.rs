@@ -1,6 +1,6 @@
 //! The acceptor: promises and accepts, and never goes back on either.
 
-use lamplight_protocol::{NodeId, NodeSet, bug};
+use lamplight_protocol::{NodeId, NodeSet, deliberate_bug};
 use serde::Serialize;
 
 use super::turn::Turn;
@@ -47,18 +47,21 @@ impl Acceptor {
         ballot: Ballot,
         turn: &mut Turn<'_, '_>,
     ) -> Option<Recorded> {
-        bug!(self.promised > Some(ballot) && turn.breaks(Rule::PromiseBelowPromise) => self.promised = None);
-        if let Some(promised) = self.promised.filter(|promised| *promised > ballot) {
+        let mut higher_promise = self.promised.filter(|promised| *promised > ballot);
+        deliberate_bug!(higher_promise.is_some() && turn.breaks(Rule::PromiseBelowPromise)
+            => higher_promise = None);
+        if let Some(promised) = higher_promise {
             let why = Reason::PrepareRefused { ballot, promised };
             turn.say(from, Message::Refused { ballot, promised }, why);
             return None;
         }
         if self.accepted_ballot() == Some(ballot) {
-            // Its proposer has had its quorum long since; a repeated promise would tell it nothing.
+            // §2.2 also ignores a prepare request for a proposal that the acceptor has already accepted.
             turn.effects.note(Reason::PrepareTooLate { ballot });
             return None;
         }
         let why = Reason::Promised { ballot, accepted: self.accepted_ballot() };
+        // The network may repeat a request. An equal ballot gets the same promise again, which is already on disk.
         let record = (self.promised != Some(ballot)).then_some(Record::Promised { ballot });
         self.promised = Some(ballot);
         let message = Message::Promise { ballot, accepted: self.accepted.clone() };
@@ -75,26 +78,32 @@ impl Acceptor {
     ) -> Option<Recorded> {
         let ballot = proposal.ballot;
         let mut higher_promise = self.promised.filter(|promised| *promised > ballot);
-        bug!(higher_promise.is_some() && turn.breaks(Rule::AcceptBelowPromise) => higher_promise = None);
+        deliberate_bug!(higher_promise.is_some() && turn.breaks(Rule::AcceptBelowPromise)
+            => higher_promise = None);
         if let Some(promised) = higher_promise {
             let why = Reason::AcceptRefused { ballot, promised };
             turn.say(from, Message::Refused { ballot, promised }, why);
             return None;
         }
-        let why = Reason::Accepted { ballot };
-        let message = Message::Accepted(proposal.clone());
-        let mut to = turn.learners();
-        to.insert(from);
-        if let Some(accepted) = self.accepted.as_ref().filter(|accepted| accepted.ballot == ballot) {
-            // A faulty proposer may reuse its ballot for another value, which this acceptor has not accepted.
-            return Some(Recorded { record: None, to, message: Message::Accepted(accepted.clone()), why });
+        // The network may repeat a request. The acceptor then only repeats its response.
+        let is_repeated = self.accepted_ballot() == Some(ballot);
+        if !is_repeated {
+            self.accepted = Some(proposal.clone());
+            deliberate_bug!(self.promised < Some(ballot) && turn.breaks(Rule::AcceptWithoutPromise)
+                => return self.announce(from, Some(Record::Accepted(proposal)), turn));
+            // To accept a ballot is also to promise it. Otherwise, a lower one could replace it.
+            self.promised = self.promised.max(Some(ballot));
         }
-        // To accept a ballot is also to promise it. Otherwise, a lower one could replace it.
-        let mut promised = self.promised.max(Some(ballot));
-        bug!(promised != self.promised && turn.breaks(Rule::AcceptWithoutPromise) => promised = self.promised);
-        self.promised = promised;
-        self.accepted = Some(proposal.clone());
-        Some(Recorded { record: Some(Record::Accepted(proposal)), to, message, why })
+        self.announce(from, (!is_repeated).then_some(Record::Accepted(proposal)), turn)
+    }
+
+    /// Tells the proposer and every learner what is accepted, once the record is on disk.
+    fn announce(&self, proposer: NodeId, record: Option<Record>, turn: &Turn<'_, '_>) -> Option<Recorded> {
+        let accepted = self.accepted.clone()?;
+        let mut to = turn.learners();
+        to.insert(proposer);
+        let why = Reason::Accepted { ballot: accepted.ballot };
+        Some(Recorded { record, to, message: Message::Accepted(accepted), why })
     }
 }
 

@@ -34,7 +34,7 @@ use acceptor::{Journal, Recorded};
 use lamplight_protocol::wal::{Recovered, Tail};
 use lamplight_protocol::{
     ClientId, Disposition, Effects, Input, Invalid, NodeId, Participant, RequestId, RuleName, Setup,
-    Surroundings, bug,
+    Surroundings, deliberate_bug,
 };
 use turn::Turn;
 
@@ -139,7 +139,7 @@ impl Synod {
         if let Some(record) = record {
             self.write(record, why, turn);
         }
-        bug!(!self.journal.waiting.is_settled() && turn.breaks(rule)
+        deliberate_bug!(!self.journal.waiting.is_settled() && turn.breaks(rule)
             => return to.iter().for_each(|node| turn.say(node, message.clone(), why)));
         self.journal.waiting.hold(Waiting::Answer { to, message, why });
         self.release(turn);
@@ -189,31 +189,29 @@ impl Synod {
         let Some(ballot) = self.proposer.begin(turn) else { return };
         self.write(Record::Tried { ballot }, Reason::BallotBegun { ballot, above }, turn);
         self.journal.waiting.hold(Waiting::Prepare(ballot));
-        bug!(!self.journal.waiting.is_settled() && turn.breaks(Rule::PrepareBeforeDurable)
+        deliberate_bug!(!self.journal.waiting.is_settled() && turn.breaks(Rule::PrepareBeforeDurable)
             => self.proposer.recorded(ballot, turn));
     }
 
     /// A value is chosen once a quorum of acceptors has accepted the same proposal. Its proposer counts their responses, and so
     /// does every learner ("Paxos Made Simple" §2.3).
-    fn on_accepted(&mut self, from: NodeId, proposal: Proposal, proposes: bool, turn: &mut Turn<'_, '_>) {
+    fn on_accepted(&mut self, from: NodeId, proposal: Proposal, is_proposer: bool, turn: &mut Turn<'_, '_>) {
         if self.chosen.is_some() {
             return;
         }
-        let mut quorum = None;
-        if proposes {
-            quorum = self.proposer.accepted(from, &proposal, turn);
-        }
-        if turn.learners().contains(turn.me()) {
-            quorum = quorum.or(self.count_as_learner(from, &proposal, turn));
-        }
-        if let Some(count) = quorum {
+        let is_learner = turn.learners().contains(turn.me());
+        // Each role has its own tally, which returns the number of acceptors once they are a quorum.
+        let as_proposer =
+            if is_proposer { self.proposer.count_toward_quorum(from, &proposal, turn) } else { None };
+        let as_learner = if is_learner { self.count_toward_quorum(from, &proposal, turn) } else { None };
+        if let Some(count) = as_proposer.or(as_learner) {
             let why = Reason::Chosen { ballot: proposal.ballot, count };
             self.learn(proposal, why, turn);
         }
     }
 
     /// Returns how many acceptors have accepted this proposal, if they are a quorum.
-    fn count_as_learner(
+    fn count_toward_quorum(
         &mut self,
         from: NodeId,
         proposal: &Proposal,
@@ -222,10 +220,10 @@ impl Synod {
         let needed = turn.quorums().phase_2;
         let is_duplicate = self.learner.has_counted(from, proposal);
         let mut count = self.learner.count(from, proposal);
-        bug!(count < needed && is_duplicate && turn.breaks(Rule::CountDuplicates) => count += 1);
-        bug!(count < needed && self.learner.count_of_all_ballots() >= needed && turn.breaks(Rule::CountMixedBallots)
+        deliberate_bug!(count < needed && is_duplicate && turn.breaks(Rule::CountDuplicates) => count += 1);
+        deliberate_bug!(count < needed && self.learner.count_of_all_ballots() >= needed && turn.breaks(Rule::CountMixedBallots)
             => count = needed);
-        bug!(count < needed && turn.breaks(Rule::LearnFromOne) => count = needed);
+        deliberate_bug!(count < needed && turn.breaks(Rule::LearnFromOne) => count = needed);
         (count >= needed).then_some(count)
     }
 

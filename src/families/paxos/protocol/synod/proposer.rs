@@ -1,7 +1,7 @@
 //! The proposer: leads a value through both phases, and gives way to a higher ballot.
 
 use lamplight_protocol::sorted::SortedMap;
-use lamplight_protocol::{ClientId, NodeId, NodeSet, RequestId, bug};
+use lamplight_protocol::{ClientId, NodeId, NodeSet, RequestId, deliberate_bug};
 use serde::Serialize;
 
 use super::turn::Turn;
@@ -150,6 +150,7 @@ impl Proposer {
         turn.effects.set_timer(Timer::Resend, turn.setup.options.resend_us, why);
     }
 
+    #[track_caller]
     fn propose(&self, to: NodeSet, proposal: &Proposal, why: Reason, turn: &mut Turn<'_, '_>) {
         for acceptor in to.iter() {
             turn.say(acceptor, Message::Accept(proposal.clone()), why);
@@ -171,14 +172,14 @@ impl Proposer {
         };
         let ballot = *ballot;
         let mut is_for_this_ballot = promised == ballot;
-        bug!(promised < ballot && promised.node == turn.me() && turn.breaks(Rule::CountPromiseOfOlderBallot)
+        deliberate_bug!(promised < ballot && promised.node == turn.me() && turn.breaks(Rule::CountPromiseOfOlderBallot)
             => is_for_this_ballot = true);
         if !is_for_this_ballot || promised_by.contains(from) {
             return turn.effects.note(Reason::AnswerTooLate { ballot: promised });
         }
         promised_by.insert(from);
         let mut is_highest = reported.as_ref().map(|it| it.ballot) > highest.as_ref().map(|it| it.ballot);
-        bug!(reported.is_some() && highest.is_some() && reported != *highest && turn.breaks(Rule::AdoptLowestBallot)
+        deliberate_bug!(reported.is_some() && highest.is_some() && reported != *highest && turn.breaks(Rule::AdoptLowestBallot)
             => is_highest = !is_highest);
         if is_highest {
             highest.clone_from(&reported);
@@ -196,29 +197,51 @@ impl Proposer {
         self.begin_phase_2(ballot, highest, turn);
     }
 
-    /// Phase 2a. The proposal has the value of the highest proposal that the promises have reported, because that value may
-    /// have been chosen. Only if none was reported may it have the proposer's own ("Paxos Made Simple" §2.2, P2c).
+    /// Phase 2a, once a quorum has promised. The proposal has the value of the highest proposal that the promises have reported,
+    /// because that value may have been chosen. Only if none was reported may it have the proposer's own ("Paxos Made Simple"
+    /// §2.2, P2c).
     fn begin_phase_2(&mut self, ballot: Ballot, highest: Option<Proposal>, turn: &mut Turn<'_, '_>) {
-        let (mut value, mut why) = match (&highest, &self.wish) {
+        deliberate_bug!(self.differs_from_own_value(highest.as_ref()) && turn.breaks(Rule::IgnoreAcceptedValue)
+            => return self.propose_own_value_instead(ballot, highest, turn));
+        let (value, why) = match (&highest, &self.wish) {
             (Some(reported), _) => {
                 (reported.value.clone(), Reason::AcceptedValueTakenOver { ballot, from: reported.ballot })
             }
             (None, Some(own)) => (own.clone(), Reason::OwnValueProposed { ballot }),
+            // A node without a value of its own has only asked whether one was chosen (§2.3).
             (None, None) => {
                 turn.effects.note(Reason::NothingToFinish { ballot });
                 return self.stop(Reason::NothingToFinish { ballot }, turn);
             }
         };
-        bug!(let (Some(reported), Some(own)) = (&highest, &self.wish), value != *own && turn.breaks(Rule::IgnoreAcceptedValue)
-            => (value, why) = (own.clone(), Reason::AcceptedValueIgnored { ballot, from: reported.ballot }));
-        let proposal = Proposal { ballot, value };
+        self.send_accept_requests(Proposal { ballot, value }, why, turn);
+    }
+
+    fn differs_from_own_value(&self, reported: Option<&Proposal>) -> bool {
+        reported.zip(self.wish.as_ref()).is_some_and(|(reported, own)| reported.value != *own)
+    }
+
+    #[track_caller]
+    fn propose_own_value_instead(
+        &mut self,
+        ballot: Ballot,
+        reported: Option<Proposal>,
+        turn: &mut Turn<'_, '_>,
+    ) {
+        let Some((reported, value)) = reported.zip(self.wish.clone()) else { return };
+        let why = Reason::AcceptedValueIgnored { ballot, from: reported.ballot };
+        self.send_accept_requests(Proposal { ballot, value }, why, turn);
+    }
+
+    #[track_caller]
+    fn send_accept_requests(&mut self, proposal: Proposal, why: Reason, turn: &mut Turn<'_, '_>) {
         self.phase = Phase::Proposing { proposal: proposal.clone(), accepted_by: NodeSet::EMPTY };
         // Any acceptor may accept, whether it was in the quorum of phase 1 or not.
         self.propose(turn.acceptors(), &proposal, why, turn);
     }
 
     /// A value is chosen once a quorum has accepted the same proposal ("Paxos Made Simple" §2.2). Returns its size then.
-    pub(super) fn accepted(
+    pub(super) fn count_toward_quorum(
         &mut self,
         from: NodeId,
         accepted: &Proposal,
@@ -226,12 +249,12 @@ impl Proposer {
     ) -> Option<u16> {
         let Phase::Proposing { proposal, accepted_by } = &mut self.phase else { return None };
         let mut is_this_proposal = proposal == accepted;
-        bug!(!is_this_proposal && turn.breaks(Rule::CountMixedBallots) => is_this_proposal = true);
+        deliberate_bug!(!is_this_proposal && turn.breaks(Rule::CountMixedBallots) => is_this_proposal = true);
         if !is_this_proposal {
             return None;
         }
         let mut is_new = accepted_by.insert(from);
-        bug!(let Some(silent) = turn.acceptors().without(*accepted_by).first(), !is_new && turn.breaks(Rule::CountDuplicates)
+        deliberate_bug!(let Some(silent) = turn.acceptors().without(*accepted_by).first(), !is_new && turn.breaks(Rule::CountDuplicates)
             => is_new = accepted_by.insert(silent));
         if !is_new {
             return None;
@@ -242,24 +265,27 @@ impl Proposer {
         let count = accepted_by.len();
         let needed = turn.quorums().phase_2;
         turn.effects.note(Reason::AcceptanceCounted { ballot: proposal.ballot, count, needed });
-        bug!(count + 1 == needed && turn.breaks(Rule::ChooseBeforeQuorum) => return Some(count));
+        deliberate_bug!(count + 1 == needed && turn.breaks(Rule::ChooseBeforeQuorum) => return Some(count));
         (count >= needed).then_some(count)
     }
 
-    /// An acceptor has promised a higher ballot, so the proposer abandons its own. Two proposers that retry at once can outbid
-    /// each other forever, so it waits for a random time ("Paxos Made Simple" §2.4). Returns whether it retries at once instead.
-    pub(super) fn refused(&mut self, refused: Ballot, promised: Ballot, turn: &mut Turn<'_, '_>) -> bool {
+    /// A proposer abandons its ballot when an acceptor has promised a higher one ("Paxos Made Simple" §2.2). Two proposers that
+    /// retry at once can preempt each other forever. §2.4 elects one proposer; here each waits for a random time instead, so that
+    /// one gets ahead. Returns whether it retries at once.
+    pub(super) fn refused(&mut self, ballot: Ballot, promised: Ballot, turn: &mut Turn<'_, '_>) -> bool {
         self.highest = self.highest.max(Some(promised));
-        let Some(ballot) = self.ballot().filter(|ballot| *ballot == refused && promised > refused) else {
-            turn.effects.note(Reason::AnswerTooLate { ballot: refused });
+        let preempts_current_ballot = self.ballot() == Some(ballot) && promised > ballot;
+        if !preempts_current_ballot {
+            turn.effects.note(Reason::AnswerTooLate { ballot });
             return false;
-        };
+        }
         turn.effects.note(Reason::Preempted { ballot, by: promised });
         let options = turn.setup.options;
         if !options.back_off {
             turn.effects.note(Reason::OutbidAtOnce { above: promised });
             return true;
         }
+        // The configured limit applies to the first wait, and doubles with each refusal.
         let longest = options.back_off_us_max.saturating_mul(1 << self.refusals.min(DOUBLINGS_MAX));
         let wait_us = turn.surroundings.random_between(options.back_off_us_min, longest);
         self.refusals = self.refusals.saturating_add(1).min(DOUBLINGS_MAX);
