@@ -300,6 +300,16 @@ fn no_files_of_different_folders_import_each_other_in_a_circle() {
 
 /// Only the list names a family. `src/lib.rs` does too, for the released paths.
 #[test]
+fn live_protocol_code_does_not_import_from_compat() {
+    let is_live = |name: &str| name.contains("/protocol/") && !name.contains("/compat");
+    let live = Vec::from_iter(sources("src/families").into_iter().filter(|(name, _)| is_live(name)));
+    assert!(live.len() > 100, "{}", live.len());
+    for (name, code) in live {
+        assert!(!code.contains("compat::") && !code.contains("::compat"), "{name} imports from compat");
+    }
+}
+
+#[test]
 fn no_other_code_names_a_family() {
     let families = families();
     let names_one =

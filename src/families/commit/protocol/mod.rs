@@ -20,6 +20,7 @@
 //! [`paxos_commit`] shares the transactions, the locks and the store, and has its own node.
 
 mod commands;
+mod compat;
 pub mod coordinator;
 pub mod deadlock;
 mod inputs;

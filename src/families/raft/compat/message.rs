@@ -4,10 +4,10 @@ use lamplight_protocol::NodeId;
 use serde::{Deserialize, Serialize};
 
 use super::log::{Index, Payload, Term};
-use crate::group::message::Response;
 pub use crate::group::message::{
     AppendEntriesOf, AppendResult, EntriesOf, InstallSnapshot, Timer, Unavailable,
 };
+use crate::group::message::{Response, Viewed};
 pub use crate::group::server::Answer;
 use crate::group::{self, MessageOf};
 
@@ -154,20 +154,14 @@ impl Message {
     }
 }
 
-/// A response that waits for the disk.
-///
 /// The released [`Group::held_messages`](crate::Group::held_messages) returns references to [`Message`]s, so every group has
-/// to store one for each response. This is the only item of `compat` that the rules use.
-#[derive(Clone, PartialEq, Debug)]
-pub(crate) struct HeldResponse {
-    pub(crate) response: Response,
-    pub(super) message: Message,
-}
+/// to store one for each response that waits for the disk.
+impl Viewed for Response {
+    type View = Message;
 
-impl HeldResponse {
     #[inline]
-    pub(crate) fn new(response: Response) -> HeldResponse {
-        let message = match response {
+    fn view(self) -> Message {
+        match self {
             Response::PreVote { term, vote_granted } => Message::PreVoteResponse { term, vote_granted },
             Response::RequestVote { term, vote_granted } => {
                 Message::RequestVoteResponse { term, vote_granted }
@@ -190,8 +184,7 @@ impl HeldResponse {
                 installed,
                 counts,
             },
-        };
-        HeldResponse { response, message }
+        }
     }
 }
 

@@ -24,7 +24,6 @@ mod scene;
 mod setup;
 pub mod storage;
 
-pub(crate) use message::HeldResponse;
 pub use participant::Raft;
 
 use crate::group;

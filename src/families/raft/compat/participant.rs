@@ -26,7 +26,7 @@ pub type Raft = Group<Store, Payload>;
 impl<M: StateMachine, P: LogPayload<M>> Group<M, P> {
     /// What it has decided to say and holds back until its disk has finished: to whom, and what.
     pub fn held_messages(&self) -> impl Iterator<Item = (NodeId, &Message)> {
-        self.held_responses().map(|(to, held)| (to, &held.message))
+        self.held_responses().map(|(to, held)| (to, &held.view))
     }
 }
 

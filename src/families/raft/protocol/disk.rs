@@ -11,10 +11,9 @@ use lamplight_protocol::disk_clock::DiskClock;
 use lamplight_protocol::{AfterSync, NodeId, SyncId};
 
 use super::log::{EntryOf, Index, Term};
-use super::message::{AppendResult, Response};
+use super::message::{AppendResult, HeldResponse, Response, Viewed};
 use super::state::RoleState;
 use super::{BaseReason, ClusterId, Context, Group, LogPayload, Reason, RecordOf, Rule, StateMachine};
-use crate::compat::HeldResponse;
 
 /// The most answers that are held back. A disk that hangs must not fill the memory; an answer that is given up is as
 /// good as lost on the way, and whoever waits for it asks again.
@@ -364,7 +363,7 @@ impl<M: StateMachine, P: LogPayload<M>> Group<M, P> {
 impl Action {
     #[inline]
     fn send(to: NodeId, response: Response, why: Reason) -> Action {
-        Action::Send { to, held: HeldResponse::new(response), why }
+        Action::Send { to, held: HeldResponse { response, view: response.view() }, why }
     }
 
     fn is_superseded_by(&self, later_to: NodeId, later: Response) -> bool {

@@ -344,6 +344,20 @@ pub(crate) enum Response {
     },
 }
 
+/// The form in which an observer outside the protocol borrows a value.
+pub(crate) trait Viewed {
+    type View;
+
+    fn view(self) -> Self::View;
+}
+
+/// A response that waits for the disk.
+#[derive(Clone, PartialEq, Debug)]
+pub(crate) struct HeldResponse {
+    pub(crate) response: Response,
+    pub(crate) view: <Response as Viewed>::View,
+}
+
 impl Response {
     // As a call, it writes the message directly where the caller needs it.
     #[inline(never)]

@@ -5,11 +5,11 @@ use lamplight_protocol::{NodeId, NodeSet};
 use serde::{Deserialize, Serialize};
 
 use super::log::{Index, LogOf, Term};
+use super::message::HeldResponse;
 use super::progress::{Leadership, Progress};
 use super::readmission::Membership;
 use super::storage::PersistentOf;
 use super::{Configuration, Group, LogPayload, MachineOf, SnapshotOf, StateMachine};
-use crate::compat::HeldResponse;
 
 /// The role of a node (Raft §5.1, Figure 4).
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug, Serialize, Deserialize)]

@@ -6,6 +6,7 @@
 
 mod api;
 mod application;
+mod compat;
 mod context;
 mod message;
 mod monitor;

@@ -118,14 +118,6 @@ rules! {
 }
 
 impl Options {
-    /// Checks the options for a cluster of this many nodes.
-    ///
-    /// # Errors
-    /// Every invalid option, with the reason.
-    pub fn validate(&self, nodes: u16) -> Result<(), Vec<lamplight_protocol::Invalid>> {
-        lamplight_protocol::compat::validated(self.errors(nodes))
-    }
-
     pub(crate) fn errors(&self, nodes: u16) -> Vec<OptionError> {
         let mut invalid = Vec::new();
         let longest_log = self.initial_logs.iter().copied().max().unwrap_or(0);

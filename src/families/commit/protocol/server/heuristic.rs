@@ -184,43 +184,10 @@ fn is_meant(transaction: TransactionId, wanted: Option<TransactionId>) -> bool {
 }
 
 impl Record {
-    fn of_decision(transaction: TransactionId, outcome: Outcome, to_tell: &[NodeId]) -> Record {
+    pub(crate) fn of_decision(transaction: TransactionId, outcome: Outcome, to_tell: &[NodeId]) -> Record {
         match outcome {
             Outcome::Commit => Record::Commit { transaction, participants: to_tell.into(), origin: None },
             Outcome::Abort => Record::Abort { transaction, participants: to_tell.into() },
-        }
-    }
-
-    /// A decision record lists the nodes that have yet to be told. Only a heuristic one lists the coordinator.
-    fn of_heuristic(transaction: TransactionId, guessed: Outcome) -> Record {
-        Record::of_decision(transaction, guessed, &[COORDINATOR])
-    }
-
-    /// The transaction and the guess, if this is the record of a heuristic decision.
-    pub(crate) fn heuristic(&self) -> Option<(TransactionId, Outcome)> {
-        match self {
-            Record::Commit { transaction, participants, .. } if **participants == [COORDINATOR] => {
-                Some((*transaction, Outcome::Commit))
-            }
-            Record::Abort { transaction, participants } if **participants == [COORDINATOR] => {
-                Some((*transaction, Outcome::Abort))
-            }
-            _ => None,
-        }
-    }
-}
-
-impl Message {
-    /// XA's `XA_HEURCOM` and `XA_HEURRB`. No other decision of a participant has `acknowledge` set.
-    fn report_of_heuristic(transaction: TransactionId, guessed: Outcome) -> Message {
-        Message::Decision { transaction, outcome: guessed, acknowledge: true }
-    }
-
-    /// The wrong guess, if this message from this node reports one.
-    pub(crate) fn reported_heuristic(&self, from: NodeId) -> Option<Outcome> {
-        match self {
-            Message::Decision { outcome, acknowledge: true, .. } if from != COORDINATOR => Some(*outcome),
-            _ => None,
         }
     }
 }

@@ -57,8 +57,6 @@ mod write;
 use std::marker::PhantomData;
 use std::sync::Arc;
 
-#[doc(hidden)]
-pub use compat::StoreOptions;
 pub use coordinator::Request;
 #[cfg(feature = "scene")]
 pub(crate) use lifecycle::LeaveObstacle;
@@ -70,6 +68,8 @@ pub use reason::Reason;
 pub use ring::{Place, Ring};
 #[cfg(feature = "scene")]
 pub(crate) use server_options::INITIAL_DATA_MAX;
+#[doc(hidden)]
+pub use server_options::StoreOptions;
 pub use server_options::{KeyValue, ServerOptions};
 pub use storage::{DiskLoss, Held, Record};
 #[cfg(feature = "scene")]
