@@ -88,7 +88,7 @@ pub(super) fn run_with(args: &RunArgs, more: &MoreArgs, output: &mut dyn Write) 
     let (mut bench, report) = input.open(lang)?;
     let first_run_expectations = report.as_ref().map_or(0, |report| report.first_run_expectations);
     let outcome = report.as_ref().and_then(|report| report.guide.outcomes.label(lang)).map(str::to_owned);
-    let expectations = report.map(|report| report.expectations);
+    let (mut guide, expectations) = report.map(|report| (report.guide, report.expectations)).unzip();
     // A changed run may fail later than the saved one did.
     let may_differ = expectations.is_none() && input.is_varied();
     let end = match expectations {
@@ -100,7 +100,10 @@ pub(super) fn run_with(args: &RunArgs, more: &MoreArgs, output: &mut dyn Write) 
     let until = args.until.as_ref().map(|text| condition::read(bench, text, Lang::En));
     let until = until.transpose().map_err(CliError::Input)?;
     // Programs read this output, so it keeps the addresses.
-    bench.set_names(&[]);
+    if let Some(guide) = &mut guide {
+        guide.names.clear();
+        bench.name_after(guide);
+    }
     let stop = match (until, args.steps, args.until_us) {
         (Some(condition), steps_max, _) => {
             Some(simulate::to_condition(bench, &condition, steps_max.unwrap_or(UNTIL_STEPS_DEFAULT)))

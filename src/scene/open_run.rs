@@ -21,7 +21,7 @@ use super::model::{
     BranchView, Cause, Conditions, Cone, Deed, Inspection, Message, Pending, Sentence, SourceSpot, SpaceTime,
     Stage, Table, Tape,
 };
-use super::names::{MachineName, Names, Naming, RunNames, naming, run_names};
+use super::names::{Names, Naming, RunNames, naming, run_names};
 use super::parts::Parts;
 use super::picture::Label;
 use super::portray::{Layout, Portray};
@@ -811,14 +811,10 @@ impl<P: Portray> Workbench for OpenRun<P> {
         Some(self)
     }
 
-    fn set_names(&mut self, names: &[MachineName]) {
-        self.naming = self.naming.with_given(names);
-        self.told = Told::default();
-    }
-
     fn name_after(&mut self, guide: &crate::script::Guide) {
-        self.set_names(&guide.names);
-        self.naming = self.naming.with_deployment(guide.deployment.within(self.nodes(), self.clients()));
+        let deployment = guide.deployment.within(self.nodes(), self.clients());
+        self.naming = self.naming.with_given(&guide.names).with_deployment(deployment);
+        self.told = Told::default();
     }
 
     fn until(&mut self, condition: &Condition, from: u32, steps_max: u32) -> Option<u32> {

@@ -72,6 +72,8 @@ pub enum Layout {
 ///
 #[doc = include_str!("doc/portray.md")]
 pub trait Portray: Presets {
+    // # 1. What every protocol must implement. All later items have defaults.
+
     /// How things stand in a cluster, as facts; a line says the same.
     type Headline: Clone + PartialEq + Debug;
 
@@ -79,120 +81,43 @@ pub trait Portray: Presets {
     /// down in conditions, so they stay.
     const FACTS: &'static [FactOf<Self>];
 
-    /// Those of [`Portray::FACTS`] that a node's state alone does not determine.
-    #[doc(hidden)]
-    const FACTS_IN_CLUSTER: &'static [FactInCluster<Self>] = &[];
-
-    /// The facts of the whole cluster, besides those that every cluster has.
-    const CLUSTER_FACTS: &'static [ClusterFactOf<Self>] = &[];
-
-    /// Short ways to say something of a node: `leads`.
-    const VERBS: &'static [Verb] = &[];
-
-    /// The nodes that go by another name, too.
-    const NAMED_NODES: &'static [(&'static str, NodeId)] = &[];
-
-    /// Whether the stage shows [`Portray::tiers`] and [`Portray::charts`]. With it, playback starts at half
-    /// of real time.
-    const SHOWS_LOAD: bool = false;
-
-    /// The names of periodic messages that the diagram hides along with heartbeats. Kinds whose names end in `Heartbeat`,
-    /// `Ping` or `KeepAlive`, and the responses to them, need not be listed.
-    #[doc(hidden)]
-    const ROUTINE_KINDS: &'static [&'static str] = &[];
-
-    /// Set if the nodes run a user's program.
-    #[doc(hidden)]
-    const PROGRAM: Option<super::program::Program<Self>> = None;
-
-    /// Set if the picture has settings that a reader can change.
-    #[doc(hidden)]
-    const ADJUSTER: Option<super::adjusting::Adjuster<Self>> = None;
-
-    /// Finds the failures that the monitor does not. A protocol that is `Checkable` sets it to
-    /// `Some(lamplight_check::replay::findings)`.
-    #[doc(hidden)]
-    const CHECKER: Option<lamplight_check::replay::RunChecker<Self>> = None;
-
-    /// The topics by which a story finds its steps, and the clients' terms for its harm.
-    #[doc(hidden)]
-    const STORY: super::story::Hints<Self> = super::story::Hints::NONE;
-
-    /// How one node's point of view is worded and drawn.
-    #[doc(hidden)]
-    const VIEWPOINT: super::viewpoint::Hints<Self> = super::viewpoint::Hints::NONE;
-
-    /// The timer at which a node generates a request of its own, if it is a load generator.
-    #[doc(hidden)]
-    const ARRIVAL_TIMER: Option<Self::Timer> = None;
-
-    /// The system's own [picture](super::picture) and headline, which Watch shows. Without one, Watch shows Inspect's
-    /// network of [portraits](Portray::portrait).
-    fn picture(_moment: &Moment<'_, Self>) -> Option<Picture> {
-        None
-    }
-
-    /// The sentence and the token of a message that plays as a beat. The default says who sends which kind to whom.
-    fn cue(_message: &Self::Message, _from: &Parties, _to: &Parties, _lang: Lang) -> Option<Cue> {
-        None
-    }
-
-    /// A beat's outcome in about five words, if `who` have acted for this reason. It must be true with any rule broken.
-    /// By default, only a milestone has an outcome: the first sentence of its narration.
-    fn outcome(_why: &Self::Reason, _who: &Parties, _lang: Lang) -> Option<String> {
-        None
-    }
-
-    /// Why nodes have acted, in about six words. It opens the sentence of the [outcome](Portray::outcome), or that of
-    /// the [messages](Portray::cue) of a step without one, so that sentence must start with its subject.
-    fn because(_decision: &Decision<'_, Self>) -> Option<Because> {
-        None
-    }
-
-    /// What has come of a reader's move at this moment. Without one, the reader gets a generic verdict.
-    ///
-    /// The engine asks at the end of the run's news, and then looks for the first step with the same answer. So the answer
-    /// must not depend on what merely repeats, such as the term of a candidate that cannot win.
-    #[doc(hidden)]
-    fn conclusion(
-        _made: &super::conclusion::Move<'_, Self>,
-        _now: &Moment<'_, Self>,
-    ) -> Option<super::conclusion::Conclusion> {
-        None
-    }
-
-    /// A command or an operation on the reader's track, in two or three words of their language. Without it, the track
-    /// quotes what they could have typed.
-    #[doc(hidden)]
-    fn move_label(_action: &crate::sim::InterventionOf<Self>, _names: &dyn Names) -> Option<String> {
-        None
-    }
-
-    /// The sentence of a request or a response, in place of one that quotes it.
-    #[doc(hidden)]
-    fn client_cue(
-        _body: &crate::sim::step::Body<Self>,
-        _from: &Parties,
-        _to: &Parties,
-        _lang: Lang,
-    ) -> Option<String> {
-        None
-    }
-
-    /// Whether a cluster fact measures requests. A chaos experiment that relies on it needs requests during its faults.
-    #[doc(hidden)]
-    fn counts_requests(_fact: &str) -> bool {
-        false
-    }
-
-    /// The IDs of the requests whose outcome this node awaits and has yet to count. A chaos experiment waits for them.
-    #[doc(hidden)]
-    fn open_requests(&self) -> Vec<u64> {
-        Vec::new()
-    }
-
     /// What people call the protocol.
     fn title(lang: Lang) -> &'static str;
+
+    /// How a node looks.
+    fn portrait(&self, node: NodeId, options: &Self::Options, lang: Lang) -> Portrait;
+
+    /// How things stand in the cluster.
+    fn headline(cluster: &Cluster<Self>) -> Self::Headline;
+
+    /// The same as a line.
+    fn headline_text(headline: &Self::Headline, lang: Lang) -> String;
+
+    /// A reason as a sentence about the node whose effect it explains.
+    fn reason_text(why: &Self::Reason, node: NodeId, lang: Lang) -> String;
+
+    /// A violation: the invariant's name, and the two facts that contradict each other.
+    fn violation_text(violation: &ViolationOf<Self>, lang: Lang) -> (String, String);
+
+    /// A command as a person would type it.
+    fn command_text(command: &Self::Command) -> String;
+
+    /// Reads a command that a person typed.
+    ///
+    /// # Errors
+    /// What is wrong and what would be right.
+    fn parse_command(text: &str, lang: Lang) -> Result<Self::Command, String>;
+
+    /// Commands to start from.
+    fn commands(lang: Lang) -> Vec<Prompt>;
+
+    /// An answer in short.
+    fn answer_text(answer: &Self::Answer, lang: Lang) -> String;
+
+    /// A node's state for a trace, with what changed since `before`. The keys are part of the trace's format.
+    fn trace_state(&self, before: Option<&Self>) -> Value;
+
+    // # 2. Its entry in the catalogue, and the setup dialog
 
     /// The heading under which the picker and the first page list it.
     fn topic() -> super::Topic {
@@ -225,11 +150,6 @@ pub trait Portray: Presets {
         Vec::new()
     }
 
-    /// Every invariant that the monitor can report, and the guarantee to clients.
-    fn properties(_setup: &crate::sim::ClusterSetup<Self>, _lang: Lang) -> Vec<Property> {
-        Vec::new()
-    }
-
     /// What is done wrong if the rule with this name is broken, as a sentence. Without one, readers see
     /// [`RuleName::meaning`](crate::protocol::rules::RuleName::meaning), which is English.
     fn rule_text(_name: &str, _lang: Lang) -> Option<&'static str> {
@@ -242,9 +162,100 @@ pub trait Portray: Presets {
         crate::protocol::RuleSet::default()
     }
 
+    // # 3. Facts, which conditions, scripts and experiments read
+
+    /// Those of [`Portray::FACTS`] that a node's state alone does not determine.
+    #[doc(hidden)]
+    const FACTS_IN_CLUSTER: &'static [FactInCluster<Self>] = &[];
+
+    /// The facts of the whole cluster, besides those that every cluster has.
+    const CLUSTER_FACTS: &'static [ClusterFactOf<Self>] = &[];
+
+    /// Short ways to say something of a node: `leads`.
+    const VERBS: &'static [Verb] = &[];
+
+    /// A node's facts with their values.
+    fn facts(&self, options: &Self::Options) -> Vec<Fact> {
+        let fact = |fact: &FactOf<Self>| Fact { key: fact.name.key, value: (fact.read)(self, options) };
+        Self::FACTS.iter().map(fact).collect()
+    }
+
     /// Conditions worth searching for, each with a label that says what it means.
     fn example_conditions(_lang: Lang) -> Vec<Prompt> {
         Vec::new()
+    }
+
+    /// A final response as its client's `result` fact. Override it if [`Portray::answer_text`] decorates a value that was read.
+    #[doc(hidden)]
+    fn result_text(answer: &Self::Answer) -> String {
+        Self::answer_text(answer, Lang::En)
+    }
+
+    /// The `result` of an earlier release, if it was another text. Conditions accept both.
+    #[doc(hidden)]
+    fn former_result_text(_answer: &Self::Answer) -> Option<String> {
+        None
+    }
+
+    /// Whether its nodes elect a leader without whom nothing goes on: metrics tell for how long there was none.
+    fn elects_leaders() -> bool {
+        false
+    }
+
+    /// Whether a cluster fact measures requests. A chaos experiment that relies on it needs requests during its faults.
+    #[doc(hidden)]
+    fn counts_requests(_fact: &str) -> bool {
+        false
+    }
+
+    /// The IDs of the requests whose outcome this node awaits and has yet to count. A chaos experiment waits for them.
+    #[doc(hidden)]
+    fn open_requests(&self) -> Vec<u64> {
+        Vec::new()
+    }
+
+    /// The timer at which a node generates a request of its own, if it is a load generator.
+    #[doc(hidden)]
+    const ARRIVAL_TIMER: Option<Self::Timer> = None;
+
+    // # 4. Watch: the picture, its captions, and the verdict on a reader's move
+
+    /// The system's own [picture](super::picture) and headline, which Watch shows. Without one, Watch shows Inspect's
+    /// network of [portraits](Portray::portrait).
+    fn picture(_moment: &Moment<'_, Self>) -> Option<Picture> {
+        None
+    }
+
+    /// Set if the picture has settings that a reader can change.
+    #[doc(hidden)]
+    const ADJUSTER: Option<super::adjusting::Adjuster<Self>> = None;
+
+    /// The sentence and the token of a message that plays as a beat. The default says who sends which kind to whom.
+    fn cue(_message: &Self::Message, _from: &Parties, _to: &Parties, _lang: Lang) -> Option<Cue> {
+        None
+    }
+
+    /// The sentence of a request or a response, in place of one that quotes it.
+    #[doc(hidden)]
+    fn client_cue(
+        _body: &crate::sim::step::Body<Self>,
+        _from: &Parties,
+        _to: &Parties,
+        _lang: Lang,
+    ) -> Option<String> {
+        None
+    }
+
+    /// A beat's outcome in about five words, if `who` have acted for this reason. It must be true with any rule broken.
+    /// By default, only a milestone has an outcome: the first sentence of its narration.
+    fn outcome(_why: &Self::Reason, _who: &Parties, _lang: Lang) -> Option<String> {
+        None
+    }
+
+    /// Why nodes have acted, in about six words. It opens the sentence of the [outcome](Portray::outcome), or that of
+    /// the [messages](Portray::cue) of a step without one, so that sentence must start with its subject.
+    fn because(_decision: &Decision<'_, Self>) -> Option<Because> {
+        None
     }
 
     /// The key field of a message, which its pill shows after its kind: `term 3`.
@@ -262,6 +273,245 @@ pub trait Portray: Presets {
     ) -> Option<crate::playback::traffic::TokenLabel> {
         None
     }
+
+    /// The names of periodic messages that the diagram hides along with heartbeats. Kinds whose names end in `Heartbeat`,
+    /// `Ping` or `KeepAlive`, and the responses to them, need not be listed.
+    #[doc(hidden)]
+    const ROUTINE_KINDS: &'static [&'static str] = &[];
+
+    /// What has come of a reader's move at this moment. Without one, the reader gets a generic verdict.
+    ///
+    /// The engine asks at the end of the run's news, and then looks for the first step with the same answer. So the answer
+    /// must not depend on what merely repeats, such as the term of a candidate that cannot win.
+    #[doc(hidden)]
+    fn conclusion(
+        _made: &super::conclusion::Move<'_, Self>,
+        _now: &Moment<'_, Self>,
+    ) -> Option<super::conclusion::Conclusion> {
+        None
+    }
+
+    /// A command or an operation on the reader's track, in two or three words of their language. Without it, the track
+    /// quotes what they could have typed.
+    #[doc(hidden)]
+    fn move_label(_action: &crate::sim::InterventionOf<Self>, _names: &dyn Names) -> Option<String> {
+        None
+    }
+
+    /// How one node's point of view is worded and drawn.
+    #[doc(hidden)]
+    const VIEWPOINT: super::viewpoint::Hints<Self> = super::viewpoint::Hints::NONE;
+
+    // # 5. Names of machines
+
+    /// The nodes that go by another name, too.
+    const NAMED_NODES: &'static [(&'static str, NodeId)] = &[];
+
+    /// A node's name on the stage and in the API.
+    fn name_of(node: NodeId, _options: &Self::Options, _lang: Lang) -> String {
+        node.to_string()
+    }
+
+    /// The name that the setup gives to a node. It is shown like a script's `name`, which can replace it.
+    #[doc(hidden)]
+    fn host_name(_node: NodeId, _options: &Self::Options) -> Option<String> {
+        None
+    }
+
+    /// A node's name by role, as it reads inside a sentence: `broker 2`, `database`. No two nodes have the same one, and
+    /// equal peers have none. Scripts and conditions accept it in either language.
+    #[doc(hidden)]
+    fn role_name(_node: NodeId, _options: &Self::Options, _lang: Lang) -> Option<String> {
+        None
+    }
+
+    /// A node's role name with its grammar and its replica group. `nodes` is the size of the cluster, if that is known.
+    #[doc(hidden)]
+    fn role(node: NodeId, _nodes: Option<u16>, options: &Self::Options, lang: Lang) -> Option<Role> {
+        Self::role_name(node, options, lang).map(Role::proper)
+    }
+
+    // # 6. Narration. Each `named_` method is its `_text` method with the run's names.
+
+    /// A message's kind and fields in one sentence, without its sender and receiver.
+    fn message_text(message: &Self::Message, _lang: Lang) -> String {
+        format!("{message:?}")
+    }
+
+    /// A record of the log on disk, in short.
+    fn record_text(record: &Self::Record, _lang: Lang) -> String {
+        format!("{record:?}")
+    }
+
+    /// What a timer is called.
+    fn timer_name(timer: Self::Timer, _lang: Lang) -> String {
+        Self::TIMERS.get(usize::from(Self::timer_index(timer))).copied().unwrap_or_default().to_owned()
+    }
+
+    /// What the eras are called on the scrubber: `term 3`.
+    fn era_text(_era: u64, _lang: Lang) -> String {
+        String::new()
+    }
+
+    /// The paper and section that ask for it: `Raft §5.4.1`; empty where none does.
+    fn reason_source(_why: &Self::Reason) -> &'static str {
+        ""
+    }
+
+    /// How much a reader wants to hear this reason, of all the reasons of a step; the highest is told. A
+    /// milestone should outrank what is merely routine.
+    fn reason_weight(why: &Self::Reason) -> u8 {
+        if Self::is_milestone(why) { 8 } else { 5 }
+    }
+
+    /// The sentence of a whole step, in place of that of its leading reason.
+    #[doc(hidden)]
+    fn step_text(_detail: &super::detail::Detail<Self>, _names: &dyn Names) -> Option<String> {
+        None
+    }
+
+    /// Replaces [`Portray::named_reason`] where the node's state says more than the reason does. Reasons are part of a run's
+    /// digest, so a released one cannot gain a field.
+    #[doc(hidden)]
+    fn reason_in_step(
+        _why: &Self::Reason,
+        _step: &super::detail::Detail<Self>,
+        _names: &dyn Names,
+    ) -> Option<String> {
+        None
+    }
+
+    /// [`Portray::headline_text`] with these names for nodes.
+    #[doc(hidden)]
+    fn named_headline(headline: &Self::Headline, names: &dyn Names) -> String {
+        Self::headline_text(headline, names.lang())
+    }
+
+    /// [`Portray::reason_text`] with these names for nodes.
+    #[doc(hidden)]
+    fn named_reason(why: &Self::Reason, node: NodeId, names: &dyn Names) -> String {
+        Self::reason_text(why, node, names.lang())
+    }
+
+    /// [`Portray::message_text`] with these names for nodes.
+    #[doc(hidden)]
+    fn named_message(message: &Self::Message, names: &dyn Names) -> String {
+        Self::message_text(message, names.lang())
+    }
+
+    /// [`Portray::command_text`] for a sentence, which may paraphrase it.
+    #[doc(hidden)]
+    fn named_command(command: &Self::Command, _names: &dyn Names) -> String {
+        Self::command_text(command)
+    }
+
+    /// [`Portray::answer_text`] with these names for nodes.
+    #[doc(hidden)]
+    fn named_answer(answer: &Self::Answer, names: &dyn Names) -> String {
+        Self::answer_text(answer, names.lang())
+    }
+
+    /// [`Portray::violation_text`] with these names for nodes.
+    #[doc(hidden)]
+    fn named_violation(violation: &ViolationOf<Self>, names: &dyn Names) -> (String, String) {
+        Self::violation_text(violation, names.lang())
+    }
+
+    /// Whether an answer says that its command took effect. Only then may a script's own word for the response replace it.
+    #[doc(hidden)]
+    fn is_success(answer: &Self::Answer) -> bool {
+        matches!(Self::disposition(answer), crate::protocol::Disposition::Done)
+    }
+
+    // # 7. What a reader or a script can ask of a node
+
+    /// [`Portray::commands`], for a protocol whose commands depend on its options.
+    #[doc(hidden)]
+    fn commands_for(_options: &Self::Options, lang: Lang) -> Vec<Prompt> {
+        Self::commands(lang)
+    }
+
+    /// A sentence that a story adds to a command, if later sentences call its subject by another name.
+    fn command_note(_command: &Self::Command, _lang: Lang) -> Option<String> {
+        None
+    }
+
+    /// What an operator can ask of a node, now.
+    fn operations(&self, _node: NodeId, _nodes: u16, _lang: Lang) -> Vec<Prompt> {
+        Vec::new()
+    }
+
+    /// The operations that a node's menu offers with one click. Each comes with the node that must receive it, such as the
+    /// leader that adds this node.
+    #[doc(hidden)]
+    fn operations_on(_cluster: &Cluster<Self>, _node: NodeId, _lang: Lang) -> Vec<(NodeId, Prompt)> {
+        Vec::new()
+    }
+
+    /// An operation as a person would type it.
+    fn operation_text(operation: &Self::Operation) -> String {
+        crate::scenario::json::text_of(operation)
+    }
+
+    /// Reads an operation that a person typed or chose.
+    ///
+    /// # Errors
+    /// What is wrong and what would be right.
+    fn parse_operation(_text: &str, lang: Lang) -> Result<Self::Operation, String> {
+        Err(crate::say!(lang, "This protocol has no operator commands.", "此协议没有运维命令。"))
+    }
+
+    /// Whether this reason, in the step of an operator's request, means that the node does not execute the request.
+    #[doc(hidden)]
+    fn refuses_operation(_why: &Self::Reason) -> bool {
+        false
+    }
+
+    /// Whether the node refuses operations only because it has not finished starting. A script waits for it.
+    #[doc(hidden)]
+    fn is_starting(&self) -> bool {
+        false
+    }
+
+    /// A timer that the node only sets again while it has not finished starting. A script waits before it fires that timer.
+    #[doc(hidden)]
+    fn deferred_timer(&self) -> Option<Self::Timer> {
+        None
+    }
+
+    // # 8. Failures, and the stories that explain them
+
+    /// Finds the failures that the monitor does not. A protocol that is `Checkable` sets it to
+    /// `Some(lamplight_check::replay::findings)`.
+    #[doc(hidden)]
+    const CHECKER: Option<lamplight_check::replay::RunChecker<Self>> = None;
+
+    /// Set if the nodes run a user's program.
+    #[doc(hidden)]
+    const PROGRAM: Option<super::program::Program<Self>> = None;
+
+    /// Every invariant that the monitor can report, and the guarantee to clients.
+    fn properties(_setup: &crate::sim::ClusterSetup<Self>, _lang: Lang) -> Vec<Property> {
+        Vec::new()
+    }
+
+    /// The name of a hazard that exists now: a dangerous state that the protocol allows, unlike a violation.
+    fn hazard(_cluster: &Cluster<Self>, _lang: Lang) -> Option<String> {
+        None
+    }
+
+    /// The topics by which a story finds its steps, and the clients' terms for its harm.
+    #[doc(hidden)]
+    const STORY: super::story::Hints<Self> = super::story::Hints::NONE;
+
+    /// The number of a node's group, if it is one of several replicas that act as one machine, as a shard's Raft group does.
+    /// A story follows causes through the messages inside a group, and does not draw them. It tells the steps whose
+    /// [weight](Portray::reason_weight) is at least 9, so give that to changes of the replicated state.
+    fn replica_group(_node: NodeId, _nodes: u16, _options: &Self::Options) -> Option<u16> {
+        None
+    }
+
+    // # 9. Inspect: the network of nodes
 
     /// Where the nodes stand.
     fn layout(_options: &Self::Options) -> Layout {
@@ -284,160 +534,11 @@ pub trait Portray: Presets {
         Self::outline()
     }
 
-    /// The name of a hazard that exists now: a dangerous state that the protocol allows, unlike a violation.
-    fn hazard(_cluster: &Cluster<Self>, _lang: Lang) -> Option<String> {
-        None
-    }
-
-    /// The recent past of some nodes, drawn as bars below the stage. Its number of rows must not change during a run.
-    fn timeline(_cluster: &Cluster<Self>, _lang: Lang) -> Option<Timeline> {
-        None
-    }
-
-    /// Rows of cells below the stage, in place of a [`Portray::timeline`]. Its number of rows must not change during a run.
-    fn grid(_cluster: &Cluster<Self>, _lang: Lang) -> Option<Grid> {
-        None
-    }
-
-    /// Racks or other failure domains, drawn as boxes around their nodes. Return some either at every step of a run or at none.
-    fn zones(_cluster: &Cluster<Self>, _lang: Lang) -> Vec<Zone> {
-        Vec::new()
-    }
-
-    /// The parties along which data flows now, drawn as a chain of arrows. This needs [`Portray::zones`].
-    fn pipeline(_cluster: &Cluster<Self>) -> Vec<Address> {
-        Vec::new()
-    }
-
-    /// A hierarchy, such as a namespace, drawn beside the nodes. Return one either at every step of a run or at none.
-    fn tree(_cluster: &Cluster<Self>, _lang: Lang) -> Option<TreeView> {
-        None
-    }
-
-    /// The nodes in tiers, with their queues. This replaces [`Portray::layout`] and needs [`Portray::SHOWS_LOAD`]. Every
-    /// node belongs to one tier for the whole run.
-    fn tiers(_cluster: &Cluster<Self>, _lang: Lang) -> Vec<Tier> {
-        Vec::new()
-    }
-
-    /// Up to three charts below the stage, the most important first: a narrow stage shows fewer. Their number must not
-    /// change during a run. This needs [`Portray::SHOWS_LOAD`].
-    fn charts(_cluster: &Cluster<Self>, _lang: Lang) -> Vec<Chart> {
-        Vec::new()
-    }
-
-    /// Up to four parameters that the reader can change during playback. Their number must not change during a run.
-    fn sliders(_cluster: &Cluster<Self>, _lang: Lang) -> Vec<Slider> {
-        Vec::new()
-    }
-
-    /// Whether its nodes elect a leader without whom nothing goes on: metrics tell for how long there was none.
-    fn elects_leaders() -> bool {
-        false
-    }
-
-    /// A node's name on the stage and in the API.
-    fn name_of(node: NodeId, _options: &Self::Options, _lang: Lang) -> String {
-        node.to_string()
-    }
-
-    /// The name that the setup gives to a node. It is shown like a script's `name`, which can replace it.
-    #[doc(hidden)]
-    fn host_name(_node: NodeId, _options: &Self::Options) -> Option<String> {
-        None
-    }
-
-    /// A node's name by role, as it reads inside a sentence: `broker 2`, `database`. No two nodes have the same one, and
-    /// equal peers have none. Scripts and conditions accept it in either language.
-    #[doc(hidden)]
-    fn role_name(_node: NodeId, _options: &Self::Options, _lang: Lang) -> Option<String> {
-        None
-    }
-
-    /// [`Portray::role_name`] in a cluster of `nodes` nodes. Override it if a role depends on the cluster's size.
-    #[doc(hidden)]
-    fn role_name_among(node: NodeId, _nodes: u16, options: &Self::Options, lang: Lang) -> Option<String> {
-        Self::role_name(node, options, lang)
-    }
-
-    /// A node's role name with its grammar and its replica group. `nodes` is the size of the cluster, if that is known.
-    #[doc(hidden)]
-    fn role(node: NodeId, nodes: Option<u16>, options: &Self::Options, lang: Lang) -> Option<Role> {
-        let name = match nodes {
-            Some(nodes) => Self::role_name_among(node, nodes, options, lang),
-            None => Self::role_name(node, options, lang),
-        };
-        name.map(Role::proper)
-    }
-
-    /// [`Portray::headline_text`] with these names for nodes.
-    #[doc(hidden)]
-    fn named_headline(headline: &Self::Headline, names: &dyn Names) -> String {
-        Self::headline_text(headline, names.lang())
-    }
-
-    /// [`Portray::reason_text`] with these names for nodes.
-    #[doc(hidden)]
-    fn named_reason(why: &Self::Reason, node: NodeId, names: &dyn Names) -> String {
-        Self::reason_text(why, node, names.lang())
-    }
-
-    /// Replaces [`Portray::named_reason`] where the node's state says more than the reason does. Reasons are part of a run's
-    /// digest, so a released one cannot gain a field.
-    #[doc(hidden)]
-    fn reason_in_step(
-        _why: &Self::Reason,
-        _step: &super::detail::Detail<Self>,
-        _names: &dyn Names,
-    ) -> Option<String> {
-        None
-    }
-
-    /// [`Portray::message_text`] with these names for nodes.
-    #[doc(hidden)]
-    fn named_message(message: &Self::Message, names: &dyn Names) -> String {
-        Self::message_text(message, names.lang())
-    }
-
-    /// [`Portray::command_text`] for a sentence, which may paraphrase it.
-    #[doc(hidden)]
-    fn named_command(command: &Self::Command, _names: &dyn Names) -> String {
-        Self::command_text(command)
-    }
-
-    /// [`Portray::answer_text`] with these names for nodes.
-    #[doc(hidden)]
-    fn named_answer(answer: &Self::Answer, names: &dyn Names) -> String {
-        Self::answer_text(answer, names.lang())
-    }
-
-    /// Whether an answer says that its command took effect. Only then may a script's own word for the response replace it.
-    #[doc(hidden)]
-    fn is_success(answer: &Self::Answer) -> bool {
-        matches!(Self::disposition(answer), crate::protocol::Disposition::Done)
-    }
-
-    /// [`Portray::violation_text`] with these names for nodes.
-    #[doc(hidden)]
-    fn named_violation(violation: &ViolationOf<Self>, names: &dyn Names) -> (String, String) {
-        Self::violation_text(violation, names.lang())
-    }
-
     /// How a kind of message looks; the position is that of [`Participant::MESSAGE_KINDS`].
     fn face(kind: u8) -> Face {
         let initial = Self::MESSAGE_KINDS.get(usize::from(kind)).and_then(|name| name.chars().next());
         Face { letter: initial.unwrap_or('?'), tone: Tone::Member, answer: false }
     }
-
-    /// The number of a node's group, if it is one of several replicas that act as one machine, as a shard's Raft group does.
-    /// A story follows causes through the messages inside a group, and does not draw them. It tells the steps whose
-    /// [weight](Portray::reason_weight) is at least 9, so give that to changes of the replicated state.
-    fn replica_group(_node: NodeId, _nodes: u16, _options: &Self::Options) -> Option<u16> {
-        None
-    }
-
-    /// How a node looks.
-    fn portrait(&self, node: NodeId, options: &Self::Options, lang: Lang) -> Portrait;
 
     /// How a crashed node looks, given the process that would start from its disk. Override it to leave out what recovery
     /// itself writes.
@@ -460,6 +561,11 @@ pub trait Portray: Presets {
         false
     }
 
+    /// Whether this timer is the one to draw around a node; the lowest rank of those that run is drawn.
+    fn timer_rank(timer: Self::Timer) -> Option<u8> {
+        Some(Self::timer_index(timer))
+    }
+
     /// The quorums that are forming or have formed.
     fn quorums(_nodes: &[Option<Self>], _options: &Self::Options) -> Vec<Quorum> {
         Vec::new()
@@ -471,45 +577,17 @@ pub trait Portray: Presets {
         None
     }
 
-    /// How things stand in the cluster.
-    fn headline(cluster: &Cluster<Self>) -> Self::Headline;
-
-    /// The same as a line.
-    fn headline_text(headline: &Self::Headline, lang: Lang) -> String;
-
-    /// Whether this timer is the one to draw around a node; the lowest rank of those that run is drawn.
-    fn timer_rank(timer: Self::Timer) -> Option<u8> {
-        Some(Self::timer_index(timer))
+    /// Racks or other failure domains, drawn as boxes around their nodes. Return some either at every step of a run or at none.
+    fn zones(_cluster: &Cluster<Self>, _lang: Lang) -> Vec<Zone> {
+        Vec::new()
     }
 
-    /// What a timer is called.
-    fn timer_name(timer: Self::Timer, _lang: Lang) -> String {
-        Self::TIMERS.get(usize::from(Self::timer_index(timer))).copied().unwrap_or_default().to_owned()
+    /// The parties along which data flows now, drawn as a chain of arrows. This needs [`Portray::zones`].
+    fn pipeline(_cluster: &Cluster<Self>) -> Vec<Address> {
+        Vec::new()
     }
 
-    /// A message's kind and fields in one sentence, without its sender and receiver.
-    fn message_text(message: &Self::Message, _lang: Lang) -> String {
-        format!("{message:?}")
-    }
-
-    /// A message's fields.
-    fn message_fields(message: &Self::Message, lang: Lang) -> Vec<Field> {
-        vec![Field::shown(crate::word!(lang, "content", "内容"), Self::message_text(message, lang))]
-    }
-
-    /// A reason as a sentence about the node whose effect it explains.
-    fn reason_text(why: &Self::Reason, node: NodeId, lang: Lang) -> String;
-
-    /// The paper and section that ask for it: `Raft §5.4.1`; empty where none does.
-    fn reason_source(_why: &Self::Reason) -> &'static str {
-        ""
-    }
-
-    /// How much a reader wants to hear this reason, of all the reasons of a step; the highest is told. A
-    /// milestone should outrank what is merely routine.
-    fn reason_weight(why: &Self::Reason) -> u8 {
-        if Self::is_milestone(why) { 8 } else { 5 }
-    }
+    // # 10. Inspect: fields, tables, and the strips below the stage
 
     /// A node's fields, for the inspector. Each has a key of its own, by which changes are found.
     /// By default, they are its facts.
@@ -520,19 +598,18 @@ pub trait Portray: Presets {
             .collect()
     }
 
-    /// Lets one field speak for others that say the same, where a node has very many. Those that the step changed are marked by then.
-    fn share_fields(_fields: &mut Vec<Field>, _lang: Lang) {}
-
-    /// A node's facts with their values.
-    fn facts(&self, options: &Self::Options) -> Vec<Fact> {
-        let fact = |fact: &FactOf<Self>| Fact { key: fact.name.key, value: (fact.read)(self, options) };
-        Self::FACTS.iter().map(fact).collect()
-    }
-
     /// [`Portray::fields`] for a reader, with the run's names for the machines in them.
     #[doc(hidden)]
     fn named_fields(&self, options: &Self::Options, names: &dyn Names) -> Vec<Field> {
         self.fields(options, names.lang())
+    }
+
+    /// Lets one field speak for others that say the same, where a node has very many. Those that the step changed are marked by then.
+    fn share_fields(_fields: &mut Vec<Field>, _lang: Lang) {}
+
+    /// A message's fields.
+    fn message_fields(message: &Self::Message, lang: Lang) -> Vec<Field> {
+        vec![Field::shown(crate::word!(lang, "content", "内容"), Self::message_text(message, lang))]
     }
 
     /// Logs, state machine and the like of all nodes.
@@ -554,6 +631,23 @@ pub trait Portray: Presets {
     /// Tables show a crashed node as the process that would start from its disk. Override this to remove from the result
     /// of [`Portray::tables`] what recovery itself would write.
     fn omit_recovery(_tables: &mut [Table], _crashed: NodeId) {}
+
+    /// The recent past of some nodes, drawn as bars below the stage. Its number of rows must not change during a run.
+    fn timeline(_cluster: &Cluster<Self>, _lang: Lang) -> Option<Timeline> {
+        None
+    }
+
+    /// Rows of cells below the stage, in place of a [`Portray::timeline`]. Its number of rows must not change during a run.
+    fn grid(_cluster: &Cluster<Self>, _lang: Lang) -> Option<Grid> {
+        None
+    }
+
+    /// A hierarchy, such as a namespace, drawn beside the nodes. Return one either at every step of a run or at none.
+    fn tree(_cluster: &Cluster<Self>, _lang: Lang) -> Option<TreeView> {
+        None
+    }
+
+    // # 11. Only for a protocol that places keys on a circle
 
     /// The circle, where keys are placed on one ([`Layout::Circle`]). `known` is the last one that was found,
     /// possibly at another moment: most of it can be used again.
@@ -589,107 +683,27 @@ pub trait Portray: Presets {
         false
     }
 
-    /// A record of the log on disk, in short.
-    fn record_text(record: &Self::Record, _lang: Lang) -> String {
-        format!("{record:?}")
-    }
+    // # 12. Only for a protocol under load
 
-    /// A command as a person would type it.
-    fn command_text(command: &Self::Command) -> String;
+    /// Whether the stage shows [`Portray::tiers`] and [`Portray::charts`]. With it, playback starts at half
+    /// of real time.
+    const SHOWS_LOAD: bool = false;
 
-    /// A sentence that a story adds to a command, if later sentences call its subject by another name.
-    fn command_note(_command: &Self::Command, _lang: Lang) -> Option<String> {
-        None
-    }
-
-    /// Reads a command that a person typed.
-    ///
-    /// # Errors
-    /// What is wrong and what would be right.
-    fn parse_command(text: &str, lang: Lang) -> Result<Self::Command, String>;
-
-    /// Commands to start from.
-    fn commands(lang: Lang) -> Vec<Prompt>;
-
-    /// [`Portray::commands`], for a protocol whose commands depend on its options.
-    #[doc(hidden)]
-    fn commands_for(_options: &Self::Options, lang: Lang) -> Vec<Prompt> {
-        Self::commands(lang)
-    }
-
-    /// The sentence of a whole step, in place of that of its leading reason.
-    #[doc(hidden)]
-    fn step_text(_detail: &super::detail::Detail<Self>, _names: &dyn Names) -> Option<String> {
-        None
-    }
-
-    /// An answer in short.
-    fn answer_text(answer: &Self::Answer, lang: Lang) -> String;
-
-    /// A final response as its client's `result` fact. Override it if [`Portray::answer_text`] decorates a value that was read.
-    #[doc(hidden)]
-    fn result_text(answer: &Self::Answer) -> String {
-        Self::answer_text(answer, Lang::En)
-    }
-
-    /// The `result` of an earlier release, if it was another text. Conditions accept both.
-    #[doc(hidden)]
-    fn former_result_text(_answer: &Self::Answer) -> Option<String> {
-        None
-    }
-
-    /// Whether the node refuses operations only because it has not finished starting. A script waits for it.
-    #[doc(hidden)]
-    fn is_starting(&self) -> bool {
-        false
-    }
-
-    /// A timer that the node only sets again while it has not finished starting. A script waits before it fires that timer.
-    #[doc(hidden)]
-    fn deferred_timer(&self) -> Option<Self::Timer> {
-        None
-    }
-
-    /// Whether this reason, in the step of an operator's request, means that the node does not execute the request.
-    #[doc(hidden)]
-    fn refuses_operation(_why: &Self::Reason) -> bool {
-        false
-    }
-
-    /// An operation as a person would type it.
-    fn operation_text(operation: &Self::Operation) -> String {
-        crate::scenario::json::text_of(operation)
-    }
-
-    /// Reads an operation that a person typed or chose.
-    ///
-    /// # Errors
-    /// What is wrong and what would be right.
-    fn parse_operation(_text: &str, lang: Lang) -> Result<Self::Operation, String> {
-        Err(crate::say!(lang, "This protocol has no operator commands.", "此协议没有运维命令。"))
-    }
-
-    /// What an operator can ask of a node, now.
-    fn operations(&self, _node: NodeId, _nodes: u16, _lang: Lang) -> Vec<Prompt> {
+    /// The nodes in tiers, with their queues. This replaces [`Portray::layout`] and needs [`Portray::SHOWS_LOAD`]. Every
+    /// node belongs to one tier for the whole run.
+    fn tiers(_cluster: &Cluster<Self>, _lang: Lang) -> Vec<Tier> {
         Vec::new()
     }
 
-    /// The operations that a node's menu offers with one click. Each comes with the node that must receive it, such as the
-    /// leader that adds this node.
-    #[doc(hidden)]
-    fn operations_on(_cluster: &Cluster<Self>, _node: NodeId, _lang: Lang) -> Vec<(NodeId, Prompt)> {
+    /// Up to three charts below the stage, the most important first: a narrow stage shows fewer. Their number must not
+    /// change during a run. This needs [`Portray::SHOWS_LOAD`].
+    fn charts(_cluster: &Cluster<Self>, _lang: Lang) -> Vec<Chart> {
         Vec::new()
     }
 
-    /// A violation: the invariant's name, and the two facts that contradict each other.
-    fn violation_text(violation: &ViolationOf<Self>, lang: Lang) -> (String, String);
-
-    /// A node's state for a trace, with what changed since `before`. The keys are part of the trace's format.
-    fn trace_state(&self, before: Option<&Self>) -> Value;
-
-    /// What the eras are called on the scrubber: `term 3`.
-    fn era_text(_era: u64, _lang: Lang) -> String {
-        String::new()
+    /// Up to four parameters that the reader can change during playback. Their number must not change during a run.
+    fn sliders(_cluster: &Cluster<Self>, _lang: Lang) -> Vec<Slider> {
+        Vec::new()
     }
 
     /// For a protocol whose eras have no names: the faults and load spikes so far, in the form of [`Chart::periods`]. The

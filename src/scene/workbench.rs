@@ -98,6 +98,8 @@ impl<T> Ahead<T> {
 ///
 /// `scene::catalogue` lists what can be opened, and `scene::open` opens it.
 pub trait Workbench {
+    // # The scenario and its setup
+
     /// The protocol's name: `raft`.
     fn protocol(&self) -> &'static str;
 
@@ -106,6 +108,15 @@ pub trait Workbench {
 
     /// What to look for in it, if it is a built-in one.
     fn look_for(&self, lang: Lang) -> Option<&'static str>;
+
+    /// The seed.
+    fn seed(&self) -> u64;
+
+    /// How many nodes there are.
+    fn nodes(&self) -> u16;
+
+    /// How many clients there are.
+    fn clients(&self) -> u16;
 
     /// The paths and values of the options that make it behave like the real system.
     #[doc(hidden)]
@@ -137,14 +148,22 @@ pub trait Workbench {
         Vec::new()
     }
 
-    /// The seed.
-    fn seed(&self) -> u64;
+    /// What is contradictory in the scenario; see [`super::warnings`].
+    fn warnings(&self, _lang: Lang) -> Vec<String> {
+        Vec::new()
+    }
 
-    /// How many nodes there are.
-    fn nodes(&self) -> u16;
+    /// The names of its machines.
+    #[doc(hidden)]
+    fn naming(&self) -> Naming {
+        Naming::default()
+    }
 
-    /// How many clients there are.
-    fn clients(&self) -> u16;
+    /// Sets the names, groups and words that a script gives. Only [`Workbench::stage`], facts and saved forms keep addresses.
+    #[doc(hidden)]
+    fn name_after(&mut self, _guide: &super::script::Guide) {}
+
+    // # The recording and the cursor
 
     /// How many steps the current branch has recorded.
     fn recorded(&self) -> u32;
@@ -173,6 +192,17 @@ pub trait Workbench {
     /// The time of the recorded step before this cursor position; 0 at the start.
     fn time_at(&self, cursor: u32) -> u64;
 
+    /// When the step after the cursor comes, recorded or not. A timer that turns out to be cancelled may make it later.
+    fn next_us(&self) -> Option<u64>;
+
+    /// An independent copy, with the same cursor.
+    #[doc(hidden)]
+    fn copy(&self) -> Option<Box<dyn Workbench>> {
+        None
+    }
+
+    // # Finding steps to play or to stop at
+
     /// The next (or the previous) cursor position after a step that is worth stopping at. Records as far as that, and
     /// nothing where there is none.
     fn milestone(&mut self, forward: bool) -> Option<u32> {
@@ -198,6 +228,21 @@ pub trait Workbench {
     /// client. Records nothing.
     fn event_ahead(&mut self) -> Ahead<u32>;
 
+    /// Whether a step that is worth watching lies between two cursor positions.
+    fn has_event(&self, from: u32, to: u32) -> bool;
+
+    /// Whether a step that is worth stopping at lies between two cursor positions.
+    fn has_stop(&self, from: u32, to: u32) -> bool;
+
+    /// When the next step comes that is worth stopping at, recorded or not, if there is one before long. Records nothing.
+    fn next_stop_us(&mut self) -> Ahead<u64>;
+
+    /// The recorded cursor positions in `after + 1..=last` that follow a step that is not routine.
+    #[doc(hidden)]
+    fn notable_steps(&self, _after: u32, _last: u32) -> Vec<u32> {
+        Vec::new()
+    }
+
     /// The input for planning these steps, counted from 0. It may end early, but not before `at_least`. Records nothing.
     #[doc(hidden)]
     fn playback_log(&self, _steps: std::ops::Range<u32>, _at_least: u32) -> Option<super::playback::Log> {
@@ -210,29 +255,18 @@ pub trait Workbench {
         None
     }
 
-    /// The step, counted from 0, of the reader's last intervention before a cursor position.
-    #[doc(hidden)]
-    fn intervention_before(&self, _cursor: u32) -> Option<u32> {
-        None
-    }
+    /// A step that says all words of `query`, among the cursor positions from one to another, both included: the
+    /// first of them, or the last where not `forward`. Looking takes time in proportion to their number.
+    fn find(&self, query: &str, positions: (u32, u32), forward: bool, lang: Lang) -> Option<u32>;
 
-    /// The recorded cursor positions in `after + 1..=last` that follow a step that is not routine.
-    #[doc(hidden)]
-    fn notable_steps(&self, _after: u32, _last: u32) -> Vec<u32> {
-        Vec::new()
-    }
+    /// The same among the steps that follow what is recorded, from this cursor position on: some at a time, and recorded
+    /// only if one is found.
+    fn find_ahead(&mut self, query: &str, from: u32, lang: Lang) -> Ahead<u32>;
 
-    /// Whether a step that is worth watching lies between two cursor positions.
-    fn has_event(&self, from: u32, to: u32) -> bool;
+    /// The last step up to the cursor that changed the field of a node with this key.
+    fn last_change(&self, node: NodeId, key: &str) -> Option<u32>;
 
-    /// Whether a step that is worth stopping at lies between two cursor positions.
-    fn has_stop(&self, from: u32, to: u32) -> bool;
-
-    /// When the next step comes that is worth stopping at, recorded or not, if there is one before long. Records nothing.
-    fn next_stop_us(&mut self) -> Ahead<u64>;
-
-    /// When the step after the cursor comes, recorded or not. A timer that turns out to be cancelled may make it later.
-    fn next_us(&self) -> Option<u64>;
+    // # Interventions
 
     /// Acts at the cursor. In the past this opens a branch, and the old future stays.
     ///
@@ -240,8 +274,81 @@ pub trait Workbench {
     /// Why it cannot be done; nothing has changed then.
     fn act(&mut self, action: Action, lang: Lang) -> Result<(), Refusal>;
 
+    /// Reads an action's command or operation without applying it.
+    ///
+    /// # Errors
+    /// What is wrong with it.
+    #[doc(hidden)]
+    fn check_action(&self, _action: &Action, _lang: Lang) -> Result<(), Refusal> {
+        Ok(())
+    }
+
     /// What network, disks, clients and chance do at the cursor: where a form for changing them starts from.
     fn conditions(&self) -> Conditions;
+
+    /// What a client can be told to ask, with examples.
+    fn commands(&self, lang: Lang) -> Vec<Prompt>;
+
+    /// What an operator can ask of this node, with examples.
+    fn operations(&self, node: NodeId, lang: Lang) -> Vec<Prompt>;
+
+    /// The operations that concern this node and need no further input. Each comes with the node that must receive it.
+    #[doc(hidden)]
+    fn operations_on(&self, _node: NodeId, _lang: Lang) -> Vec<(NodeId, Prompt)> {
+        Vec::new()
+    }
+
+    /// Changes a setting of the picture. Returns the run that replaces this one, if the setting needs a new run.
+    ///
+    /// # Errors
+    /// A sentence, if the value is refused.
+    #[doc(hidden)]
+    fn adjust(
+        &mut self,
+        _adjustment: crate::control::Adjustment,
+        _lang: Lang,
+    ) -> Result<Option<Box<dyn Workbench>>, String> {
+        Ok(None)
+    }
+
+    /// Makes the picture follow the run again, instead of what the reader has typed.
+    #[doc(hidden)]
+    fn forget_typing(&mut self) {}
+
+    /// What a person did in the branch that is shown, in order.
+    fn deeds(&self, lang: Lang) -> Vec<Deed>;
+
+    /// Takes out what a person did at this step: a branch without it is opened and shown. What was done later is
+    /// done again at the same times; returns how much of it was not possible any more.
+    ///
+    /// # Errors
+    /// Why there cannot be another branch.
+    fn undo(&mut self, step: u32) -> Result<u32, Problem>;
+
+    /// The step, counted from 0, of the reader's last intervention before a cursor position.
+    #[doc(hidden)]
+    fn intervention_before(&self, _cursor: u32) -> Option<u32> {
+        None
+    }
+
+    /// The recorded run's next command or operation for the same machine as this one.
+    #[doc(hidden)]
+    fn next_scripted(&self, _action: &Action) -> Option<NextScripted> {
+        None
+    }
+
+    /// The scripted actions, interventions and queued commands that have not been performed by the cursor, as lines of
+    /// text.
+    fn unperformed(&self, _lang: Lang) -> Vec<String> {
+        Vec::new()
+    }
+
+    #[doc(hidden)]
+    fn referee(&self) -> Option<&dyn super::referee::Referee> {
+        None
+    }
+
+    // # Pictures
 
     /// The cluster, drawn.
     fn stage(&self, lang: Lang) -> Stage;
@@ -263,13 +370,6 @@ pub trait Workbench {
         self.frame(lang)
     }
 
-    /// The picture of another branch at the cursor's time, as far as [`Workbench::compare`] has recorded it. `circle` is
-    /// that branch's hash ring from the comparison.
-    #[doc(hidden)]
-    fn branch_frame(&self, _branch: u32, _circle: Option<&Circle>, _lang: Lang) -> Option<Frame> {
-        None
-    }
-
     /// See [`Portray::SHOWS_LOAD`](super::Portray::SHOWS_LOAD).
     fn shows_load(&self) -> bool {
         false
@@ -288,14 +388,24 @@ pub trait Workbench {
     /// The circle on which keys are placed, where there is one. What does not change from moment to moment is shared.
     fn circle(&self) -> Option<Rc<Circle>>;
 
-    /// Times the lookups of the algorithms that a table compares, with a clock in ms, once for each change of the
-    /// members. Returns whether anything was timed: then the table is another one. What is measured is no part
-    /// of the run.
-    fn time_lookups(&self, clock: &dyn Fn() -> f64) -> bool;
+    /// The space-time diagram between two moments, with at most `arrows` arrows.
+    fn space_time(&self, from_us: u64, to_us: u64, arrows: usize) -> SpaceTime;
 
-    /// Logs, state machine, disk: the tables of this protocol at the cursor. Of a node that is down they show
-    /// what it would find on its disk. Only the one at the position `shown` needs to have rows.
-    fn tables(&self, shown: usize, lang: Lang) -> Vec<Table>;
+    /// The messages in a part of the run, with their names and with idle time folded.
+    #[doc(hidden)]
+    fn flow(&self, _query: &FlowQuery) -> Flow {
+        Flow::default()
+    }
+
+    /// What the scrubber is painted with.
+    fn tape(&self, lang: Lang) -> Tape;
+
+    #[doc(hidden)]
+    fn viewpoints(&self) -> Option<&dyn super::viewpoint::Viewpoints> {
+        None
+    }
+
+    // # Explaining a step
 
     /// What happened in the step before the cursor position `cursor` (1 is the first step).
     fn sentence(&mut self, cursor: u32, lang: Lang) -> Option<Sentence>;
@@ -306,43 +416,8 @@ pub trait Workbench {
         self.sentence(cursor, lang)
     }
 
-    /// Changes a setting of the picture. Returns the run that replaces this one, if the setting needs a new run.
-    ///
-    /// # Errors
-    /// A sentence, if the value is refused.
-    #[doc(hidden)]
-    fn adjust(
-        &mut self,
-        _adjustment: crate::control::Adjustment,
-        _lang: Lang,
-    ) -> Result<Option<Box<dyn Workbench>>, String> {
-        Ok(None)
-    }
-
-    /// Makes the picture follow the run again, instead of what the reader has typed.
-    #[doc(hidden)]
-    fn forget_typing(&mut self) {}
-
-    /// Reads an action's command or operation without applying it.
-    ///
-    /// # Errors
-    /// What is wrong with it.
-    #[doc(hidden)]
-    fn check_action(&self, _action: &Action, _lang: Lang) -> Result<(), Refusal> {
-        Ok(())
-    }
-
     /// What happened in all steps from one cursor position to another, both included, in their order.
     fn sentences(&self, from: u32, to: u32, lang: Lang) -> Vec<Sentence>;
-
-    /// The fields of what is selected, with what the step at the cursor changed.
-    fn inspect(&mut self, selection: Selection, lang: Lang) -> Option<Inspection>;
-
-    /// The same for a reader: machines have their names, and a node's timers of one kind share a field, with their count and the next deadline.
-    #[doc(hidden)]
-    fn inspect_folded(&mut self, selection: Selection, lang: Lang) -> Option<Inspection> {
-        self.inspect(selection, lang)
-    }
 
     /// The chain of causes of a step, the step itself first. A timer that sets itself again and again is one cause.
     fn causes(&mut self, cursor: u32, lang: Lang) -> Vec<Cause> {
@@ -362,16 +437,31 @@ pub trait Workbench {
     /// What led to a step, and what came of it.
     fn cone(&self, cursor: u32) -> Cone;
 
-    /// A step that says all words of `query`, among the cursor positions from one to another, both included: the
-    /// first of them, or the last where not `forward`. Looking takes time in proportion to their number.
-    fn find(&self, query: &str, positions: (u32, u32), forward: bool, lang: Lang) -> Option<u32>;
+    /// The lines of source that acted in the step.
+    fn source(&mut self, cursor: u32) -> Vec<SourceSpot>;
 
-    /// The same among the steps that follow what is recorded, from this cursor position on: some at a time, and recorded
-    /// only if one is found.
-    fn find_ahead(&mut self, query: &str, from: u32, lang: Lang) -> Ahead<u32>;
+    /// The fields of what is selected, with what the step at the cursor changed.
+    fn inspect(&mut self, selection: Selection, lang: Lang) -> Option<Inspection>;
 
-    /// The last step up to the cursor that changed the field of a node with this key.
-    fn last_change(&self, node: NodeId, key: &str) -> Option<u32>;
+    /// The same for a reader: machines have their names, and a node's timers of one kind share a field, with their count and the next deadline.
+    #[doc(hidden)]
+    fn inspect_folded(&mut self, selection: Selection, lang: Lang) -> Option<Inspection> {
+        self.inspect(selection, lang)
+    }
+
+    /// Logs, state machine, disk: the tables of this protocol at the cursor. Of a node that is down they show
+    /// what it would find on its disk. Only the one at the position `shown` needs to have rows.
+    fn tables(&self, shown: usize, lang: Lang) -> Vec<Table>;
+
+    /// Times the lookups of the algorithms that a table compares, with a clock in ms, once for each change of the
+    /// members. Returns whether anything was timed: then the table is another one. What is measured is no part
+    /// of the run.
+    fn time_lookups(&self, clock: &dyn Fn() -> f64) -> bool;
+
+    /// Events that wait for their turn, the earliest first; at most `count`.
+    fn pending(&self, count: usize, lang: Lang) -> Vec<Pending>;
+
+    // # Facts and conditions
 
     /// The facts of all nodes and clients at the cursor.
     fn facts(&self) -> Vec<(Address, Vec<Fact>)>;
@@ -381,42 +471,6 @@ pub trait Workbench {
 
     /// The names that a condition over this run can use.
     fn vocabulary(&self) -> Vocabulary;
-
-    /// Sets the names that a script gives to its machines. Only [`Workbench::stage`], facts and saved forms keep addresses.
-    #[doc(hidden)]
-    fn set_names(&mut self, _names: &[super::names::MachineName]) {}
-
-    /// The same with the script's groups and words.
-    #[doc(hidden)]
-    fn name_after(&mut self, _guide: &super::script::Guide) {}
-
-    /// The recorded run's next command or operation for the same machine as this one.
-    #[doc(hidden)]
-    fn next_scripted(&self, _action: &Action) -> Option<NextScripted> {
-        None
-    }
-
-    /// An independent copy, with the same cursor.
-    #[doc(hidden)]
-    fn copy(&self) -> Option<Box<dyn Workbench>> {
-        None
-    }
-
-    #[doc(hidden)]
-    fn referee(&self) -> Option<&dyn super::referee::Referee> {
-        None
-    }
-
-    #[doc(hidden)]
-    fn viewpoints(&self) -> Option<&dyn super::viewpoint::Viewpoints> {
-        None
-    }
-
-    /// The names of its machines.
-    #[doc(hidden)]
-    fn naming(&self) -> Naming {
-        Naming::default()
-    }
 
     /// Reads a condition over this run.
     ///
@@ -435,23 +489,7 @@ pub trait Workbench {
         self.until(condition, cursor, 0).is_some()
     }
 
-    /// The lines of source that acted in the step.
-    fn source(&mut self, cursor: u32) -> Vec<SourceSpot>;
-
-    /// Events that wait for their turn, the earliest first; at most `count`.
-    fn pending(&self, count: usize, lang: Lang) -> Vec<Pending>;
-
-    /// The space-time diagram between two moments, with at most `arrows` arrows.
-    fn space_time(&self, from_us: u64, to_us: u64, arrows: usize) -> SpaceTime;
-
-    /// The messages in a part of the run, with their names and with idle time folded.
-    #[doc(hidden)]
-    fn flow(&self, _query: &FlowQuery) -> Flow {
-        Flow::default()
-    }
-
-    /// What the scrubber is painted with.
-    fn tape(&self, lang: Lang) -> Tape;
+    // # Branches
 
     /// All branches, in the order of their numbers.
     fn branches(&self) -> Vec<BranchView>;
@@ -471,27 +509,49 @@ pub trait Workbench {
     /// Compares the branch that is shown with another one, at the moment of the cursor.
     fn compare(&mut self, other: u32, lang: Lang) -> Option<Comparison>;
 
-    /// What a person did in the branch that is shown, in order.
-    fn deeds(&self, lang: Lang) -> Vec<Deed>;
-
-    /// Takes out what a person did at this step: a branch without it is opened and shown. What was done later is
-    /// done again at the same times; returns how much of it was not possible any more.
-    ///
-    /// # Errors
-    /// Why there cannot be another branch.
-    fn undo(&mut self, step: u32) -> Result<u32, Problem>;
-
-    /// What a client can be told to ask, with examples.
-    fn commands(&self, lang: Lang) -> Vec<Prompt>;
-
-    /// What an operator can ask of this node, with examples.
-    fn operations(&self, node: NodeId, lang: Lang) -> Vec<Prompt>;
-
-    /// The operations that concern this node and need no further input. Each comes with the node that must receive it.
+    /// The picture of another branch at the cursor's time, as far as [`Workbench::compare`] has recorded it. `circle` is
+    /// that branch's hash ring from the comparison.
     #[doc(hidden)]
-    fn operations_on(&self, _node: NodeId, _lang: Lang) -> Vec<(NodeId, Prompt)> {
-        Vec::new()
+    fn branch_frame(&self, _branch: u32, _circle: Option<&Circle>, _lang: Lang) -> Option<Frame> {
+        None
     }
+
+    // # Judging the run
+
+    /// The first failure of each property in the steps up to a cursor position, in the order of their steps.
+    #[doc(hidden)]
+    fn verdicts(&self, cursor: u32, lang: Lang) -> Vec<super::verdict::Verdict> {
+        self.review(cursor, lang).verdicts
+    }
+
+    /// The same, with what the checkers could not decide. Both replay the run, so they are not for every frame.
+    #[doc(hidden)]
+    fn review(&self, _cursor: u32, _lang: Lang) -> super::verdict::Review {
+        super::verdict::Review::default()
+    }
+
+    /// How the run came to a failure or to a step. `None` if there is none. It may record ahead, and leaves the cursor.
+    #[doc(hidden)]
+    fn story(&mut self, _request: super::story::StoryRequest, _lang: Lang) -> Option<super::story::Story> {
+        None
+    }
+
+    /// The accesses that its [`Portray::PROGRAM`](super::Portray::PROGRAM) reports.
+    #[doc(hidden)]
+    fn accesses(&self) -> Option<serde_json::Value> {
+        None
+    }
+
+    /// The recorded steps, as a chaos experiment reads them.
+    #[doc(hidden)]
+    fn log(&self) -> Option<&dyn super::run_log::RunLog> {
+        None
+    }
+
+    /// What an operator would chart.
+    fn metrics(&self) -> Metrics;
+
+    // # Saving and exporting
 
     /// The exact run, paused at the cursor, as the fragment of a link (without `#`).
     fn link(&self) -> String;
@@ -506,50 +566,6 @@ pub trait Workbench {
     /// The steps from one to another (both included, counted from 1), told with their messages: what
     /// [`super::export`] writes diagrams and logs from.
     fn account(&self, from: u32, to: u32, lang: Lang) -> Vec<Account>;
-
-    /// The first failure of each property in the steps up to a cursor position, in the order of their steps.
-    #[doc(hidden)]
-    fn verdicts(&self, cursor: u32, lang: Lang) -> Vec<super::verdict::Verdict> {
-        self.review(cursor, lang).verdicts
-    }
-
-    /// The same, with what the checkers could not decide. Both replay the run, so they are not for every frame.
-    #[doc(hidden)]
-    fn review(&self, _cursor: u32, _lang: Lang) -> super::verdict::Review {
-        super::verdict::Review::default()
-    }
-
-    /// The accesses that its [`Portray::PROGRAM`](super::Portray::PROGRAM) reports.
-    #[doc(hidden)]
-    fn accesses(&self) -> Option<serde_json::Value> {
-        None
-    }
-
-    /// How the run came to a failure or to a step. `None` if there is none. It may record ahead, and leaves the cursor.
-    #[doc(hidden)]
-    fn story(&mut self, _request: super::story::StoryRequest, _lang: Lang) -> Option<super::story::Story> {
-        None
-    }
-
-    /// The recorded steps, as a chaos experiment reads them.
-    #[doc(hidden)]
-    fn log(&self) -> Option<&dyn super::run_log::RunLog> {
-        None
-    }
-
-    /// What is contradictory in the scenario; see [`super::warnings`].
-    fn warnings(&self, _lang: Lang) -> Vec<String> {
-        Vec::new()
-    }
-
-    /// The scripted actions, interventions and queued commands that have not been performed by the cursor, as lines of
-    /// text.
-    fn unperformed(&self, _lang: Lang) -> Vec<String> {
-        Vec::new()
-    }
-
-    /// What an operator would chart.
-    fn metrics(&self) -> Metrics;
 
     /// The digest of the run up to the cursor: equal bytes, equal digest.
     fn digest(&mut self) -> u64;

@@ -69,7 +69,9 @@ impl Reader {
         let machines = nodes().map(Address::from).chain((0..bench.clients()).map(|it| ClientId(it).into()));
         let name =
             |(address, number)| MachineName { address, name: format!("{PREFIX}{number}-a"), short: None };
-        bench.set_names(&Vec::from_iter(machines.zip(1..).map(name)));
+        let mut guide = lamplight_scene::script::Guide::default();
+        guide.names.extend(machines.zip(1..).map(name));
+        bench.name_after(&guide);
     }
 
     /// Reads every caption, and the picture after each outcome and at the end.
