@@ -108,8 +108,7 @@ pub fn horizon_us(recorded_us: u64) -> u64 {
 }
 
 /// The next of 1, 2, 3, 5, 10, 20, 30, 50, …
-#[doc(hidden)]
-pub fn round_up(value: u64) -> u64 {
+pub(crate) fn round_up(value: u64) -> u64 {
     let mut power = 1u64;
     while power <= value / 10 {
         power = power.saturating_mul(10);

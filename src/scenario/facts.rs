@@ -363,8 +363,7 @@ pub fn client_fact<P: Participant>(
 }
 
 /// A fact of a client that does not depend on the protocol.
-#[doc(hidden)]
-pub fn of_client<P: Participant>(client: &Client<P>, key: &str) -> FactValue {
+fn of_client<P: Participant>(client: &Client<P>, key: &str) -> FactValue {
     match key {
         "asked" => FactValue::number(client.issued),
         "answered" => FactValue::number(client.answered()),

@@ -302,8 +302,8 @@ fn wrong_value(path: &str, found: &str, expected: &str, lang: Lang) -> String {
     }
 }
 
-/// The ends of the paths of the settings that list nodes. A number there would count from 0.
-pub(crate) const NODE_LISTS: &str = ".voters .learners .proposers .acceptors .spares";
+/// The ends of the paths whose example is a list of nodes. An error does not know its protocol's field kinds.
+const NODE_LISTS: &str = ".voters .learners .proposers .acceptors .spares";
 
 const DURATION: &str = r#""500ms""#;
 

@@ -43,7 +43,8 @@ pub(in crate::cli) fn fences(markdown: &str, options: Options) -> Vec<Figure> {
 /// A fence's info string with its language first, as `fenceInfo` in `src/embed/fence-marks.ts` reads it.
 fn plain_info(info: &str) -> String {
     let braced = info.trim().strip_prefix('{').and_then(|rest| rest.strip_suffix('}')).unwrap_or_default();
-    if !braced.split_whitespace().any(|word| word == ".lamplight") {
+    let braced = braced.trim_start_matches(':');
+    if !braced.split_whitespace().any(|word| [".lamplight", ".language-lamplight"].contains(&word)) {
         return info.to_owned();
     }
     let attributes = braced.split(' ').filter(|word| !word.starts_with(['.', '#']));

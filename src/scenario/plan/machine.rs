@@ -40,8 +40,8 @@ pub trait Machine {
     /// See [`crate::Presets::NOUNS`].
     fn nouns(&self) -> &'static [Noun];
 
-    /// Whether [`crate::Presets::FIELD_KINDS`] has this field.
-    fn has_field(&self, name: &str) -> bool;
+    /// A field's entry in [`crate::Presets::FIELD_KINDS`].
+    fn field_kind(&self, name: &str) -> Option<crate::FieldKind>;
 
     fn timers(&self) -> &'static [&'static str];
 

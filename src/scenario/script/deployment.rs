@@ -121,7 +121,7 @@ fn nesting_error(at: Words<'_>, has_inner: bool) -> Box<ScriptError> {
 
 /// It has become a setting by now: see [`racks`].
 fn read_placement(mut words: Words<'_>, machine: &dyn Machine, deployment: &Deployment) -> Parsed<()> {
-    if !machine.has_field("racks") {
+    if machine.field_kind("racks").is_none() {
         let message = say!(
             words.lang,
             "Only `consistent-hashing` chooses where a key's replicas go.",

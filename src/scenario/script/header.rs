@@ -4,7 +4,7 @@ use super::guide::{addressed_names, is_figure_line, is_given};
 use super::report::Parsed;
 use super::words::{Line, Words, echo, raw_lines};
 use super::{BYTES_MAX, FORMAT, deployment};
-use crate::form_error::NODE_LISTS;
+use crate::FieldKind;
 use crate::json::{FileError, JsonError, preset_of, value_of};
 use crate::lang::Lang;
 use crate::naming::Naming;
@@ -244,8 +244,10 @@ impl<'t, M> Header<'t, M> {
     }
 
     /// A list of nodes that has numbers, none of them 0, was probably counted from 1.
-    pub(super) fn numbering_hint(&self, lang: Lang) -> Option<String> {
-        let is_node_list = |path: &str| NODE_LISTS.split(' ').any(|end| path.ends_with(end));
+    pub(super) fn numbering_hint(&self, machine: &dyn Machine, lang: Lang) -> Option<String> {
+        let is_node_list = |path: &str| {
+            path.rsplit('.').next().and_then(|field| machine.field_kind(field)) == Some(FieldKind::Nodes)
+        };
         self.changes.iter().zip(&self.places).find_map(|(change, at)| {
             let Given::Text(text) = &change.value else { return None };
             let nodes: Vec<NodeId> = serde_json::from_str(text).ok().filter(|_| is_node_list(&change.path))?;

@@ -205,7 +205,7 @@ fn run_into<M: AsMut<dyn Machine>>(
     }
     plan.timed.extend_from_slice(variation.timed);
     execution.hints.extend(header.format_hint(machine.format_2_defaults(), lang));
-    execution.hints.extend(header.numbering_hint(lang));
+    execution.hints.extend(header.numbering_hint(machine, lang));
     execution.hints.extend(slips::trailing_marks(&plan.sequence, &origins));
     let mut outcome = plan.run(machine, variation.on_step, lang);
     let ending = if outcome.halt.is_none() { guide.outcomes.decide(machine, lang) } else { Ok(None) };

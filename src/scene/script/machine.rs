@@ -190,8 +190,8 @@ impl<P: Portray> Machine for MachineOf<P> {
         P::NOUNS
     }
 
-    fn has_field(&self, name: &str) -> bool {
-        P::FIELD_KINDS.iter().any(|(field, _)| *field == name)
+    fn field_kind(&self, name: &str) -> Option<lamplight_scenario::FieldKind> {
+        P::FIELD_KINDS.iter().find(|(field, _)| *field == name).map(|(_, kind)| *kind)
     }
 
     fn timers(&self) -> &'static [&'static str] {

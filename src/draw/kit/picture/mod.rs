@@ -452,8 +452,7 @@ impl Block {
         self.only(Shown::Wide)
     }
 
-    #[doc(hidden)]
-    pub fn narrow_only(self) -> Block {
+    fn narrow_only(self) -> Block {
         self.only(Shown::Narrow)
     }
 
