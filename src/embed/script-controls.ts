@@ -24,7 +24,7 @@ const STYLE = `${CHART_STYLE}
 .choices form button { border-color: var(--lamplight-accent); font-weight: 600; }
 .outcome.good { color: ${GOOD}; }
 .outcome.bad { color: ${BAD}; }
-@container (inline-size < calc(-2px + 30rem)) { .choices { padding: 0.2rem 0.6rem; font-size: 0.93em; } .choices .slider input { margin-block: -0.45rem; outline-offset: -0.6rem; } }
+@container (inline-size < calc(-2px + 30rem)) { .choices { padding: 0.2rem 0.6rem; font-size: 0.93em; } .choices .slider input { margin-block: -0.65rem -0.25rem; outline-offset: -0.6rem; } }
 @media (forced-colors: active) { .choices .options label:has(:checked) { border: 3px solid Highlight; } }
 @media print { .choices { display: none; } }
 `;

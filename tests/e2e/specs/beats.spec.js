@@ -30,7 +30,7 @@ test("a click pauses and opens a menu, and the fault plays at once", { tag: "@jo
   await expect(page.locator(".caption .beat")).toBeAttached();
   await node(page, "n2").click();
   await expect(page.locator(".play")).toHaveAccessibleName("Play");
-  await expect(page.getByRole("menuitem")).toHaveText(["Crash", "Pause", "Isolate from other nodes", "Transfer leadership here", "Remove from the cluster", "Wipe its disk", "Operator command …", "Details"]);
+  await expect(page.getByRole("menuitem")).toHaveText(["Crash", "Pause", "Isolate from other nodes", "Transfer leadership here", "Remove from the cluster", "Wipe its disk", "Operator command …", "See it as this node", "Details"]);
   await chooseItem(page, "Crash", "key");
   await expect(page.locator(".stage [data-key=n2]")).toHaveClass(/is-down/);
   await expect(page.locator(".play")).toHaveAccessibleName("Pause");

@@ -27,12 +27,12 @@ async function toLastMilestone(figure) {
 }
 
 test("a fault in a lesson is told and undone, Explore has a scrubber, and Replay is offered where it plays", { tag: "@journey" }, async ({ page }) => {
-  await openPage(page, "./learn/raft/1-an-election.html#p5");
+  await openPage(page, "./learn/raft/1-an-election.html#p7");
   await still(page);
   const figure = page.locator(".main");
   const step = await stepOf(figure);
   const before = [];
-  for (const [name, told] of [["Crash n2", "n1 still leads, because it reaches 2 of 3"], ["Restart n2", "n2 has caught up"]]) {
+  for (const [name, told] of [["Crash n2", "n3 still leads, because it reaches 4 of 5"], ["Restart n2", "n2 has caught up"]]) {
     before.unshift(await stepOf(figure));
     await nodeOn(figure, "n2").click();
     await figure.getByRole("menuitem", { name }).click();
@@ -57,8 +57,8 @@ test("a fault in a lesson is told and undone, Explore has a scrubber, and Replay
   await replay.click();
   await expect.poll(() => page.evaluate(() => window.first)).toBeLessThan(step);
   // A paragraph may start at the step that it shows.
-  await page.locator("#p2").evaluate((place) => (place.dataset.from = place.dataset.step));
-  await page.evaluate(() => (location.hash = "p2"));
+  await page.locator("#p3").evaluate((place) => (place.dataset.from = place.dataset.step));
+  await page.evaluate(() => (location.hash = "p3"));
   await expect(replay).toBeDisabled();
 });
 

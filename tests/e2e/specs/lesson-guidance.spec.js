@@ -96,13 +96,13 @@ test("Next says when it would skip a prediction", async ({ page }) => {
 });
 
 test("a lesson shows no notice about its script after the reader's own command", { tag: "@hashing" }, async ({ page }) => {
-  await openPage(page, "./learn/hashing/1-modulo-and-the-ring.html#p5");
+  await openPage(page, "./learn/hashing/1-modulo-and-the-ring.html#p7");
   await settled(page);
   const figure = page.locator("lamplight-cluster").first();
   await figure.getByRole("textbox").fill("mine");
   await figure.getByRole("textbox").press("Enter");
   await expect(button(page, "Return to the lesson")).toBeVisible();
-  await page.locator("#p5 .node").first().hover();
+  await page.locator("#p7 .node").first().hover();
   await button(page, "Return to the lesson").click();
   await settled(page);
   await expect(figure.locator("[part~=notices]")).toHaveCount(0);

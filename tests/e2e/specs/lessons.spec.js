@@ -15,12 +15,13 @@ const current = (page) => page.locator(".place.current");
 async function settled(page) {
   await expect
     .poll(async () => {
-      const { step: wanted, scenario: named, settings } = await current(page).evaluate((place) => ({ ...place.dataset }));
+      const { step: wanted, scenario: named, settings, try: tried } = await current(page).evaluate((place) => ({ ...place.dataset }));
       const scenario = settings ? "custom" : named;
       const place = await figure(page).evaluate((one) => one.state()?.place);
       const isMoving = await page.locator("aside[data-moving]").count();
       const isScript = await figure(page).evaluate((one, name) => Boolean(one.scenarioFile) && one.scenarioFile === document.querySelector(`[data-script="${name}"]`)?.content.textContent, named);
-      return place && !isMoving && (isScript || place.scenario === scenario) && place.step === Number(wanted);
+      // A script with controls chooses its own step.
+      return place && !isMoving && (isScript || place.scenario === scenario) && (tried !== undefined || place.step === Number(wanted));
     })
     .toBe(true);
 }
@@ -120,15 +121,15 @@ test("the text after a prediction is withheld until it is answered or skipped", 
   await expect(current(page)).toHaveAttribute("id", "p4");
   await page.locator("#predict-1 summary").first().click();
   await expect(page.locator("#p5")).toBeVisible();
-  await expect(page.locator("#p8")).toBeHidden();
+  await expect(page.locator("#p9")).toBeHidden();
   await page.locator("#predict-2").getByRole("button", { name: "Skip this question" }).press("Enter");
-  await expect(page.locator("#p8")).toBeVisible();
+  await expect(page.locator("#p9")).toBeVisible();
   await expect(page.locator("#predict-2")).toBeFocused();
-  await page.locator("#p10 .show").click();
+  await page.locator("#p9 .show").click();
   await next(page).click();
-  await expect(page.locator("#p11")).toBeHidden();
+  await expect(page.locator("#p10")).toBeHidden();
   await next(page).click();
-  await expect(current(page)).toHaveAttribute("id", "p11");
+  await expect(current(page)).toHaveAttribute("id", "p10");
 });
 
 test("a lesson's step highlights nodes, and Next plays on from it", async ({ page }) => {
