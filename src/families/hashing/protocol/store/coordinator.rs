@@ -370,7 +370,7 @@ impl<O> Store<O> {
             let (siblings, is_owner) =
                 (siblings.clone(), self.is_written_to(number, &request.place, cx.options));
             self.count_answer(number, self.id, siblings, is_owner, cx);
-            self.acknowledge_write(number, cx);
+            self.check_write_quorum(number, cx);
         }
     }
 
@@ -435,7 +435,7 @@ impl<O> Store<O> {
     pub(super) fn look_at_quorum(&mut self, number: RequestNumber, cx: &mut Context) {
         match self.requests.get(&number).map(|request| &request.work) {
             Some(Work::Read { .. }) => self.conclude_read(number, cx),
-            Some(Work::Write { .. }) => self.acknowledge_write(number, cx),
+            Some(Work::Write { .. }) => self.check_write_quorum(number, cx),
             None => {}
         }
     }

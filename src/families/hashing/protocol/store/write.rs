@@ -119,7 +119,7 @@ impl<O> Store<O> {
         for slot in &slots {
             self.ask(number, slot, cx);
         }
-        self.acknowledge_write(number, cx);
+        self.check_write_quorum(number, cx);
     }
 
     pub(super) fn on_write_answer(
@@ -140,7 +140,7 @@ impl<O> Store<O> {
         let is_owner = is_owner || cx.breaks(Rule::FormerOwnerCounts);
         if self.count_answer(number, from, stored, is_owner, cx) {
             cx.effects.note(Reason::ReplicaWrote { from });
-            self.acknowledge_write(number, cx);
+            self.check_write_quorum(number, cx);
         } else {
             cx.effects.note(Reason::LateAnswer { from });
         }
@@ -148,7 +148,7 @@ impl<O> Store<O> {
 
     /// The coordinator acknowledges a write once W replicas have it on disk, its own copy included (Dynamo §4.5). With fewer, the
     /// request waits for its timeout.
-    pub(super) fn acknowledge_write(&mut self, number: RequestNumber, cx: &mut Context) {
+    pub(super) fn check_write_quorum(&mut self, number: RequestNumber, cx: &mut Context) {
         let Some(request) = self.requests.get(&number) else { return };
         let Work::Write { dot, is_sent: true, .. } = request.work else { return };
         let (have, needed) = self.write_quorum(request, cx);

@@ -49,7 +49,7 @@ impl Acceptor {
     ) -> Option<Recorded> {
         let mut higher_promise = self.promised.filter(|promised| *promised > ballot);
         deliberate_bug!(higher_promise.is_some() && turn.breaks(Rule::PromiseBelowPromise)
-            => higher_promise = None);
+            => (higher_promise, self.promised) = (None, None));
         if let Some(promised) = higher_promise {
             let why = Reason::PrepareRefused { ballot, promised };
             turn.say(from, Message::Refused { ballot, promised }, why);
