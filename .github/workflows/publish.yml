@@ -17,8 +17,11 @@ concurrency:
 env:
   # The only place that holds the repository's address.
   REPOSITORY_URL: ${{ github.server_url }}/${{ github.repository }}
-  # Link previews need the full URL of their image.
-  SITE_URL: ${{ vars.SITE_URL || format('https://{0}.github.io/{1}/', github.repository_owner, github.event.repository.name) }}
+  # Link previews and the sitemap need full URLs. Pages serves a repository named OWNER.github.io at the root.
+  SITE_URL: >-
+    ${{ vars.SITE_URL || format(
+    github.event.repository.name == format('{0}.github.io', github.repository_owner) && 'https://{0}.github.io/' || 'https://{0}.github.io/{1}/',
+    github.repository_owner, github.event.repository.name) }}
 
 jobs:
   checks:
@@ -155,11 +158,13 @@ jobs:
         with:
           name: release-npm
       - name: Publish the release's tarballs
-        # A rerun skips a package that the failed run has published.
+        # Trusted publishing cannot create a package, so the owner publishes its first version. A rerun skips what is published.
         run: |
           version="${GITHUB_REF_NAME#v}"
           for name in lamplight lamplight-figures; do
-            npm view "$name@$version" version > /dev/null 2>&1 || npm publish "./$name-$version.tgz" --provenance --access public
+            if ! npm view "$name" name > /dev/null 2>&1; then
+              echo "::error::$name is not on npm yet. Follow \"The first release\" in docs/internals/RELEASING.md."
+              exit 1
+            fi
+            npm view "$name@$version" version | grep -q . || npm publish "./$name-$version.tgz" --provenance --access public
           done
-        env:
-          NODE_AUTH_TOKEN: ${{ secrets.NPM_TOKEN }}
