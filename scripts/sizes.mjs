@@ -24,8 +24,12 @@ const LAB_ALARM = isPreview ? 2_950_000 : 1_650_000;
 /** A release's checkers share one alarm, and a preview's use those of their engines. */
 const CHECKER_ALARM = 1_050_000;
 
+/** Unpacked bytes. jsDelivr refuses a package above 150 MB, so the guides lead with the small one. */
+const PACKAGE_ALARMS = { package: isPreview ? 290_000_000 : 220_000_000, "package-figures": isPreview ? 19_000_000 : 15_000_000 };
+
 const isQuick = process.argv.includes("--quick");
-const dist = process.argv.slice(2).find((word) => !word.startsWith("--")) ?? "dist";
+// The second folder holds the packages. Each is measured if it has been written.
+const [dist = "dist", packages = dist === "dist" ? "target" : dist] = process.argv.slice(2).filter((word) => !word.startsWith("--"));
 
 /** @param {string | undefined} protocol */
 const alarmOf = (protocol) => (protocol === "monitoring" ? MONITORING_ALARM : protocol === "lab" ? LAB_ALARM : PROTOCOL_ALARM);
@@ -124,6 +128,17 @@ for (const { part, budget, holds, lists } of parts) {
   line(part, kilobytes(sum("bytes")), kilobytes(sum("gzip")), kilobytes(sum("brotli")), kilobytes(budget));
   if (!(sum("brotli") <= budget)) {
     console.error(`${part}: ${kilobytes(sum("brotli"))} exceed ${kilobytes(budget)}`);
+    exceeded = true;
+  }
+}
+for (const [name, alarm] of Object.entries(PACKAGE_ALARMS)) {
+  const folder = join(packages, name);
+  if (!existsSync(folder)) continue;
+  const stats = readdirSync(folder, { recursive: true }).map((path) => statSync(join(folder, path)));
+  const bytes = stats.reduce((sum, file) => sum + (file.isFile() ? file.size : 0), 0);
+  line(`${name}, unpacked`, kilobytes(bytes), "", "", kilobytes(alarm));
+  if (bytes > alarm) {
+    console.error(`${name}: ${kilobytes(bytes)} exceed ${kilobytes(alarm)}`);
     exceeded = true;
   }
 }

@@ -21,7 +21,7 @@ const noise = (bytes) => createHash("shake256", { outputLength: bytes }).digest(
 function measure(files, ...flags) {
   const site = mkdtempSync(join(tmpdir(), "lamplight-sizes-"));
   try {
-    mkdirSync(join(site, "embed"));
+    for (const folder of ["embed", "package-figures"]) mkdirSync(join(site, folder));
     const required = { "index.html": "", [LOADER]: "", "embed/frame.js": "", "embed/gallery.js": "" };
     for (const [name, content] of Object.entries({ ...required, ...files })) writeFileSync(join(site, name), content);
     return spawnSync(process.execPath, ["scripts/sizes.mjs", "--quick", ...flags, site], { encoding: "utf8" });
@@ -42,6 +42,12 @@ test("each part above its alarm is reported", () => {
   assert.match(stderr, /^engine: raft.* exceed 1350.0 KB$/m);
   assert.match(stderr, /^checker: raft.* exceed 1050.0 KB$/m);
   assert.match(stderr, /^loader.* exceed 13.5 KB$/m);
+});
+
+test("a package above its unpacked alarm is reported", () => {
+  const { status, stderr } = measure({ "package-figures/a.bin": Buffer.alloc(8_000_000), "package-figures/b.bin": Buffer.alloc(7_001_000) });
+  assert.equal(status, 1);
+  assert.equal(stderr, "package-figures: 15001.0 KB exceed 15000.0 KB\n");
 });
 
 test("a preview has its own alarms", () => {
