@@ -10,7 +10,13 @@ try {
 
 // Who comes for the first time, and by no link, is asked what for. In a frame somebody else has chosen already, and where
 // nothing can be remembered nobody is asked each time anew.
-const { welcome, engines, home, chinese } = document.currentScript.dataset;
+const { welcome, engines, home, chinese, forward } = document.currentScript.dataset;
+if (forward) {
+  // A shared link has the reader's place in its query, and their run in its fragment.
+  const target = new URL(forward, location.href);
+  for (const [name, value] of new URLSearchParams(location.search)) target.searchParams.set(name, value);
+  location.replace(target + location.hash);
+}
 if (home && location.hash.length < 2) history.replaceState(null, "", `#${home}`);
 if (welcome && location.hash.length < 2 && !new URLSearchParams(location.search).has("tour") && window.top === window) {
   try {

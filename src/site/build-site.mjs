@@ -8,10 +8,13 @@ import { extname, join, sep } from "node:path";
 import { parseArgs } from "node:util";
 import { addAnalysis } from "./analysis.mjs";
 import { runCache } from "./cache.mjs";
+import { addDiscovery } from "./discovery.mjs";
 import { addEditor } from "./editor-page.mjs";
 import { bundleEmbed } from "./embed.mjs";
 import { siteEngines } from "../../scripts/families.mjs";
+import { rootPreview } from "./first-page.mjs";
 import { addHistory } from "./history.mjs";
+import { siteUrl } from "./html.mjs";
 import { placeLabEngine } from "./labs/engine.mjs";
 import { addLabPanel } from "./labs/panel.mjs";
 import { lessonLinks } from "./lessons/lesson-pages.mjs";
@@ -103,7 +106,8 @@ const courses = await buildLessons(staging, { families: values.tours ? [] : fami
   process.exit(1);
 });
 const links = lessonLinks(courses) + questionLinks(readQuestions()) + (await addTours(staging, families, cached));
-writeFileSync(page, readFileSync(page, "utf8").replace("</head>", () => `${links}</head>`));
+writeFileSync(page, readFileSync(page, "utf8").replace("</head>", () => `${families.includes("raft") ? rootPreview() : ""}${links}</head>`));
+if (siteUrl()) addDiscovery(staging, siteUrl());
 
 // Without a service worker, no browser stores a partial site. The packager recognizes one by this file.
 if (chosen.length || values["reuse-runs"]) writeFileSync(join(staging, "partial.json"), JSON.stringify({ families }));

@@ -7,11 +7,12 @@ import { unitIcon } from "./course/unit-icons.mjs";
 import { firstModules } from "./first-modules.mjs";
 import { withChecked } from "./guided.mjs";
 import { searchButton, siteHeader } from "./header.mjs";
-import { escape, frame, speaker, suffix, tag } from "./html.mjs";
+import { escape, frame, preview, speaker, suffix, tag } from "./html.mjs";
 import { MAIN_PROTOCOLS } from "./main-protocols.mjs";
 import { inPhrases } from "./phrases.mjs";
 import { questionHref, topicOf } from "./questions/question-pages.mjs";
 import { drawFirstStop, recordScript, writeRecordings } from "./recorder.mjs";
+import { previewPath } from "./tour-pages.mjs";
 
 /** @import { Lang } from "./course/map.mjs" */
 /** @import { Engine } from "./guided.mjs" */
@@ -164,8 +165,14 @@ ${catalogueSection(lang, built)}
   const scripts = ["embed/lamplight.js", "learn/first.js", "learn/search.js"];
   const chinese = lang === "en" ? "./welcome.zh.html" : "";
   const preloads = firstModules(site.readEmbed).map((name) => `embed/${name}`);
-  return frame({ lang, title: `Lamplight: ${say(lang, "title")}`, summary: say(lang, "summary"), root: "./", style: "learn/first.css", scripts, preloads, body, chinese });
+  return frame({ lang, ...head(lang, built), style: "learn/first.css", scripts, preloads, body, chinese });
 }
+
+/** @type {(lang: Lang, built: string[]) => { title: string, summary: string, root: string, image: string }} */
+const head = (lang, built) => ({ title: `Lamplight: ${say(lang, "title")}`, summary: say(lang, "summary"), root: "./", image: built.includes("raft") ? previewPath("raft") : "" });
+
+/** The site's own address has the first page's preview, because it leads a newcomer there. */
+export const rootPreview = () => preview(head("en", ["raft"]));
 
 /**
  * Writes the page in one language, with its recordings, and the stills that show until a recording has arrived.

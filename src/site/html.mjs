@@ -32,15 +32,18 @@ export function languageLink(lang, href) {
   return `<a lang="${tag(other)}" data-lang="${tag(other)}" href="${href}">${other === "zh" ? "中文" : "English"}</a>`;
 }
 
+/** The address of a published site, with a final slash. */
+export const siteUrl = () => process.env.SITE_URL && process.env.SITE_URL.replace(/\/*$/, "/");
+
 /** What a chat program shows for a link. Most need the image's full URL, so a site that is published sets `SITE_URL`. */
-function preview({ title, summary, root, image }) {
-  const site = process.env.SITE_URL?.replace(/\/*$/, "/") || root;
+export function preview({ title, summary, root, image }) {
+  const site = siteUrl() || root;
   const tags = Object.entries({ title, description: summary, image: site + image });
   return `${tags.map(([name, content]) => `  <meta property="og:${name}" content="${escape(content)}">\n`).join("")}  <meta name="twitter:card" content="summary_large_image">\n`;
 }
 
-/** A whole page. `root` leads from it to the folder of the site, which `image` is relative to; `scripts` and `preloads` are modules. A Chinese browser goes on to `chinese`. */
-export function frame({ lang, title, summary, root, style, scripts, preloads = /** @type {string[]} */ ([]), body, image = "", chinese = "" }) {
+/** A whole page. `root` leads from it to the folder of the site, which `image` is relative to; `scripts` and `preloads` are modules. A Chinese browser goes on to `chinese`, and every browser to `forward`. */
+export function frame({ lang, title, summary, root, style, scripts, preloads = /** @type {string[]} */ ([]), body, image = "", chinese = "", forward = "" }) {
   return `<!DOCTYPE html>
 <html lang="${tag(lang)}">
 <head>
@@ -51,7 +54,7 @@ export function frame({ lang, title, summary, root, style, scripts, preloads = /
   <meta name="referrer" content="no-referrer">
   <meta name="description" content="${escape(summary)}">
 ${image && preview({ title, summary, root, image })}  <title>${escape(title)}</title>
-  <script src="${root}early.js"${chinese && ` data-chinese="${chinese}"`}></script>
+  <script src="${root}early.js"${chinese && ` data-chinese="${chinese}"`}${forward && ` data-forward="${forward}"`}></script>
   <link rel="icon" type="image/svg+xml" href="${root}favicon.svg">
   <link rel="stylesheet" href="${root}${style}">
 ${scripts.map((script) => `  <script type="module" src="${root}${script}"></script>\n`).join("")}${preloads.map((module) => `  <link rel="modulepreload" href="${root}${module}">\n`).join("")}</head>

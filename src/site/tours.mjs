@@ -11,6 +11,7 @@ import { escape } from "./html.mjs";
 import { LessonError } from "./lessons/lesson-text.mjs";
 import { MAIN_PROTOCOLS } from "./main-protocols.mjs";
 import { recordScript, writeRecordings } from "./recorder.mjs";
+import { drawPreview, writeTourPages } from "./tour-pages.mjs";
 import { readChanges, revisionAttributes } from "./tour-revisions.mjs";
 
 /** @import { RunCache } from "./cache.mjs" */
@@ -72,26 +73,31 @@ export async function addTours(site, families, cached) {
   const series = [MAIN_PROTOCOLS.map(({ protocol }) => protocol), ...protocols.map(({ scenarios }) => scenarios.map(({ id }) => id))];
   let links = MAIN_PROTOCOLS.map(({ protocol, lesson }) => `<link rel="help" data-scenario="${protocol}" href="./learn/${lesson}.html">\n`).join("");
   links += `<meta name="replaced-scenarios" content="${REPLACED.join(" ")}">\n`;
+  /** @type {(path: string, content: string | Uint8Array) => void} */
+  const write = (path, content) => writeFileSync(join(site, path), content);
   for (const names of series) {
     const tours = names.flatMap((name) => readTour(name) ?? []).filter(({ family }) => families.includes(family));
     for (const [at, tour] of tours.entries()) {
       const { name, family, text } = tour;
+      const main = MAIN_PROTOCOLS.find(({ protocol }) => protocol === name);
       const check = () =>
         withChecked(tour, Cluster, async (run) => {
           if (name.includes("/")) await checkStory(tour, run, Cluster);
+          const preview = main && (await drawPreview(run));
           /** @param {string} lang */
           const recordIn = (lang) => recordScript(run, { script: text, lang, ...PREVIEW });
-          return { en: await recordIn("en"), zh: await recordIn("zh") };
+          return { preview, recorded: { en: await recordIn("en"), zh: await recordIn("zh") } };
         });
-      const recorded = await cached({ name: `tours/${name}.lamp`, family, inputs: text }, check);
+      const { preview, recorded } = await cached({ name: `tours/${name}.lamp`, family, inputs: text }, check);
       const path = `tours/${name}.lamp`;
       mkdirSync(dirname(join(site, path)), { recursive: true });
-      writeFileSync(join(site, path), text);
-      const files = Object.entries(recorded).map(([lang, all]) => [lang, writeRecordings(all, `tours/${name}`, (file, bytes) => writeFileSync(join(site, file), bytes))]);
+      write(path, text);
+      if (main && preview) writeTourPages(main, preview, write);
+      const files = Object.entries(recorded).map(([lang, all]) => [lang, writeRecordings(all, `tours/${name}`, write)]);
       const recordings = escape(JSON.stringify(Object.fromEntries(files)));
       const following = tours.slice(at + 1).find((other) => !REPLACED.includes(other.name));
       const next = following ? ` data-next="${following.name}"` : "";
-      links += `<link rel="tour" data-name="${name}"${next}${revisionAttributes(readChanges(tour.file))} data-recordings="${recordings}" href="./${path}">\n`;
+      links += `<link rel="tour" data-name="${name}"${next}${main ? " data-has-page" : ""}${revisionAttributes(readChanges(tour.file))} data-recordings="${recordings}" href="./${path}">\n`;
     }
   }
   return links;

@@ -5,8 +5,10 @@
 use web_sys::Element;
 
 use super::dom;
+use crate::scene::Lang;
 use crate::scene::player::{SavedRun, TourPlace};
 use crate::scene::script::Slot;
+use crate::word;
 
 const TOUR: &str = "tour";
 const REVISION: &str = "rev";
@@ -134,6 +136,17 @@ pub(crate) fn write_query(open: Option<(&str, &TourPlace)>) {
 fn link(name: &str) -> Option<Element> {
     let is_name = name.bytes().all(|byte| byte.is_ascii_alphanumeric() || b"-/".contains(&byte));
     dom::find(&format!("link[rel=tour][data-name=\"{name}\"]")).filter(|_| is_name)
+}
+
+/// The address to share: that of the open tour's static page if it has one, because a chat program previews that.
+pub(crate) fn with_preview(address: String, lang: Lang) -> String {
+    let page = || {
+        let name = named().filter(|name| link(name).is_some_and(|it| it.has_attribute("data-has-page")))?;
+        let place = address.get(address.find('?')?..)?;
+        let path = format!("tours/{name}{}{place}", word!(lang, ".html", ".zh.html"));
+        Some(web_sys::Url::new_with_base(&path, &address).ok()?.href())
+    };
+    page().unwrap_or(address)
 }
 
 pub(crate) fn exists(name: &str) -> bool {

@@ -10,7 +10,7 @@ use super::exports::Exports;
 use crate::ui::ask::{Ask, Ui};
 use crate::ui::dom;
 use crate::ui::export::Export;
-use crate::ui::history;
+use crate::ui::{history, tours};
 use crate::{say, word};
 
 /// What the dialog is drawn from.
@@ -79,6 +79,7 @@ pub(crate) fn Share(props: &ShareProps) -> Html {
     let here = here.split('?').next().unwrap_or_default();
     let folder = here.rsplit_once('/').map_or("", |(folder, _)| folder);
     let fragment = props.address.split_once('#').map_or("", |(_, fragment)| fragment);
+    let link = tours::with_preview(props.address.clone(), lang);
     let is_stretch = use_state_eq(|| false);
     let onstretch = {
         let is_stretch = is_stretch.clone();
@@ -101,10 +102,10 @@ pub(crate) fn Share(props: &ShareProps) -> Html {
             <p>{ word!(lang,
                 "The link opens this exact run, paused at the current step.",
                 "该链接会打开完全相同的运行，并停在当前这一步。") }</p>
-            <CopyRow ui={props.ui.clone()} id="share-link" text={props.address.clone()} is_strong=true
+            <CopyRow ui={props.ui.clone()} id="share-link" text={link.clone()} is_strong=true
                 name={word!(lang, "Link", "链接")} button={word!(lang, "Copy link", "复制链接")} />
             <p class="hint figures">
-                { say!(lang, "{} characters", "{} 个字符", props.address.chars().count()) }{ " · " }
+                { say!(lang, "{} characters", "{} 个字符", link.chars().count()) }{ " · " }
                 <span title={word!(lang, "Identical runs have the same digest", "相同的运行具有相同的摘要")}>
                     { say!(lang, "digest {:016x}", "摘要 {:016x}", props.digest) }
                 </span>

@@ -1,0 +1,37 @@
+// @ts-check
+// `tours/raft.html`: a tour's address for a chat program, which runs no script and ignores `?tour=`. A browser goes on to the tour.
+
+import { stillsOf } from "./guided.mjs";
+import { escape, frame, speaker, suffix } from "./html.mjs";
+import { png } from "./png.mjs";
+
+/** @import { Run } from "./guided.mjs" */
+/** @import { MAIN_PROTOCOLS } from "./main-protocols.mjs" */
+
+/** By its fourth stop, each tour has shown its protocol's first result. */
+const SHOWN_STOP = 3;
+
+const say = speaker({
+  title: ["{0} in five minutes", "五分钟看懂 {0}"],
+  summary: ["{0}. Step through a real implementation, send your own commands, and crash its servers.", "{0}。单步观看真实的实现，发送自己的命令，让服务器崩溃。"],
+  start: ["Start the tour", "开始导览"],
+});
+
+/** @type {(run: Run) => Promise<Uint8Array>} */
+export const drawPreview = async (run) => png((await stillsOf(run, { width: 800, height: 420 }))[SHOWN_STOP].svg, 1200);
+
+/** Relative to the site's folder. */
+export const previewPath = (/** @type {string} */ protocol) => `tours/${protocol}.png`;
+
+/** @type {(main: (typeof MAIN_PROTOCOLS)[number], preview: Uint8Array, write: (path: string, content: string | Uint8Array) => void) => void} */
+export function writeTourPages({ protocol, title, purpose }, preview, write) {
+  const image = previewPath(protocol);
+  write(image, preview);
+  for (const lang of /** @type {const} */ (["en", "zh"])) {
+    const heading = say(lang, "title", title[lang]);
+    const summary = say(lang, "summary", purpose[lang]);
+    const forward = `../?tour=${protocol}`;
+    const body = `<main>\n<h1>${escape(heading)}</h1>\n<p>${escape(summary)}</p>\n<p><a href="${forward}">${say(lang, "start")}</a></p>\n</main>`;
+    write(`tours/${protocol}${suffix(lang)}`, frame({ lang, title: `${heading} – Lamplight`, summary, root: "../", style: "learn/lesson.css", scripts: [], body, image, forward }));
+  }
+}
