@@ -26,6 +26,7 @@ use super::parts::Parts;
 use super::picture::Label;
 use super::portray::{Layout, Portray};
 use super::recovered::RecoveryCache;
+use super::viewpoint;
 use super::workbench::{Action, Ahead, Layouts, Refusal, Selection, Workbench};
 use super::{Lang, compare, cone, diagram, find, flow, inspect, notices, playback, stage, telling, trace};
 use crate::protocol::NodeId;
@@ -351,7 +352,7 @@ impl<P: Portray> Position<'_, P> {
     ) -> Frame {
         let (cluster, lang) = (self.cluster, names.lang());
         if let Some((viewpoint, recording)) = parts.and_then(|parts| parts.viewpoint).zip(self.recording) {
-            return super::viewpoint::frame(cluster, recording, viewpoint, names);
+            return viewpoint::frame(cluster, recording, viewpoint, names);
         }
         let mut annotations = Annotations::default();
         let broken = crate::broken_rules::broken_rules(
@@ -414,6 +415,22 @@ fn on_trial<P: Portray>(
     let recorded = recording.steps();
     let known = known.filter(|(of, trial)| *of == branch && trial.steps() > recorded);
     known.map_or_else(|| recording.fork(recorded), |(_, trial)| trial)
+}
+
+impl<P: Portray> viewpoint::Viewpoints for OpenRun<P> {
+    fn is_own_step(&self, node: NodeId, cursor: u32) -> bool {
+        let step = || self.history.recording()?.info(cursor.checked_sub(1)?);
+        step().is_some_and(|step| step.party == Some(node.into()))
+    }
+
+    fn input_before(&self, node: NodeId, cursor: u32) -> Option<u32> {
+        viewpoint::input_before(self.history.recording()?, node, cursor)
+    }
+
+    fn evidence(&self, node: NodeId, decision: u32, lang: Lang) -> Option<viewpoint::Evidence> {
+        let recording = self.history.recording()?;
+        Some(viewpoint::evidence(self.history.cluster(), recording, node, decision, &self.names(lang)))
+    }
 }
 
 impl<P: Portray> Workbench for OpenRun<P> {
@@ -807,7 +824,7 @@ impl<P: Portray> Workbench for OpenRun<P> {
         Some(self)
     }
 
-    fn viewpoints(&self) -> Option<&dyn super::viewpoint::Viewpoints> {
+    fn viewpoints(&self) -> Option<&dyn viewpoint::Viewpoints> {
         Some(self)
     }
 

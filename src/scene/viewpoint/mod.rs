@@ -68,35 +68,31 @@ pub trait Viewpoints {
     fn evidence(&self, node: NodeId, decision: u32, lang: Lang) -> Option<Evidence>;
 }
 
-impl<P: Portray> Viewpoints for crate::open_run::OpenRun<P> {
-    fn is_own_step(&self, node: NodeId, cursor: u32) -> bool {
-        let step = || self.history.recording()?.info(cursor.checked_sub(1)?);
-        step().is_some_and(|step| step.party == Some(node.into()))
-    }
+pub(crate) fn input_before<P: Portray>(recording: &Recording<P>, node: NodeId, cursor: u32) -> Option<u32> {
+    let ignored = cursor.checked_sub(1).filter(|last| journal::ignored_at(recording, node, *last).is_some());
+    ignored.or_else(|| {
+        journal::own_steps(recording, node, cursor).find(journal::is_decided_on).map(|it| it.index)
+    })
+}
 
-    fn input_before(&self, node: NodeId, cursor: u32) -> Option<u32> {
-        let recording = self.history.recording()?;
-        let ignored =
-            cursor.checked_sub(1).filter(|last| journal::ignored_at(recording, node, *last).is_some());
-        ignored.or_else(|| {
-            journal::own_steps(recording, node, cursor).find(journal::is_decided_on).map(|it| it.index)
-        })
-    }
-
-    fn evidence(&self, node: NodeId, decision: u32, lang: Lang) -> Option<Evidence> {
-        let (recording, now, names) = (self.history.recording()?, self.history.cluster(), self.names(lang));
-        let history = History::of(recording, decision, Viewpoint { node, is_deciding: true }, usize::MAX);
-        let broken = broken_rules(P::RULES, &value_of(&now.setup().options));
-        let rules = (0..).zip(P::RULES).filter(|(_, rule)| broken.iter().any(|it| it.name == rule.name));
-        let mut search = RuleBreaker { rules: rules.map(|(at, _)| at).collect(), node, found: None };
-        recording.run_on(&mut recording.at(0), now.steps(), &mut search);
-        Some(Evidence {
-            node: node.to_string(),
-            inputs: history.inputs(&names),
-            disk: journal::disk(&recording.at(decision), node, &names),
-            rule_breaker: search.found.map(|party| names.party(party)),
-            has_hazard: P::hazard(now, lang).is_some(),
-        })
+pub(crate) fn evidence<P: Portray>(
+    now: &Cluster<P>,
+    recording: &Recording<P>,
+    node: NodeId,
+    decision: u32,
+    names: &RunNames,
+) -> Evidence {
+    let history = History::of(recording, decision, Viewpoint { node, is_deciding: true }, usize::MAX);
+    let broken = broken_rules(P::RULES, &value_of(&now.setup().options));
+    let rules = (0..).zip(P::RULES).filter(|(_, rule)| broken.iter().any(|it| it.name == rule.name));
+    let mut search = RuleBreaker { rules: rules.map(|(at, _)| at).collect(), node, found: None };
+    recording.run_on(&mut recording.at(0), now.steps(), &mut search);
+    Evidence {
+        node: node.to_string(),
+        inputs: history.inputs(names),
+        disk: journal::disk(&recording.at(decision), node, names),
+        rule_breaker: search.found.map(|party| names.party(party)),
+        has_hazard: P::hazard(now, names.lang()).is_some(),
     }
 }
 
