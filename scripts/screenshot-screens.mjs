@@ -140,7 +140,7 @@ export const SCREENS = {
     },
   },
   lesson: {
-    address: "learn/raft/1-an-election.html#p2",
+    address: "learn/raft/1-an-election.html#p3",
     async reach(page) {
       await page.locator("aside:not([data-moving]) .party", { hasText: "candidate" }).waitFor();
     },

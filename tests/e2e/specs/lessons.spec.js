@@ -382,9 +382,9 @@ test("the teacher shows one thing at a time, asks for hands, and reads notes", a
 });
 
 test("a prediction answers at once, and a place has an address", async ({ page }) => {
-  await openPage(page, `${LESSON}#p3`);
+  await openPage(page, `${LESSON}#p4`);
   await settled(page);
-  await expect(current(page)).toHaveAttribute("id", "p3");
+  await expect(current(page)).toHaveAttribute("id", "p4");
   const predict = page.locator("#predict-1");
   await predict.locator("summary").first().click();
   await expect(predict.locator("details[open] p")).toBeVisible();
