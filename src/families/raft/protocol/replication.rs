@@ -268,7 +268,7 @@ impl<M: StateMachine, P: LogPayload<M>> Group<M, P> {
         let by_term = self.log.last_index_of_term_at_most(hint_index.min(previous_log_index), hint_term);
         let may_match = by_index.min(by_term);
         let before = progress.next_index;
-        // The next AppendEntries starts there.
+        // The next AppendEntries starts behind that entry, but never at or below matchIndex.
         progress.probe_from(may_match + 1);
         let next_index = progress.next_index;
         if next_index >= before {

@@ -105,6 +105,7 @@ impl Node<TwoPhase> {
                 self.abort_unvoted_when_asked(cx, from, transaction);
             }
             // It is in doubt. The book's participant stays silent; this one says so, which changes no outcome.
+            // Only 3PC reaches PreCommitted.
             Some(BranchState::Prepared | BranchState::PreCommitted) => {
                 cx.effects.send(from, Message::InDoubt { transaction }, Reason::CannotHelp { transaction });
             }

@@ -147,7 +147,7 @@ impl<O> Store<O> {
     }
 
     /// The coordinator acknowledges a write once W replicas have it on disk, its own copy included (Dynamo §4.5). With fewer, the
-    /// request waits for its timeout.
+    /// request waits for its timeout. Beyond the paper, a replica that is joining raises the number that is needed.
     pub(super) fn check_write_quorum(&mut self, number: RequestNumber, cx: &mut Context) {
         let Some(request) = self.requests.get(&number) else { return };
         let Work::Write { dot, is_sent: true, .. } = request.work else { return };

@@ -47,10 +47,9 @@ impl Acceptor {
         ballot: Ballot,
         turn: &mut Turn<'_, '_>,
     ) -> Option<Recorded> {
-        let mut higher_promise = self.promised.filter(|promised| *promised > ballot);
-        deliberate_bug!(higher_promise.is_some() && turn.breaks(Rule::PromiseBelowPromise)
-            => (higher_promise, self.promised) = (None, None));
-        if let Some(promised) = higher_promise {
+        deliberate_bug!(self.promised > Some(ballot) && turn.breaks(Rule::PromiseBelowPromise)
+            => self.promised = None);
+        if let Some(promised) = self.promised.filter(|promised| *promised > ballot) {
             let why = Reason::PrepareRefused { ballot, promised };
             turn.say(from, Message::Refused { ballot, promised }, why);
             return None;
