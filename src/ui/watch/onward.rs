@@ -26,18 +26,25 @@ pub(crate) fn Onward(Props { ui, tour, cards }: &Props) -> Html {
         let card = cards.iter().find(|card| card.id == name || card.protocol == name)?;
         let label = match card.id == name {
             true => say!(lang, "Next scenario: {}", "下一个场景：{}", card.title),
-            false => say!(lang, "Next tour: {}", "下一个导览：{}", card.protocol_title),
+            false => say!(lang, "Another tour: {}", "另一个导览：{}", card.protocol_title),
         };
         Some(html! { <button type="button" onclick={ui.on(Ask::Tour(name))}>{ label }</button> })
     });
+    // A protocol's path continues from its tour to its first lesson.
+    let lesson =
+        top_bar::lesson_of(tour, lang).map(|href| match cards.iter().find(|card| card.protocol == **tour) {
+            Some(card) => {
+                let label = say!(lang, "Next: {}, lesson 1", "继续学习 {}：第 1 课", card.protocol_title);
+                html! { <a {href}><strong>{ label }</strong></a> }
+            }
+            None => html! { <a {href}>{ word!(lang, "Go deeper in a lesson", "在课程中深入学习") }</a> },
+        });
     html! {
         <>
             <button type="button" class="strong" popovertarget={POPOVER_ID}>{ word!(lang, "What next?", "接下来") }</button>
             <nav id={POPOVER_ID} popover="auto" aria-label={word!(lang, "What next?", "接下来")}>
+                { for lesson }
                 { for next }
-                if let Some(href) = top_bar::lesson_of(tour, lang) {
-                    <a {href}>{ word!(lang, "Go deeper in a lesson", "在课程中深入学习") }</a>
-                }
                 <a href={word!(lang, "./learn/questions/index.html", "./learn/questions/index.zh.html")}>
                     { word!(lang, "Questions that people ask", "常见问题") }
                 </a>

@@ -45,9 +45,9 @@ test("the tour opens from the picker, and the keyboard follows it to its end", {
   await expect(button(page, "Next")).toHaveAttribute("aria-disabled", "true");
 
   await button(page, "What next?").press("Enter");
-  await expect(page.getByRole("link", { name: "Go deeper in a lesson" })).toHaveAttribute("href", "./learn/raft/1-an-election.html");
+  await expect(page.getByRole("link", { name: "Next: Raft, lesson 1" })).toHaveAttribute("href", "./learn/raft/1-an-election.html");
   await expectNoAxeViolations(page);
-  await page.getByRole("button", { name: /^Next tour/ }).press("Enter");
+  await page.getByRole("button", { name: /^Another tour/ }).press("Enter");
   await expect(page).toHaveURL(/tour=paxos/);
   await expect(place(page)).toContainText("1 of");
 });
