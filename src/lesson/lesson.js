@@ -49,7 +49,7 @@ function lesson() {
   const questions = predictions(article, () => writeWalk());
   const places = [...document.querySelectorAll(".place")];
   const walk = document.querySelector(".walk");
-  const [back, replay, next, explore] = ["back", "replay", "next", "controls"].map((name) => walk.querySelector(`[data-walk="${name}"]`));
+  const [back, replay, next, pass, explore] = ["back", "replay", "next", "pass", "controls"].map((name) => walk.querySelector(`[data-walk="${name}"]`));
   const touched = document.querySelector(".touched");
   const [task, check, toLesson] = touched.querySelectorAll("button");
   const onward = article.querySelector('[rel="next"]');
@@ -145,13 +145,19 @@ function lesson() {
     const action = nextAction();
     next.disabled = at >= of - 1 && action === "next" && (teacher.isOn() || !text().hasRest(stops[stop]));
     if (next.textContent !== next.dataset[action]) next.textContent = next.dataset[action];
+    // A challenge is optional, so the way past it is beside Start.
+    pass.hidden = action !== "start";
+    pass.textContent = next.dataset[stop === stops.length - 1 ? "onward" : "pass"];
   }
 
   function writeWalk() {
     const { at, of } = teacher.isOn() ? teacher.where() : { at: stop, of: stops.length };
     const where = walk.querySelector(".progress");
     if (teacher.isOn()) where.textContent = `${at + 1} / ${of}`;
-    else where.textContent = stop < stopOf(places[0]) ? where.dataset.introduction : `${current + 1} / ${places.length}`;
+    else if (stop < stopOf(places[0])) where.textContent = where.dataset.introduction;
+    else if (stops[stop].kind === "challenge") where.textContent = where.dataset.challenge;
+    else if (stops[stop].kind === "text" && stop > stopOf(places.at(-1))) where.textContent = where.dataset.ending;
+    else where.textContent = `${current + 1} / ${places.length}`;
     back.disabled = at <= 0;
     writeNext();
     // The narration of a step often says what follows from it.
@@ -247,7 +253,9 @@ function lesson() {
     if (!stops[at]) return;
     arrive(at);
     text().goTo(stops[at], at === 0);
-    writeNext();
+    // A browser restores a scroll position after Back or a reload, but not a page.
+    if (isPaged.matches) history.replaceState(null, "", at ? `#${stops[at].last.id || places[current].id}` : location.pathname + location.search);
+    writeWalk();
   }
 
   function walkBy(by) {
@@ -266,6 +274,11 @@ function lesson() {
   replay.addEventListener("click", () => show(current, true));
   back.addEventListener("click", () => walkBy(-1));
   next.addEventListener("click", () => walkBy(1));
+  pass.addEventListener("click", () => {
+    if (stop === stops.length - 1) return onward.click();
+    next.focus();
+    go(stop + 1);
+  });
   places.forEach((place, at) =>
     place.querySelector(".show").addEventListener("click", (event) => {
       event.preventDefault();

@@ -36,7 +36,8 @@ test("a new course needs no entry, but a new lab does", () => {
 
 test("a core lesson leads along the path and offers its course, and an elective follows its course", () => {
   const [core, elective] = courses[0].lessons.map((one) => placeOf(map, courses[0], one, "en"));
-  assert.match(core.position, /Lesson 1 of 2/);
+  assert.match(core.position, /Lesson 1 of 1/);
+  assert.deepEqual([core.onwardLabel, elective.onwardLabel], ["Next unit", "Back to the map"]);
   assert.match(core.links, /rel="next" href="..\/b\/1.html".*Next unit: two.*href="..\/a\/2.html"/);
   assert.ok(core.isLast);
   assert.match(elective.links, /rel="prev" href="..\/a\/1.html".*rel="next" href="..\/index.html"/);

@@ -16,6 +16,8 @@ const say = speaker({
   next: ["Next lesson", "下一课"],
   nextGame: ["Next: a three-minute game", "接下来：三分钟的游戏"],
   game: ["Be the node", "你来当节点"],
+  toGame: ["Next: the game", "下一站：游戏"],
+  toUnit: ["Next unit", "下一单元"],
   nextUnit: ["Next unit: {0}", "下一单元：{0}"],
   coreEnd: ["End of the core path", "主线到此结束"],
   courseEnd: ["End of this course", "本课程到此结束"],
@@ -37,8 +39,9 @@ export function onwardFrom(map, lesson, lang) {
 }
 
 /**
- * `position` and `links` are markup. `isLast` says whether the lesson ends a unit or a course. `label` is its shortest title.
- * @type {(map: CourseMap, course: Course, lesson: Lesson, lang: Lang) => { position: string, links: string, isLast: boolean, label: string, mapHref: string }}
+ * `position` and `links` are markup. `isLast` says whether the lesson ends a unit or a course. `label` is its shortest title,
+ * and `onwardLabel` is that of a button that leads on.
+ * @type {(map: CourseMap, course: Course, lesson: Lesson, lang: Lang) => { position: string, links: string, isLast: boolean, label: string, onwardLabel: string, mapHref: string }}
  */
 export function placeOf(map, course, lesson, lang) {
   /** @type {(key: string, ...gaps: unknown[]) => string} */
@@ -74,7 +77,8 @@ export function placeOf(map, course, lesson, lang) {
   const pips = unit?.core.map((entry) => (entry.id === id ? '<i class="is-next"></i>' : "<i></i>")).join("");
   const mapHref = `../${index}#${unit ? `unit-${unit.id}` : course.id}`;
   const position = unit
-    ? `<a href="${mapHref}">${escape(unit.label[lang])}</a> <span class="pips">${pips}</span> ${t("core", at + 1, path.length)}`
+    ? `<a href="${mapHref}">${escape(unit.label[lang])}</a> <span class="pips">${pips}</span> ${t("core", unit.core.findIndex((entry) => entry.id === id) + 1, unit.core.length)}`
     : `<a href="${mapHref}">${escape(course[lang].title)}</a> · ${t("elective", at + 1, path.length)}`;
-  return { position, links: links.join(""), isLast: !ownNext || unit?.core.at(-1)?.id === id, label: path[at].title, mapHref };
+  const onwardLabel = say(lang, game ? "toGame" : nextUnit ? "toUnit" : onward ? "next" : "map");
+  return { position, links: links.join(""), isLast: !ownNext || unit?.core.at(-1)?.id === id, label: path[at].title, onwardLabel, mapHref };
 }

@@ -35,8 +35,8 @@ export const say = speaker({
   replay: ["Replay this step", "重放这一步"],
   start: ["Start", "开始"],
   pass: ["Skip", "跳过"],
-  onward: ["Continue", "继续学习"],
   introduction: ["Intro", "引言"],
+  ending: ["Summary", "小结"],
   review: ["Try your missed predictions again", "重做答错的预测题"],
   challenge: ["Challenge", "挑战"],
   goal: ["Goal", "目标"],
@@ -260,7 +260,7 @@ export function lessonPage({ map, course, lesson, lang, glossary, render, questi
   }
   close();
   const hasNotes = parts.some(({ is }) => is === "note");
-  const { position, links, isLast, label, mapHref } = placeOf(map, course, lesson, lang);
+  const { position, links, isLast, label, onwardLabel, mapHref } = placeOf(map, course, lesson, lang);
   const { id, script, seed, setup } = head.scenario;
   const inline = script ? `<script type="text/lamplight">${script}</script>` : "";
   const run = Object.entries({ scenario: script ? undefined : id, seed, settings: Object.keys(setup).length ? JSON.stringify(setup) : undefined });
@@ -295,8 +295,9 @@ ${text}<p class="source">${escape(say(lang, "source", head.source))}</p>
 <div class="walk" role="group" aria-label="${escape(say(lang, "places"))}" hidden>
 <button type="button" data-walk="back">${escape(say(lang, "back"))}</button>
 <button type="button" data-walk="replay" title="${escape(say(lang, "replay"))}" aria-label="${escape(say(lang, "replay"))}">↺</button>
-<button type="button" data-walk="next" ${words("next", "pass", "start", "onward")}>${escape(say(lang, "next"))}</button>
-<span class="progress" aria-live="polite" ${words("introduction")}></span>
+<button type="button" data-walk="next" ${words("next", "pass", "start")} data-onward="${escape(onwardLabel)}">${escape(say(lang, "next"))}</button>
+<button type="button" data-walk="pass" hidden></button>
+<span class="progress" aria-live="polite" ${words("introduction", "ending", "challenge")}></span>
 <button type="button" data-walk="controls">${escape(say(lang, "controls"))}</button>
 <button type="button" data-walk="notes" aria-pressed="false"${hasNotes ? "" : " hidden"}>${escape(say(lang, "notes"))}</button>
 <button type="button" data-walk="teach" aria-pressed="false">${escape(say(lang, "teach"))}</button>

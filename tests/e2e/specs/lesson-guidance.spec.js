@@ -47,7 +47,7 @@ test("on a phone, Next shows every paragraph, starts the challenge, and leads to
   await settled(page);
   // Until the end of the text is in view, the button turns a page.
   await page.evaluate(() => scrollTo(0, document.documentElement.scrollHeight));
-  await button(page, "Continue").click();
+  await button(page, "Next lesson").click();
   await expect(page).not.toHaveURL(/1-an-election/);
 });
 
