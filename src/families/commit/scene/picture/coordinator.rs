@@ -38,11 +38,27 @@ pub(super) fn card<P: Drawn>(moment: &Moment<'_, P>, focus: Option<&Focus<'_>>, 
             Label::or(word!(lang, "damage reported", "已收到不一致报告"), word!(lang, "damage", "不一致")),
             Tone::Bad,
         ),
+        false if focus.is_some_and(|focus| has_forgotten_commit(moment, focus)) => (
+            Label::or(
+                word!(lang, "forgot its commit", "提交记录已丢失"),
+                word!(lang, "forgot", "提交已丢失"),
+            ),
+            Tone::Bad,
+        ),
         false => (with_numbering(moment, focus, status), ended.map_or(Tone::Plain, |(_, tone)| tone)),
     };
     Card::new([Address::Node(COORDINATOR)], moment.name(COORDINATOR))
         .status(status, tone)
         .with(phases(moment, focus, is_wide))
+}
+
+/// Whether a crash has erased a commit that the coordinator had announced too early, so that a bank has aborted.
+fn has_forgotten_commit<P: Drawn>(moment: &Moment<'_, P>, focus: &Focus<'_>) -> bool {
+    let node = moment.cluster.node(COORDINATOR);
+    node.is_some_and(|node| node.incarnation() != focus.t.incarnation)
+        && focus.committed.contains(COORDINATOR)
+        && focus.is_split()
+        && P::settings(moment.options()).break_rules.tell_commit_before_durable
 }
 
 /// Explains a number such as 2.1 at the node that chose it, where there is room.
@@ -79,7 +95,7 @@ fn phases<P: Drawn>(moment: &Moment<'_, P>, focus: Option<&Focus<'_>>, is_wide: 
         number += 1;
         let title = Label::of_forms(vec![
             say!(lang, "Phase {number}: {name}", "阶段 {number}：{name}"),
-            format!("{number} {name}"),
+            say!(lang, "{number}: {name}", "{number}：{name}"),
             say!(lang, "Phase {number}", "阶段 {number}"),
             number.to_string(),
         ]);
