@@ -10,8 +10,9 @@ const BATCH_SEEDS = 8;
 
 const WORDS = {
   runs: ["{0} real runs at this setting", "此设置下的 {0} 次真实运行"],
+  counting: ["{0} of {1} real runs so far…", "已完成 {0} 次真实运行，共 {1} 次……"],
   select: ["{0} (select a bar to watch one)", "{0}（点柱形看其中一次）"],
-  bar: ["{0}: {1} of {2} runs", "{0}：{2} 次运行中有 {1} 次"],
+  bar: ["{0}: {1} of {2} runs", "{0}：{1} 次，共 {2} 次运行"],
   failed: [", of which {0} failed", "，其中 {0} 次出错"],
   chart: ["Back to the chart", "返回图表"],
 };
@@ -22,7 +23,7 @@ export const CHART_STYLE = `
 .chart p { margin: 0; color: var(--lamplight-muted); }
 .chart p:last-child { text-align: center; }
 .bars { display: grid; grid-auto-flow: column; grid-auto-columns: minmax(0, 1fr); direction: ltr; }
-.bars button { display: flex; flex-direction: column; justify-content: end; min-inline-size: 0; min-block-size: 0; padding: 0; border: 0; background: none; font-variant-numeric: tabular-nums; }
+.bars button { display: flex; flex-direction: column-reverse; justify-content: flex-start; min-inline-size: 0; min-block-size: 0; padding: 0; border: 0; background: none; font-variant-numeric: tabular-nums; }
 .bars i { flex: none; inline-size: min(80%, 4rem); block-size: calc((100% - 2.7em) * var(--_share, 0)); border-radius: 4px 4px 0 0; background: var(--lamplight-muted); forced-color-adjust: none; }
 .bars .good i { background: ${GOOD}; }
 .bars .bad i { background: ${BAD}; }
@@ -64,7 +65,7 @@ export class OutcomeChart {
       this.#back.textContent = this.#say("chart");
       this.#title.textContent = this.#say("select", histogram.title);
       this.#bars.ariaLabel = histogram.title;
-      if (this.#bars.childElementCount !== outcomes.length) this.#bars.replaceChildren(...outcomes.map(() => html("button", { type: "button" }, html("b"), html("i"), html("span"))));
+      if (this.#bars.childElementCount !== outcomes.length) this.#bars.replaceChildren(...outcomes.map(() => html("button", { type: "button" }, html("span"), " ", html("i"), html("b"))));
       this.#showRun(false);
       // The run may be closed meanwhile.
       this.#count((this.#counted = { key }), outcomes, histogram.seeds).catch(() => undefined);
@@ -98,17 +99,17 @@ export class OutcomeChart {
       const found = JSON.parse(await this.#handlers.draw({ picture: "outcomes", seeds: [first, last] })) as (number | null)[];
       if (counted !== this.#counted) return;
       found.forEach((outcome, at) => outcome !== null && seeds[outcome].push(first + at));
-      this.#write(outcomes, seeds, last);
+      this.#write(outcomes, seeds, last, total);
     }
     this.#element.ariaBusy = "false";
   }
 
-  #write(outcomes: ControlsView["outcomes"], seeds: number[][], runs: number): void {
+  #write(outcomes: ControlsView["outcomes"], seeds: number[][], runs: number, total: number): void {
     const most = Math.max(1, ...seeds.map(({ length }) => length));
     const failed = runs - seeds.flat().length;
-    this.#total.textContent = this.#say("runs", runs) + (failed ? this.#say("failed", failed) : "");
+    this.#total.textContent = this.#say(runs < total ? "counting" : "runs", runs, total) + (failed ? this.#say("failed", failed) : "");
     for (const [at, bar] of [...this.#bars.querySelectorAll("button")].entries()) {
-      const [count, column, name] = bar.querySelectorAll<HTMLElement>("*");
+      const [name, column, count] = bar.querySelectorAll<HTMLElement>("*");
       const { label, mood } = outcomes[at];
       const own = seeds[at];
       count.textContent = String(own.length);
