@@ -18,20 +18,21 @@ const WORDS = {
   only: ["This is what you could not see.", "这是你刚才看不到的情况。"],
   again: ["Choose again", "重新选择"],
   replay: ["Replay", "重放"],
+  playing: ["Playing…", "播放中…"],
 };
 
 // A narrow figure has room for one run, and its titles become a switch.
 const STYLE = `
-.is-game > :is([part="faults"], .more), .is-game.has-one-stop > [part="bar"], .is-decided > :is(.stage, .sentence, [part="bar"]) { display: none; }
+.is-game > :is([part="faults"], .more), .is-game > .stage > slot, .is-game.has-one-stop > [part="bar"], .is-decided > :is(.stage, .sentence, [part="bar"]) { display: none; }
 .is-game.has-one-stop > .sentence.guided { min-block-size: 0; padding-block-end: 0; }
 .game { display: flex; flex-wrap: wrap; gap: 0.5rem; align-items: center; padding: 0.2rem 0.9rem 0.7rem; }
 .game > p { flex-basis: 100%; margin: 0; font-size: 1.07em; }
 .game button { min-block-size: 44px; padding-inline: 1.2rem; line-height: 1.2; }
 .game .choice { border-color: var(--lamplight-muted); font-weight: 600; }
-.game .choice:hover { border-color: var(--lamplight-accent); box-shadow: inset 0 0 0 1px var(--lamplight-accent); }
+@media (hover: hover) { .game .choice:hover { border-color: var(--lamplight-accent); box-shadow: inset 0 0 0 1px var(--lamplight-accent); } }
 .game.is-early { visibility: hidden; }
 .is-decided > .game { padding-block-start: 0.5rem; border-block-start: 1px solid var(--lamplight-edge); }
-.runs-shown { display: none; flex: 1 1 auto; grid-template-rows: auto auto minmax(0, 1fr); grid-auto-flow: column; grid-auto-columns: minmax(0, 1fr); gap: 0 0.7rem; min-block-size: 0; padding: 0 0.7rem 0.5rem; }
+.runs-shown { display: none; flex: 1 1 auto; grid-template-rows: auto max-content minmax(0, 1fr); grid-auto-flow: column; grid-auto-columns: minmax(0, 1fr); gap: 0 0.7rem; min-block-size: 0; padding: 0 0.7rem 0.5rem; }
 .is-decided > .runs-shown { display: grid; }
 .runs-shown > p { grid-area: 1 / 1 / 2 / span var(--_runs); margin: 0.4rem 0.2rem 0.3rem; font-size: 1.13em; font-weight: 700; outline: none; }
 .runs-shown > :is(.title, .switch) { grid-row: 2; font-weight: 600; }
@@ -50,7 +51,8 @@ const STYLE = `
   .runs-shown > .switch { display: block; }
   .runs-shown > lamplight-cluster { grid-column: 1 / span var(--_runs); block-size: 27.5rem; }
   .runs-shown > ::part(sentence) { min-block-size: 0; font-size: 0.93em; line-height: 1.3; }
-  .is-game > .sentence { padding-inline: 0.6rem; line-height: 1.3; }
+  .is-game > .sentence.guided { padding-inline: 0.6rem; font-size: 1em; line-height: 1.3; }
+  .is-game:not(.is-decided) > .game { position: sticky; inset-block-end: 0; gap: 0.3rem 0.5rem; padding-block-end: 0.3rem; background: var(--lamplight-paper); }
 }
 @media print { .game button { display: none; } }
 `;
@@ -145,8 +147,11 @@ export class Game {
     const { label, explanation } = decision.choices[choice];
     const again = html("button", { type: "button", className: "again", onclick: () => this.#offer(decision)[choice].focus() }, this.#say("again"));
     const text = html("p", {}, this.#say("chosen", label), ...spansOf(explanation));
+    const replayButton = html("button", { type: "button", className: "replay", onclick: replay }, this.#say("playing"));
+    // One run may end long before the other.
+    for (const figure of figures) figure.addEventListener("stop", () => (replayButton.textContent = this.#say(figures.every(hasEnded) ? "replay" : "playing")));
     // The page may add what comes next.
-    this.#panel.replaceChildren(text, again, html("button", { type: "button", onclick: replay }, this.#say("replay")), html("slot", { name: "onward" }));
+    this.#panel.replaceChildren(text, again, replayButton, html("slot", { name: "onward" }));
     this.#figure.classList.add("is-decided");
     heading.focus({ preventScroll: true });
     this.#figure.scrollIntoView({ block: "nearest" });

@@ -300,7 +300,10 @@ fn restart_text(mut records: Vec<String>, lang: Lang) -> String {
         );
     }
     let earlier = records.len().saturating_sub(RECOVERED_MAX);
-    records.splice(..earlier, (earlier > 0).then(|| "…".to_owned()));
+    // One more record is shorter than the words for it.
+    if earlier > 1 {
+        records.splice(..earlier, [say!(lang, "{earlier} earlier records", "{earlier} 条较早的记录")]);
+    }
     let records = records.join(word!(lang, "; ", "；"));
     say!(lang, "You restart after a crash. Your disk has: {records}", "你崩溃后重启。磁盘上有：{records}")
 }

@@ -32,7 +32,7 @@ test("a tour's static address opens it, and Share gives that address with the re
   await openPage(page, "./?tour=raft&stop=4");
   await settled(page);
   const caption = await page.locator(".caption").textContent();
-  await button(page, "Share").click();
+  await button(page, "Share run").click();
   const link = await page.locator("#share-link").inputValue();
   expect(link).toContain(`${site.url}tours/raft.html?`);
   await page.goto(link);

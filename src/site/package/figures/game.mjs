@@ -34,7 +34,8 @@ async function play(run, game) {
   await run.load({ file: game.script });
   const ask = askerOf(run);
   await ask({ open: { end: undefined } });
-  const { controls, commentary, step } = await ask({ press: { stop: LAST_STOP } });
+  const { controls, commentary } = await ask({ press: { stop: LAST_STOP } });
+  const { step } = run.state().place;
   const lines = game.script.split("\n");
   return {
     ...game,
