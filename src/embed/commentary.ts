@@ -82,7 +82,7 @@ export class CommentaryView {
     const isShown = !this.#sentence.hidden && !this.#bar.hidden;
     Object.assign(this.whyButton, { textContent: say(lang, "why"), ariaExpanded: String(Boolean(why)), hidden: Boolean(commentary?.omits_why) });
     const hasWhy = !isGuided && Boolean(verdict ?? why);
-    this.#place(this.#offersAnchor, "beforebegin", this.#sentence, isShown && (Boolean(verdict) || hasWhy), lang);
+    this.#place(this.#offersAnchor, "beforebegin", this.#sentence, isShown && (Boolean(verdict) || hasWhy || offers.length > 0), lang);
     this.#offers.ariaLabel = say(lang, "offers");
     rewrite(this.#offers, [lead, offers, hasWhy], () => [
       ...(lead ? [html("span", {}, lead)] : []),

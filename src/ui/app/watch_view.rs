@@ -44,7 +44,9 @@ impl Page {
         let commentary = self.commentary().cloned().unwrap_or_default();
         // The engine offers to undo the reader's own moves. A link's interventions can be removed too.
         let last_intervention = shot.last_deed().filter(|_| self.shown_tour().is_none());
-        let has_offers = self.shown_tour().is_some_and(|tour| tour.is_own_run) || commentary.undo.is_some();
+        let has_offers = self.shown_tour().is_some_and(|tour| tour.is_own_run)
+            || commentary.undo.is_some()
+            || !commentary.offers.is_empty();
         let is_narrow = self.layout == Layout::Narrow;
         // A new run says how to begin, unless the sentence is about the reader's adjustment instead of a node's start.
         let sentence = shot.sentence.clone().filter(|it| !shot.is_fresh() || it.address.is_none());
