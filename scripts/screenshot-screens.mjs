@@ -83,6 +83,18 @@ export const SCREENS = {
       await page.locator(".source .is-marked").first().waitFor();
     },
   },
+  verdict: {
+    address: "?tour=raft&stop=10",
+    async reach(page, say) {
+      await page.locator('html[data-activity="idle"]').waitFor();
+      for (const name of ["n1", "n2", "n4"]) {
+        await page.locator(`.stage [data-key=${name}]`).first().click();
+        await page.getByRole("menuitem", { name: say("Crash", "崩溃"), exact: true }).click();
+        await page.locator(`.stage [data-key=${name}].is-down`).first().waitFor();
+      }
+      await page.locator(".offers .repair").nth(2).waitFor();
+    },
+  },
   inspect: { ...scenarioScreen({ id: "raft/leader-crash", point: 183 }, "?view=inspect"), viewport: TALL },
   "own-engine": { ...scenarioScreen({ id: "register/missed-write", point: 21 }), hasExampleEngine: true },
   story: {
