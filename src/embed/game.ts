@@ -49,7 +49,7 @@ const STYLE = `
   .runs-shown { column-gap: 0.3rem; padding-inline: 0.3rem; }
   .runs-shown > .title, .runs-shown > lamplight-cluster:not([data-shown]) { display: none; }
   .runs-shown > .switch { display: block; }
-  .runs-shown > lamplight-cluster { grid-column: 1 / span var(--_runs); block-size: 27.5rem; }
+  .runs-shown > lamplight-cluster { grid-column: 1 / span var(--_runs); block-size: 25.5rem; }
   .runs-shown > ::part(sentence) { min-block-size: 0; font-size: 0.93em; line-height: 1.3; }
   .is-game > .sentence.guided { padding-inline: 0.6rem; font-size: 1em; line-height: 1.3; }
   .is-game:not(.is-decided) > .game { position: sticky; inset-block-end: 0; gap: 0.3rem 0.5rem; padding-block-end: 0.3rem; background: var(--lamplight-paper); }

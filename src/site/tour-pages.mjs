@@ -8,8 +8,8 @@ import { png } from "./png.mjs";
 /** @import { Run } from "./guided.mjs" */
 /** @import { MAIN_PROTOCOLS } from "./main-protocols.mjs" */
 
-/** By its fourth stop, each tour has shown its protocol's first result. */
-const SHOWN_STOP = 3;
+/** By its third stop, each tour has something to show. */
+const SHOWN_STOP = 2;
 
 const say = speaker({
   title: ["{0} in five minutes", "五分钟看懂 {0}"],

@@ -27,6 +27,8 @@ test("a protocol's path starts with its tour, and a lesson lists its questions",
   await openPage(page, MAP);
   await expect(page.locator("#unit-atomicity .path a").first()).toHaveAttribute("href", "../?tour=two-phase-commit");
   await page.goto("./learn/raft/4-not-by-counting.html");
+  await expect(page.locator('[rel="next"]')).toHaveAttribute("href", "../games/raft-1.html");
+  await page.goto("./learn/games/raft-3.html");
   await expect(page.locator('[rel="next"]')).toHaveAttribute("href", "../../?tour=paxos");
   await page.goto("./learn/paxos/1-one-value.zh.html");
   await expect(page.locator('[rel="prev"]')).toHaveAttribute("href", "../../?tour=paxos");

@@ -303,7 +303,7 @@ test("the diagram names messages, hides heartbeats and traces a request", async 
 test("a lesson shows a legible poster and a loading indicator until its engine is ready", async ({ page }) => {
   await page.setViewportSize({ width: 375, height: 667 });
   const release = await holdEngines(page);
-  await page.goto("./learn/hashing/4-two-versions.zh.html");
+  await page.goto("./learn/hashing/4-two-versions.zh.html#p1");
   const widget = page.locator("lamplight-cluster");
   await expect(widget.getByRole("progressbar", { name: "加载中…" })).toBeVisible();
   await expectLegible(widget);

@@ -111,19 +111,19 @@ test.describe("for the first time", () => {
     await expect(page.getByRole("link", { name: "Tour", exact: true })).toBeInViewport({ ratio: 1 });
     await page.getByRole("button", { name: "Crash the coordinator" }).click();
     await expect(figure(page).locator("[data-key=n1]")).toHaveClass(/is-down/);
-    await page.getByRole("button", { name: /^Search/ }).click();
+    await page.getByRole("banner").getByRole("button", { name: /^Search/ }).click();
     await page.getByRole("searchbox").fill("xylophone");
     await page.getByRole("link", { name: "Browse the common questions" }).click();
     await expect(page).toHaveURL(/learn\/questions\/index.html$/);
   });
 
-  test("the first visit to the workbench opens a tour, and a later one the last run", async ({ page }) => {
+  test("the first visit to the workbench opens a tour, and a later one the last run", async ({ page, site }) => {
     await page.goto("./welcome.html");
     await page.getByRole("link", { name: "Workbench" }).click();
     await expect(page.locator(".tour-place")).toContainText("1 of");
     await addressWritten(page);
     await page.goto("./welcome.html");
-    await expect(page.getByRole("link", { name: "Workbench" })).toHaveAttribute("href", "./");
+    await expect(page.getByRole("link", { name: "Workbench" })).toHaveJSProperty("href", site.url);
   });
 
   test("whoever breaks something there takes it along to the workbench, by keyboard", { tag: "@journey" }, async ({ page }) => {

@@ -88,8 +88,10 @@ test.describe("on a phone", () => {
 
 test("a decision plays in Firefox", { tag: "@commit" }, async ({ firefox, site, problems }) => {
   const page = await openInFirefox(firefox, `${site.url}learn/games/two-phase-commit-1.html`, problems);
-  const inFigure = (selector) => page.waitForFunction((selector) => document.querySelector("lamplight-cluster").shadowRoot?.querySelector(selector), { timeout: 120_000 }, selector);
+  const inFigure = (selector) => page.$(`lamplight-cluster >>> ${selector}`);
+  await expect.poll(() => inFigure(".choice")).not.toBeNull();
   await (await inFigure(".choice")).click();
+  await expect.poll(() => inFigure("lamplight-cluster.bad"), { timeout: 120_000 }).not.toBeNull();
   expect(await (await inFigure("lamplight-cluster.bad")).evaluate(({ shadowRoot }) => shadowRoot.querySelector(".outcome").textContent)).toContain("30 from nowhere");
 });
 

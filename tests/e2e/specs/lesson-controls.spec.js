@@ -111,8 +111,11 @@ test.describe("by touch", () => {
     await expectScrubs(figure, "touch");
     await toLastMilestone(figure);
     await expect(figure.locator("[part=sentence]")).toContainText("This run has no more milestones.");
+    await button(page, "Hints").tap();
     await page.locator("#challenge-1").getByText("Hint").first().tap();
     await expect(page.getByText("The coordinator must crash after")).toBeVisible();
+    await button(page, "Hints").tap();
+    const solved = page.getByText(/^Solved/).filter({ visible: true });
 
     await button(figure, "Reset").tap();
     await figure.evaluate((one) => one.seek("n2 is in doubt and n3 is in doubt"));
@@ -121,16 +124,16 @@ test.describe("by touch", () => {
     await toLastMilestone(figure);
     for (const [width, height] of [[667, 375], [375, 667]]) {
       await page.setViewportSize({ width, height });
-      for (const part of [goal, aside.getByText(/^Solved/), ...["n1", "n2", "n3"].map((name) => nodeOn(figure, name))]) await expect(part).toBeInViewport({ ratio: 0.99 });
+      for (const part of [goal, solved.last(), ...["n1", "n2", "n3"].map((name) => nodeOn(figure, name))]) await expect(part).toBeInViewport({ ratio: 0.99 });
     }
     await button(figure, "Undo").tap();
-    await expect(aside.getByText(/^Solved/)).toHaveCount(0);
+    await expect(solved).toHaveCount(0);
     await expectNoAxeViolations(page, "aside");
   });
 
   test("a low window shows the text, the nodes that it names, and the controls together", async ({ page }) => {
     const figure = page.locator(".main");
-    await openPage(page, "./learn/paxos/1-one-value.html");
+    await openPage(page, "./learn/raft/1-an-election.html");
     for (const [width, height] of [[667, 375], [683, 325]]) {
       await page.setViewportSize({ width, height });
       await page.evaluate(() => (location.hash = "p3"));

@@ -10,7 +10,7 @@ const settled = (page) => expect(page.locator("aside:not([data-moving]) .party")
 test.beforeEach(({ page }) => page.emulateMedia({ reducedMotion: "reduce" }));
 
 test("the figure's controls and the lesson's replace each other, and keep the focus", async ({ page }) => {
-  await openPage(page, `${LESSON}#p2`);
+  await openPage(page, `${LESSON}#p3`);
   await settled(page);
   await expect(button(page, "Play")).toBeHidden();
   await button(page, "Explore").press("Enter");
@@ -33,10 +33,10 @@ test("on a phone, Next shows every paragraph, starts the challenge, and leads to
     await next.click();
     await settled(page);
     await paragraphs.evaluateAll((all) => {
-      const top = document.querySelector("aside").getBoundingClientRect().bottom;
+      const pane = document.querySelector("article").getBoundingClientRect();
       for (const one of all) {
         const { bottom } = one.getBoundingClientRect();
-        if (top < bottom && bottom <= innerHeight + 8) one.dataset.seen = "";
+        if (pane.top < bottom && bottom <= pane.bottom + 8) one.dataset.seen = "";
       }
     });
   }
@@ -45,10 +45,19 @@ test("on a phone, Next shows every paragraph, starts the challenge, and leads to
   await button(page, "Return to the lesson").click();
   await expect(page.locator("aside")).not.toHaveClass(/solving/);
   await settled(page);
-  // Until the end of the text is in view, the button turns a page.
-  await page.evaluate(() => scrollTo(0, document.documentElement.scrollHeight));
   await button(page, "Next lesson").click();
   await expect(page).not.toHaveURL(/1-an-election/);
+});
+
+test("on a phone, a challenge can be skipped, and the browser's Back returns to it", async ({ page }) => {
+  await page.setViewportSize({ width: 375, height: 667 });
+  await openPage(page, "./learn/commit/2-in-doubt.html#challenge-1");
+  await button(page, "Skip").click();
+  await expect(page.locator("#challenge-2")).toBeVisible();
+  await button(page, "Next lesson").click();
+  await expect(page).toHaveURL(/5-write-first/);
+  await page.goBack();
+  await expect(page.locator("#challenge-2")).toBeVisible();
 });
 
 test("a part appears when it is introduced, and the nodes stay in place", async ({ page }) => {
@@ -58,7 +67,7 @@ test("a part appears when it is introduced, and the nodes stay in place", async 
   await settled(page);
   await expect(stage.locator("text", { hasText: /majority|^log$/ })).toHaveCount(0);
   const before = await places();
-  expect(before).toHaveLength(3);
+  expect(before).toHaveLength(5);
   await page.locator("#p4 .show").click();
   await settled(page);
   await expect(stage.locator("text", { hasText: "majority" })).toBeVisible();
@@ -96,14 +105,13 @@ test("Next says when it would skip a prediction", async ({ page }) => {
 });
 
 test("a lesson shows no notice about its script after the reader's own command", { tag: "@hashing" }, async ({ page }) => {
-  await openPage(page, "./learn/hashing/1-modulo-and-the-ring.html#p7");
+  await openPage(page, "./learn/hashing/1-modulo-and-the-ring.html#p6");
   await settled(page);
   const figure = page.locator("lamplight-cluster").first();
   await figure.getByRole("textbox").fill("mine");
   await figure.getByRole("textbox").press("Enter");
-  await expect(button(page, "Return to the lesson")).toBeVisible();
-  await page.locator("#p7 .node").first().hover();
-  await button(page, "Return to the lesson").click();
+  await expect(page.locator("aside")).toHaveClass(/adjusted/);
+  await button(page, "Back").click();
   await settled(page);
   await expect(figure.locator("[part~=notices]")).toHaveCount(0);
 });

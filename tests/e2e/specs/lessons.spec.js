@@ -134,18 +134,18 @@ test("the text after a prediction is withheld until it is answered or skipped", 
 
 test("a lesson's step highlights nodes, and Next plays on from it", async ({ page }) => {
   await test.step("a node's name has the node's colour, and highlights it by pointer and keyboard", async () => {
-    await openPage(page, `${LESSON}#p5`);
+    await openPage(page, "./learn/raft/3-two-leaders.html#p3");
     await settled(page);
-    const [leader, follower] = ["n1", "n2"].map((name) => page.locator(`#p5 [data-node="${name}"]`).first());
+    const [leader, follower] = ["n2", "n1"].map((name) => page.locator(`#p3 [data-node="${name}"]`).first());
     await expect(leader).toHaveClass(/tone-leader/);
     await expect(follower).toHaveClass(/tone-member/);
     const pointed = () => figure(page).locator(".party.is-pointed").evaluateAll((all) => all.map((one) => one.dataset.key));
     await follower.focus();
-    await expect.poll(pointed).toEqual(["n2"]);
-    await follower.blur();
-    await expect.poll(pointed).toEqual(["n1", "n3"]);
-    await leader.hover();
     await expect.poll(pointed).toEqual(["n1"]);
+    await follower.blur();
+    await expect.poll(pointed).toEqual(["n1", "n2"]);
+    await leader.hover();
+    await expect.poll(pointed).toEqual(["n2"]);
   });
 
   await test.step("Next plays the steps on the way, with their messages in motion", async () => {
@@ -156,8 +156,10 @@ test("a lesson's step highlights nodes, and Next plays on from it", async ({ pag
       const count = (changes) => (window.seen.moves += changes.filter(({ target }) => target.matches(".token")).length);
       new MutationObserver(count).observe(one.shadowRoot, { subtree: true, attributeFilter: ["transform"] });
     });
+    // A prediction comes first.
     await next(page).click();
-    await expect(current(page)).toHaveAttribute("id", "p6");
+    await next(page).click();
+    await expect(current(page)).toHaveAttribute("id", "p4");
     await settled(page);
     const [to, { steps, moves }] = [await step(page), await page.evaluate(() => window.seen)];
     expect(steps.filter((one) => from < one && one < to).length).toBeGreaterThan(0);
@@ -300,7 +302,7 @@ test("a term says what it means to whoever points at it, comes to it by keyboard
   const context = await browser.newContext({ hasTouch: true, isMobile: true, viewport: { width: 375, height: 667 } });
   const phone = await context.newPage();
   await phone.goto(new URL(LESSON, site.url).href);
-  await phone.locator(".place.current").waitFor();
+  await phone.locator(".place.current").waitFor({ state: "attached" });
   await phone.locator(".term").first().tap();
   const shown = phone.locator(".meaning:popover-open");
   await expect(shown).toHaveCount(1);
@@ -445,8 +447,10 @@ test("a lesson in Firefox, in Chinese, on a phone, by keyboard", async ({ firefo
   const page = await openInFirefox(firefox, new URL("learn/raft/1-an-election.zh.html", site.url).href, problems, { width: 375, height: 667 });
   const stands = () =>
     page.evaluate(() => {
-      const { step: wanted } = document.querySelector(".place.current").dataset;
-      return !document.querySelector("aside[data-moving]") && document.querySelector("lamplight-cluster").state()?.place.step === Number(wanted);
+      const { step: wanted, try: tried } = document.querySelector(".place.current").dataset;
+      const step = document.querySelector("lamplight-cluster").state()?.place.step;
+      // A script with controls chooses its own step.
+      return !document.querySelector("aside[data-moving]") && (tried === undefined ? step === Number(wanted) : step !== undefined);
     });
   await expect.poll(stands).toBe(true);
   for (let at = 0; at < 4; at += 1) {

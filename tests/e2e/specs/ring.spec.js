@@ -119,7 +119,7 @@ test("in a lesson on a phone, the slider stays in view after a drag", async ({ p
   await page.setViewportSize({ width: 375, height: 667 });
   await page.goto("learn/hashing/2-many-points.html#p2");
   await dragSlider(slider(page), 0.6, "touch");
-  await expect(button(page, "Return to the lesson")).toBeVisible();
+  await expect(page.locator("aside")).toHaveClass(/adjusted/);
   await expect(slider(page)).toBeInViewport({ ratio: 0.99 });
 });
 

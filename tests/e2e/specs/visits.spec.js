@@ -121,7 +121,7 @@ test.describe("a second visit", () => {
       await site.close();
       await page.goto(`${site.url}learn/raft/1-an-election.html`);
       await expect(page.getByRole("heading", { level: 1 })).toHaveText("Leader election: terms, votes and heartbeats");
-      await expect.poll(() => page.evaluate(() => document.querySelector("lamplight-cluster").state?.()?.place.scenario)).toBe("raft/first-failover");
+      await expect.poll(() => page.evaluate(() => document.querySelector("lamplight-cluster").state?.()?.place.step)).toBe(10);
     } finally {
       await site.close().catch(() => {});
       await rm(host, { recursive: true, force: true });

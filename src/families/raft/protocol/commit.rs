@@ -38,7 +38,7 @@ impl<M: StateMachine, P: LogPayload<M>> Group<M, P> {
         }
     }
 
-    /// Figure 2's N: the highest index above commitIndex with a majority of matchIndex[i] ≥ N. Only durable copies count.
+    /// Figure 2's N: the highest index above commitIndex with a majority of `matchIndex[i] ≥ N`. Only durable copies count.
     #[inline]
     fn last_uncommitted_on_majority(&self, cx: &mut Context<M, P>) -> Option<Stored> {
         let RoleState::Leader(leadership) = &self.role else { return None };
