@@ -25,6 +25,8 @@ export function challenges({ id, figure, site, begin, opened, isShown }) {
 
   /** The challenge that the reader has started. */
   let active;
+  /** The success message that playback has last paused for. */
+  let told;
   const isActive = (challenge) => challenge === active && isShown(runOf(challenge) ?? {});
 
   /** Judges the run up to some steps beyond the cursor, and marks the goals that it reaches and the rule that it breaks. */
@@ -49,6 +51,9 @@ export function challenges({ id, figure, site, begin, opened, isShown }) {
     challenge.querySelectorAll(".goals li").forEach((goal, at) => goal.classList.toggle("reached", at < reached.length));
     challenge.querySelectorAll(".rules li").forEach((rule, at) => rule.classList.toggle("broken", at === broken?.rule));
     writeGoalLine(challenge, solvedAt === undefined ? "" : text);
+    // A phone shows the verdict beside the run, so it must not praise a move that is undone.
+    const verdict = part(challenge, ".verdict");
+    if (told && [told, ""].includes(verdict.textContent)) verdict.textContent = text === told ? told : "";
   }
 
   async function solve(challenge, text) {
@@ -67,7 +72,6 @@ export function challenges({ id, figure, site, begin, opened, isShown }) {
   // The goals are ticked off while the reader plays or steps. One review runs at a time, and the last step is never left out.
   let reviews = Promise.resolve();
   let isQueued = false;
-  let told;
   figure.addEventListener("step", () => {
     if (isQueued) return;
     isQueued = true;

@@ -105,7 +105,7 @@ test("Next says when it would skip a prediction", async ({ page }) => {
 });
 
 test("a lesson shows no notice about its script after the reader's own command", { tag: "@hashing" }, async ({ page }) => {
-  await openPage(page, "./learn/hashing/1-modulo-and-the-ring.html#p6");
+  await openPage(page, "./learn/hashing/1-modulo-and-the-ring.html#p7");
   await settled(page);
   const figure = page.locator("lamplight-cluster").first();
   await figure.getByRole("textbox").fill("mine");

@@ -43,7 +43,7 @@ async function open(page, attributes = "") {
   await placeOf(page.locator("lamplight-cluster"));
 }
 
-test.use({ hasTouch: true });
+test.use({ hasTouch: true, startsInInspect: false });
 
 test("each kind of control runs the script again, and the figure shows the outcome", { tag: "@journey" }, async ({ page }) => {
   await page.setViewportSize({ width: 375, height: 900 });
@@ -98,7 +98,7 @@ test("the election histogram has the command line's counts, follows its slider, 
   await openPage(page, "./learn/raft/1-an-election.html");
   await page.locator("[data-scenario='timeouts.lamp']").evaluate(({ id }) => (location.hash = id));
   const bars = page.locator(".bars button");
-  const counts = () => bars.evaluateAll((all) => Object.fromEntries(all.filter((bar) => !bar.disabled).map((bar) => [bar.lastChild.textContent, Number(bar.firstChild.textContent)])));
+  const counts = () => bars.evaluateAll((all) => Object.fromEntries(all.filter((bar) => !bar.disabled).map((bar) => [bar.firstChild.textContent, Number(bar.lastChild.textContent)])));
   await expect.poll(counts, { timeout: 60_000 }).toEqual(wanted);
   await page.locator(".choices [type=range]").press("End");
   await expect.poll(async () => (await counts())[1], { timeout: 60_000 }).toBeGreaterThanOrEqual(180);
