@@ -32,10 +32,10 @@ export function challenges({ id, figure, site, begin, opened, isShown }) {
   /** Judges the run up to some steps beyond the cursor, and marks the goals that it reaches and the rule that it breaks. */
   async function review(challenge, ahead) {
     const goals = JSON.parse(challenge.dataset.goals);
-    const verdict = await (await figure.ready()).borrow((cluster, step) => judge(cluster, goals, step + ahead));
+    const { cursor, ...verdict } = await (await figure.ready()).borrow(async (cluster, step) => ({ cursor: step, ...(await judge(cluster, goals, step + ahead)) }));
     // What was found in a run that another one has replaced meanwhile says nothing of it.
     if (!isActive(challenge)) return undefined;
-    const found = { ...verdict, text: explain(goals, verdict, document.documentElement.lang) };
+    const found = { ...verdict, text: explain(goals, verdict, document.documentElement.lang, cursor) };
     mark(challenge, found);
     return found;
   }

@@ -51,7 +51,8 @@ class GoalBar extends HTMLElement {
       const run = await Cluster.open({ link: location.hash.slice(1), lang: tag });
       try {
         if (!(await isOfChallenge(run, Cluster, challenge))) return say("other");
-        return explain(challenge, await judge(run, challenge, run.state().place.step + AHEAD_STEPS), tag);
+        const { step } = run.state().place;
+        return explain(challenge, await judge(run, challenge, step + AHEAD_STEPS), tag, step);
       } finally {
         run.close();
       }

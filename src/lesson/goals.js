@@ -64,8 +64,9 @@ async function judgeGoals(cluster, { start = 0, steps, never = [] }, end) {
  * @param {Goals} goals
  * @param {Verdict} verdict
  * @param {string} lang
+ * @param {number} cursor The step that the reader sees. A check also looks beyond it.
  */
-export function explain({ steps, never = [] }, { reached, broken, forbiddenAt, solvedAt }, lang) {
+export function explain({ steps, never = [] }, { reached, broken, forbiddenAt, solvedAt }, lang, cursor = Infinity) {
   const isChinese = lang.startsWith("zh");
   if (solvedAt !== undefined) return isChinese ? `挑战成功：你在第 ${solvedAt} 步达成了目标。` : `Solved: your run reaches the goal at step ${solvedAt}.`;
   if (forbiddenAt !== undefined) {
@@ -73,6 +74,9 @@ export function explain({ steps, never = [] }, { reached, broken, forbiddenAt, s
   }
   if (broken) {
     const { text } = never[broken.rule];
+    if (broken.step > cursor) {
+      return isChinese ? `还没有完成。如果不再操作，第 ${broken.step} 步将违反规则“${text}”` : `Not yet. Without another move, your run will break this rule at step ${broken.step}: “${text}”`;
+    }
     return isChinese ? `还没有完成。第 ${broken.step} 步违反了规则“${text}”` : `Not yet. Your run breaks this rule at step ${broken.step}: “${text}”`;
   }
   const { text } = steps[reached.length];
