@@ -37,8 +37,10 @@ const STYLE = `
 .runs-shown > p { grid-area: 1 / 1 / 2 / span var(--_runs); margin: 0.4rem 0.2rem 0.3rem; font-size: 1.13em; font-weight: 700; outline: none; }
 .runs-shown > :is(.title, .switch) { grid-row: 2; font-weight: 600; }
 .runs-shown > .title { padding: 0 0.2rem 0.2rem; }
-.runs-shown > .switch { display: none; min-block-size: 44px; margin-block-end: 0.3rem; padding-inline: 0.3rem; font-size: 0.87em; line-height: 1.15; }
+.runs-shown > .switch { display: none; min-block-size: 44px; margin-block-end: 0.3rem; padding: 0.15rem 0.3rem; font-size: 0.87em; line-height: 1.15; }
 .runs-shown > .switch[aria-pressed="true"] { border-color: var(--lamplight-ink); box-shadow: inset 0 0 0 1px var(--lamplight-ink); }
+.switch.is-good::before { content: "✓ "; color: ${GOOD}; }
+.switch.is-bad::before { content: "✕ "; color: ${BAD}; }
 .runs-shown > lamplight-cluster { grid-row: 3; min-block-size: 0; max-inline-size: none; margin: 0; }
 .runs-shown > .good::part(figure) { border-color: ${GOOD}; }
 .runs-shown > .bad::part(figure) { border-color: ${BAD}; outline: 1px solid ${BAD}; }
@@ -46,6 +48,7 @@ const STYLE = `
   .game { padding-inline: 0.6rem; }
   .game > p, .runs-shown > p { font-size: 1em; line-height: 1.3; }
   .game button { flex: 1 1 auto; padding-inline: 0.6rem; }
+  .game .choice { flex-basis: 0; }
   .runs-shown { column-gap: 0.3rem; padding-inline: 0.3rem; }
   .runs-shown > .title, .runs-shown > lamplight-cluster:not([data-shown]) { display: none; }
   .runs-shown > .switch { display: block; }
@@ -126,7 +129,7 @@ export class Game {
     const figures = runs.map((run) => this.#figureOf(run));
     const replay = () => void this.#play(figures).catch(() => undefined);
     const names = decision.runs.map((label, at) => this.#say("run", at + 1, label));
-    const switches = names.map((name) => html("button", { type: "button", className: "switch" }, name));
+    const switches = names.map((name, at) => html("button", { type: "button", className: `switch is-${runs[at].mood ?? "neutral"}` }, name));
     const select = (shown: number) =>
       figures.forEach((figure, at) => {
         figure.toggleAttribute("data-shown", at === shown);
@@ -148,8 +151,9 @@ export class Game {
     const again = html("button", { type: "button", className: "again", onclick: () => this.#offer(decision)[choice].focus() }, this.#say("again"));
     const text = html("p", {}, this.#say("chosen", label), ...spansOf(explanation));
     const replayButton = html("button", { type: "button", className: "replay", onclick: replay }, this.#say("playing"));
-    // One run may end long before the other.
-    for (const figure of figures) figure.addEventListener("stop", () => (replayButton.textContent = this.#say(figures.every(hasEnded) ? "replay" : "playing")));
+    // One run may end long before the other, and a hidden one does not play.
+    const isOver = () => figures.every((figure) => hasEnded(figure) || !figure.offsetWidth);
+    for (const figure of figures) figure.addEventListener("stop", () => (replayButton.textContent = this.#say(isOver() ? "replay" : "playing")));
     // The page may add what comes next.
     this.#panel.replaceChildren(text, again, replayButton, html("slot", { name: "onward" }));
     this.#figure.classList.add("is-decided");

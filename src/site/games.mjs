@@ -28,7 +28,7 @@ const say = speaker({
   title: ["{0}: be the node", "{0}：你来当节点"],
   position: ["Decision {0} of {1}", "第 {0} 个决定，共 {1} 个"],
   next: ["Next decision", "下一个决定"],
-  onward: ["That completes {0}. Next: {1}", "{0} 到此学完。接下来：{1}"],
+  onward: ["The game ends here. Next: {0}", "游戏到此结束。下一站：{0}"],
   share: ["Share", "分享"],
   copied: ["The link is copied. It does not show your answer.", "链接已复制，其中不含你的答案。"],
   blocked: ["Copy this page's address. It does not show your answer.", "请复制本页的地址，其中不含你的答案。"],
@@ -65,7 +65,7 @@ function decisionPage({ topic, number, count, script }, still, map, lang) {
   const hrefOf = (at, language = lang) => `../${decisionHref(topic.protocol, at, language)}`;
   const title = say(lang, "title", topic.title[lang]);
   const after = onwardFrom(map, topic.lastLesson, lang);
-  const [href, label] = number < count ? [hrefOf(number + 1), say(lang, "next")] : [`../${after.href}`, say(lang, "onward", topic.title[lang], after.title)];
+  const [href, label] = number < count ? [hrefOf(number + 1), say(lang, "next")] : [`../${after.href}`, say(lang, "onward", after.title)];
   const numbers = Array.from({ length: count }, (_, at) => `<a href="${hrefOf(at + 1)}" aria-label="${say(lang, "position", at + 1, count)}"${at + 1 === number ? ' aria-current="page"' : ""}>${at + 1}</a>`);
   const summary = still.caption.replace(/[*`]/g, "");
   const body = `<main class="game">

@@ -46,6 +46,8 @@ fn record(record: &Record<Store>, names: &dyn Names) -> Option<String> {
     let lang = names.lang();
     match record {
         RecordOf::Formatted { .. } | RecordOf::Cluster(_) => None,
+        // Every node starts with this one.
+        RecordOf::HardState { term: 0, .. } => None,
         RecordOf::HardState { term, voted_for: Some(node) } => {
             Some(say!(lang, "a vote for {} in term {term}", "在任期 {term} 投给 {} 的选票", names.of(*node)))
         }
