@@ -36,12 +36,12 @@ impl Player {
             Press::Seek(position) => self.apply(Command::SeekThousandth(position.into()), lang)?,
             Press::Stop(stop) => self.show_stop(stop),
             Press::WhatIf(cell) => self.try_what_if(cell, self.glides).unwrap_or_default(),
-            Press::MoveMarker { forward } => self.move_marker(&|strip| match (strip.marker, forward) {
+            Press::MoveMarker { forward } => self.move_marker(lang, &|strip| match (strip.marker, forward) {
                 (Some(cell), true) => (cell + 1).min(strip.cells.len().saturating_sub(1)),
                 (cell, _) => cell.unwrap_or(0).saturating_sub(1),
             }),
             Press::DragMarker { position, width } => {
-                self.move_marker(&|strip| Strip::new(strip, width.into()).cell_at_position(position))
+                self.move_marker(lang, &|strip| Strip::new(strip, width.into()).cell_at_position(position))
             }
             Press::OwnRun => self.show_own_run().unwrap_or_default(),
             Press::Repair(index) => match self.shown_verdict().and_then(|stop| stop.repairs().get(index)) {
@@ -71,8 +71,9 @@ impl Player {
         Ok(change)
     }
 
-    fn move_marker(&mut self, cell_of: &dyn Fn(&StripView) -> usize) -> Change {
-        let strip = self.tour.as_ref().and_then(|tour| tour.view(0, Lang::En).strip);
+    /// The width of a band depends on the language of its label.
+    fn move_marker(&mut self, lang: Lang, cell_of: &dyn Fn(&StripView) -> usize) -> Change {
+        let strip = self.tour.as_ref().and_then(|tour| tour.view(0, lang).strip);
         let cell = strip.and_then(|strip| Some(cell_of(&strip)).filter(|cell| Some(*cell) != strip.marker));
         cell.and_then(|cell| self.try_what_if(cell, self.glides)).unwrap_or_default()
     }

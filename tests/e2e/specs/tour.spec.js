@@ -189,6 +189,19 @@ test("the reader fires both proposers, and their own value stays text", async ({
   await expect(stage(page)).toContainText("in both");
 });
 
+test.describe("in Chinese, on a phone", () => {
+  test.use({ locale: "zh-CN", viewport: { width: 375, height: 667 } });
+
+  test("a tap on a band of the strip chooses that band", async ({ page }) => {
+    await openPage(page, "./?tour=raft&stop=25");
+    for (const label of ["可能保留", "保留", "写入丢失"]) {
+      const { x, y, width, height } = await page.locator(".what-if-strip text", { hasText: new RegExp(`^${label}$`) }).boundingBox();
+      await page.mouse.click(x + width / 2, y + height / 2);
+      await expect(page.locator(".what-if-strip input")).toHaveAttribute("aria-valuetext", new RegExp(`(?<!可能)${label}`));
+    }
+  });
+});
+
 test("the strip's marker opens a fork by pointer and by keyboard, and a link keeps it", { tag: "@journey" }, async ({ page }) => {
   await openPage(page, "./?tour=two-phase-commit");
   await expect(page.locator(".what-if-strip")).toBeHidden();

@@ -93,10 +93,12 @@ fn content(sheet: &mut Sheet<'_>, content: &Content, rect: Rect) {
         Content::Tile(tile) => tiles::tile(sheet, tile, rect),
         Content::Number(number) => {
             let text = number.to_string();
+            // 70 must not look larger than 130 beside it.
+            let measured = format!("{number:03}");
             let font = [21.0, 16.0]
                 .map(Font::bold)
                 .into_iter()
-                .find(|font| font.width(&text) <= rect.width)
+                .find(|font| font.width(&measured) <= rect.width)
                 .unwrap_or(BOLD);
             let ink = if sheet.is_down { Paint::Muted } else { Paint::Ink };
             sheet.push(
