@@ -254,7 +254,8 @@ function lesson() {
     arrive(at);
     text().goTo(stops[at], at === 0);
     // A browser restores a scroll position after Back or a reload, but not a page.
-    if (isPaged.matches) history.replaceState(null, "", at ? `#${stops[at].last.id || places[current].id}` : location.pathname + location.search);
+    const anchor = at > 0 && (stops[at].last.id || places[current]?.id);
+    if (isPaged.matches) history.replaceState(null, "", anchor ? `#${anchor}` : location.pathname + location.search);
     writeWalk();
   }
 

@@ -86,6 +86,17 @@ test.describe("on a phone", () => {
   }
 });
 
+test("on a phone, the choices and the way on are in view, and a coordinator is shown to have forgotten its commit", { tag: "@commit" }, async ({ page }) => {
+  await page.setViewportSize({ width: 375, height: 553 });
+  await page.emulateMedia({ reducedMotion: "reduce" });
+  await openPage(page, "./learn/games/two-phase-commit-2.html");
+  await expect(button(page, "Tell them now")).toBeInViewport({ ratio: 1 });
+  await button(page, "Tell them now").click();
+  await expect(page.getByRole("link", { name: "Next decision" })).toBeInViewport({ ratio: 1 });
+  await expect(page.locator("lamplight-cluster.bad [data-key=n1]").first()).toContainText("forgot", { timeout: 60_000 });
+  await expect(button(page, "Replay")).toBeVisible();
+});
+
 test("a decision plays in Firefox", { tag: "@commit" }, async ({ firefox, site, problems }) => {
   const page = await openInFirefox(firefox, `${site.url}learn/games/two-phase-commit-1.html`, problems);
   const inFigure = (selector) => page.$(`lamplight-cluster >>> ${selector}`);

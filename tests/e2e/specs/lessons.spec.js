@@ -109,6 +109,15 @@ test("a challenge is solved by who does something, and not by who does nothing",
   await expect(challenge.locator(".verdict")).toHaveText(/^Solved: your run reaches the goal at step \d+\.$/);
 });
 
+test("a check says that a broken rule still lies ahead", async ({ page }) => {
+  await openPage(page, "./learn/commit/2-in-doubt.html#challenge-2");
+  const challenge = page.locator("#challenge-2");
+  await challenge.getByRole("button", { name: "Start the challenge" }).click();
+  await started(page);
+  await challenge.getByRole("button", { name: "Check my run" }).click();
+  await expect(challenge.locator(".verdict")).toContainText("Without another move, your run will break this rule");
+});
+
 test("the text after a prediction is withheld until it is answered or skipped", { tag: "@journey" }, async ({ page }) => {
   await page.emulateMedia({ reducedMotion: "reduce" });
   await openPage(page, `${LESSON}#p4`);
