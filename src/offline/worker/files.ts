@@ -26,8 +26,10 @@ function verified(build: Manifest, path: string): WorkboxPlugin {
 
 /** Takes the file from the HTTP cache, however old, and from the host if `accepts` rejects that copy. */
 function viaHttpCache(path: string, accepts: (response: Response) => Promise<boolean>, signal?: AbortSignal): WorkboxPlugin {
+  // Links to the workbench omit its file's name, so that is how the HTTP cache knows it.
+  const cached = urlOf(path === "index.html" ? "" : path);
   return {
-    requestWillFetch: async () => new Request(urlOf(path), { cache: "force-cache", signal }),
+    requestWillFetch: async () => new Request(cached, { cache: "force-cache", signal }),
     fetchDidSucceed: async ({ response }) => ((await accepts(response)) ? response : fetch(urlOf(path), { cache: "reload", signal })),
   };
 }

@@ -137,8 +137,8 @@ test("a visited lesson works offline in Firefox", async ({ host }) => {
       globalThis.isFirstVisit = true;
       location.reload();
     });
-    const scenario = () => page.evaluate(() => !globalThis.isFirstVisit && document.querySelector("lamplight-cluster").state().place.scenario).catch(String);
-    await expect.poll(scenario).toBe("raft/first-failover");
+    const step = () => page.evaluate(() => !globalThis.isFirstVisit && document.querySelector("lamplight-cluster").state().place.step).catch(String);
+    await expect.poll(step).toBe(10);
   } finally {
     await firefox.close();
   }
