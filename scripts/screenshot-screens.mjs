@@ -20,21 +20,12 @@ import { drop } from "../tests/e2e/support/drop.js";
  */
 
 const TALL = { width: 1366, height: 820 };
-const ELECTION_BEATS_MAX = 30;
 
 /** @type {(page: Page, name: string) => Promise<void>} */
 const press = (page, name) => page.getByRole("button", { name, exact: true }).first().click();
 
 /** @type {(page: Page) => Promise<void>} */
 const stageDrawn = (page) => page.locator(".stage .party").first().waitFor();
-
-/** @param {Page} page */
-async function nextBeat(page) {
-  const position = page.locator(".transport-figures strong");
-  const before = await position.textContent();
-  await page.keyboard.press("ArrowRight");
-  await position.filter({ hasNotText: before }).waitFor();
-}
 
 /**
  * The workbench at the point of a built-in scenario.
@@ -75,12 +66,9 @@ export const SCREENS = {
       await page.locator(".headline", { hasText: "n1" }).waitFor();
       await page.locator(".stage [data-key=n1]").click();
       await page.getByRole("menuitem", { name: say("Crash", "崩溃"), exact: true }).click();
-      await page.locator(".caption", { hasText: say("n1 crashes", "n1 崩溃") }).waitFor();
-      const elected = page.locator(".headline", { hasText: say("leads term 2", "任期 2 的领导者") });
-      for (let beat = 0; beat < ELECTION_BEATS_MAX && !(await elected.count()); beat += 1) await nextBeat(page);
-      await elected.waitFor();
+      await page.locator(".headline", { hasText: say("leads term 2", "任期 2 的领导者") }).waitFor();
       await press(page, say("Why?", "为什么？"));
-      await page.locator(".source .is-marked").first().waitFor();
+      await page.locator(".source .is-marked").first().waitFor({ state: "attached" });
     },
   },
   verdict: {

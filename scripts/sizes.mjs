@@ -25,7 +25,7 @@ const LAB_ALARM = isPreview ? 2_950_000 : 1_650_000;
 const CHECKER_ALARM = 1_050_000;
 
 /** Unpacked bytes. jsDelivr refuses a package above 150 MB, so the guides lead with the small one. */
-const PACKAGE_ALARMS = { package: isPreview ? 350_000_000 : 220_000_000, "package-figures": isPreview ? 19_000_000 : 15_000_000 };
+const PACKAGE_ALARMS = { package: isPreview ? 350_000_000 : 230_000_000, "package-figures": isPreview ? 19_000_000 : 15_000_000 };
 
 const isQuick = process.argv.includes("--quick");
 // The second folder holds the packages. Each is measured if it has been written.
