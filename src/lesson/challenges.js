@@ -36,7 +36,8 @@ export function challenges({ id, figure, site, begin, opened, isShown }) {
     // What was found in a run that another one has replaced meanwhile says nothing of it.
     if (!isActive(challenge)) return undefined;
     const found = { ...verdict, text: explain(goals, verdict, document.documentElement.lang, cursor) };
-    mark(challenge, found);
+    // What lies ahead is not marked yet.
+    mark(challenge, { ...found, broken: found.broken?.step <= cursor ? found.broken : undefined });
     return found;
   }
 
