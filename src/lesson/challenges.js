@@ -36,7 +36,7 @@ export function challenges({ id, figure, site, begin, opened, isShown }) {
     // What was found in a run that another one has replaced meanwhile says nothing of it.
     if (!isActive(challenge)) return undefined;
     const found = { ...verdict, text: explain(goals, verdict, document.documentElement.lang, cursor) };
-    // What lies ahead is not marked yet.
+    // A rule is marked as broken only once the reader has seen that step.
     mark(challenge, { ...found, broken: found.broken?.step <= cursor ? found.broken : undefined });
     return found;
   }

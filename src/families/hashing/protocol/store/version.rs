@@ -324,7 +324,7 @@ impl Siblings {
         // An ancestor is forgotten. Versions that are concurrent all stay.
         let (ancestors, mut kept): (Vec<&Version>, Vec<&Version>) =
             versions.iter().partition(|version| version.is_ancestor_of_any(&versions));
-        // Beyond the paper: after truncation, no kept version may cover an ancestor. Its write would be lost, so it stays.
+        // Beyond the paper: after truncation, an ancestor can lack a kept descendant. It stays, or its write would be lost.
         keep_uncovered(ancestors, &mut kept);
         kept.sort_by_key(|version| version.dot);
         Siblings { versions: kept.into_iter().cloned().collect() }
