@@ -77,6 +77,11 @@ fn the_listed_rules_can_be_read_without_their_bugs() {
                 body.matches("deliberate_bug!(").count(),
                 "{name} in {family}/{path}"
             );
+            // An assignment needs a `mut`, which would puzzle a reader of the rule without its bugs.
+            for bug in body.split("deliberate_bug!(").skip(1) {
+                let effect = bug.split_once("=> ").unwrap().1.split(' ').take(2).collect::<Vec<_>>();
+                assert!(effect[0].contains('.') || !effect[1].ends_with('='), "{name}: {effect:?}");
+            }
             functions += 1;
         }
     }

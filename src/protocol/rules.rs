@@ -188,6 +188,8 @@ macro_rules! rules {
 
 /// A deliberate bug: `deliberate_bug!(GUARD => EFFECT);`. Its guard may follow a `let`, and asks last whether a rule is broken.
 ///
+/// The effect `let NAME = VALUE` shadows a variable, which so needs no `mut`.
+///
 /// Deleting the statement leaves the correct rule. "The code that ran" does that while the rule is kept.
 #[doc(hidden)]
 #[macro_export]
@@ -198,6 +200,9 @@ macro_rules! deliberate_bug {
         {
             $effect;
         }
+    };
+    ($guard:expr => let $name:ident = $wrong:expr) => {
+        let $name = if $guard { $wrong } else { $name };
     };
     ($guard:expr => $effect:expr) => {
         if $guard {

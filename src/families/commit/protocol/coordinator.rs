@@ -122,6 +122,10 @@ impl Coordination {
     pub(super) fn yes_votes(&self) -> usize {
         self.votes.values().filter(|vote| **vote == Vote::Yes).count()
     }
+
+    pub(super) fn has_yes_majority(&self) -> bool {
+        self.yes_votes() * 2 > self.participants.len()
+    }
 }
 
 /// All that the coordinator knows.

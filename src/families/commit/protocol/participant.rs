@@ -52,22 +52,22 @@ impl<V: Variant> Node<V> {
             // copy of its request has begun anew.
             BranchState::Working => self.refuse_lost_work(cx, transaction, incarnation),
             BranchState::Worked => {
-                let mut is_same_work = incarnation == self.incarnation;
-                deliberate_bug!(!is_same_work && cx.breaks(Rule::CommitWorkDoneAnew) => is_same_work = true);
+                let is_same_work = incarnation == self.incarnation;
+                deliberate_bug!(!is_same_work && cx.breaks(Rule::CommitWorkDoneAnew) => let is_same_work = true);
                 if !is_same_work {
                     return self.refuse_lost_work(cx, transaction, incarnation);
                 }
                 branch.voted_as = incarnation;
                 branch.participants = participants;
-                let mut objection = branch.objection(&self.site.store);
+                let objection = branch.objection(&self.site.store);
                 deliberate_bug!(objection.is_some() && cx.breaks(Rule::VoteYesWhenOverdrawn)
-                    => objection = None);
+                    => let objection = None);
                 if let Some(why) = objection {
                     return self.vote_no(cx, transaction, why);
                 }
-                let mut is_read_only = cx.settings.read_only_vote && branch.undo.is_empty();
+                let is_read_only = cx.settings.read_only_vote && branch.undo.is_empty();
                 deliberate_bug!(cx.settings.read_only_vote && !is_read_only && cx.breaks(Rule::VoteReadOnlyAfterWriting)
-                    => is_read_only = true);
+                    => let is_read_only = true);
                 if is_read_only {
                     self.vote_read_only(cx, transaction, incarnation);
                 } else {
@@ -85,6 +85,7 @@ impl<V: Variant> Node<V> {
         let why = Reason::ForcesPrepared { transaction };
         cx.effects.cancel_timer(Timer::Prepare(transaction), why);
         let participants = Arc::clone(&branch.participants);
+        // Its writes are in the log already. Recovery needs its reads to take their locks again.
         let record = Record::Prepared { transaction, participants, reads: branch.reads() };
         deliberate_bug!(cx.breaks(Rule::VoteBeforePrepareIsDurable) => {
             self.log.force(record, Then::Nothing, Reason::VotesTooEarly { transaction }, cx.effects);

@@ -237,8 +237,8 @@ impl Site {
             .partition(|(_, branch)| branch.state.is_in_doubt());
         for (transaction, branch) in &losers {
             // Each key was locked by one of them at most, so their order makes no difference.
-            let mut undo = branch.undo.as_slice();
-            deliberate_bug!(!undo.is_empty() && breaks(Rule::SkipUndoAtRecovery) => undo = &[]);
+            let undo = branch.undo.as_slice();
+            deliberate_bug!(!undo.is_empty() && breaks(Rule::SkipUndoAtRecovery) => let undo = &[]);
             self.store.undo(undo);
             self.end(*transaction, Ended::Aborted);
         }

@@ -46,9 +46,8 @@ impl<V: Variant> Node<V> {
             return;
         }
         // A vote about work that was lost in a crash says nothing about the work that was done since.
-        let mut is_current =
-            coordination.worked.get(&site).is_some_and(|work| work.incarnation == incarnation);
-        deliberate_bug!(!is_current && cx.breaks(Rule::CountVotesOfEarlierStarts) => is_current = true);
+        let is_current = coordination.worked.get(&site).is_some_and(|work| work.incarnation == incarnation);
+        deliberate_bug!(!is_current && cx.breaks(Rule::CountVotesOfEarlierStarts) => let is_current = true);
         if !is_current {
             return;
         }
@@ -72,16 +71,15 @@ impl<V: Variant> Node<V> {
         let Some(coordination) = self.coordinator.transactions.get_mut(&transaction) else { return };
         // A participant's first vote counts: it cannot take it back.
         let vote = *coordination.votes.entry(site).or_insert(vote);
-        let participants = coordination.participants.len();
-        let have_all_voted = coordination.votes.len() >= participants;
-        let yes_votes = coordination.yes_votes();
-        deliberate_bug!(yes_votes * 2 > participants && cx.breaks(Rule::CommitOnMajority)
+        deliberate_bug!(coordination.has_yes_majority() && cx.breaks(Rule::CommitOnMajority)
             => return self.commit_on_majority(cx, transaction));
+        let have_all_voted = coordination.votes.len() >= coordination.participants.len();
         match vote {
             Vote::No(why) => self.decide_abort(cx, transaction, AbortCause::VotedNo { site, why }),
             Vote::Yes | Vote::ReadOnly if !have_all_voted => {}
             // Every vote is read-only, so there is no second phase.
-            Vote::ReadOnly if yes_votes == 0 => self.commit_read_only(cx, transaction),
+            Vote::ReadOnly if coordination.yes_votes() == 0 => self.commit_read_only(cx, transaction),
+            // 2PC now decides to commit, and 3PC sends PRE-COMMIT.
             Vote::Yes | Vote::ReadOnly => V::all_voted_yes(self, cx, transaction),
         }
     }

@@ -46,7 +46,8 @@ impl HashRing {
         self.virtual_nodes
     }
 
-    /// The points of a node: they depend on its name alone, and a greater weight only adds to them.
+    /// A node's tokens, in proportion to its weight (Dynamo §4.2). The paper draws them at random. Here a generator is seeded with
+    /// the node's name, so a greater weight only adds to them.
     fn points_of(&self, node: &Node) -> impl Iterator<Item = RingPoint> + use<> {
         let seed = hash_for(Role::Node, node.name.as_bytes());
         let id = node.id;

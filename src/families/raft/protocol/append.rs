@@ -15,32 +15,33 @@ impl<M: StateMachine, P: LogPayload<M>> Group<M, P> {
         cx: &mut Context<M, P>,
     ) {
         let AppendEntriesOf { term, previous_log_index, previous_log_term, .. } = append;
-        // 1. Refuse a leader of an old term.
+        // 1. Refuse a leader of an old term, and follow any other (§5.1).
         if !self.follow(from, term, cx) {
             deliberate_bug!(cx.breaks(Rule::CountOldRounds)
                 => return self.refuse_old_leader(from, term, Some(append.round), cx));
             return self.refuse_old_leader(from, term, None, cx);
         }
         // 2. Refuse unless this log has the entry that precedes the new ones.
-        let mut is_consistent = self.agrees_at(previous_log_index, previous_log_term);
+        let is_consistent = self.agrees_at(previous_log_index, previous_log_term);
         deliberate_bug!(!is_consistent && previous_log_index <= self.log.last_index() && cx.breaks(Rule::SkipConsistencyCheck)
-            => is_consistent = true);
+            => let is_consistent = true);
         if !is_consistent {
             return self.refuse_entries(from, &append, cx);
         }
         // 3 and 4. Delete the entries that conflict, and append those that are new.
         let last_new_index = previous_log_index + append.entries.len();
         let had_entries = !append.entries.is_empty();
-        let Ok(has_appended) = self.take_entries(from, previous_log_index, append.entries, cx) else {
+        let appended = self.take_entries(from, previous_log_index, append.entries, cx);
+        if appended.is_err() {
             // A committed entry conflicts. No correct leader causes that (§5.4.3), so there is no reply.
             return;
-        };
+        }
         // 5. Commit what the leader has committed, as far as the logs are known to match.
-        let mut commit = append.leader_commit.min(last_new_index);
+        let commit = append.leader_commit.min(last_new_index);
         deliberate_bug!(append.leader_commit.min(self.log.last_index()) > commit && cx.breaks(Rule::CommitBeyondVerified)
-            => commit = append.leader_commit.min(self.log.last_index()));
-        deliberate_bug!(has_appended && self.log.last_index() > commit && cx.breaks(Rule::ApplyUncommitted)
-            => commit = self.log.last_index());
+            => let commit = append.leader_commit.min(self.log.last_index()));
+        deliberate_bug!(matches!(appended, Ok(true)) && self.log.last_index() > commit && cx.breaks(Rule::ApplyUncommitted)
+            => let commit = self.log.last_index());
         if commit > self.commit {
             cx.effects.note(BaseReason::CommitLearned { leader: from, commit });
             self.commit_to(commit, cx);
@@ -81,8 +82,8 @@ impl<M: StateMachine, P: LogPayload<M>> Group<M, P> {
 
     /// Takes a leader for what it says it is, unless its term has passed (Raft §5.1, §5.2).
     pub(super) fn follow(&mut self, from: NodeId, term: Term, cx: &mut Context<M, P>) -> bool {
-        let mut is_old_term = term < self.term;
-        deliberate_bug!(is_old_term && cx.breaks(Rule::FollowOldLeader) => is_old_term = false);
+        let is_old_term = term < self.term;
+        deliberate_bug!(is_old_term && cx.breaks(Rule::FollowOldLeader) => let is_old_term = false);
         // Only a broken rule gives a term two leaders (Election Safety, §5.2). Neither then follows the other.
         if is_old_term || (term == self.term && self.is_leader()) {
             return false;
@@ -187,15 +188,15 @@ impl<M: StateMachine, P: LogPayload<M>> Group<M, P> {
             let why = BaseReason::ReceivedWithoutCounting { match_index: index };
             return cx.effects.send(leader, response(self.term, index).into_message(), why);
         }
-        let mut must_wait = self.disk.hangs(cx)
+        let must_wait = self.disk.hangs(cx)
             || index > durable_index && (had_entries || !self.disk.hard_state_is_durable());
-        deliberate_bug!(must_wait && cx.breaks(Rule::AcknowledgeBeforeSync) => must_wait = false);
+        deliberate_bug!(must_wait && cx.breaks(Rule::AcknowledgeBeforeSync) => let must_wait = false);
         if must_wait {
             let why = BaseReason::Acknowledges { match_index: index };
             return self.respond_when_durable(leader, response(self.term, index), why, cx);
         }
-        let mut match_index = index.min(durable_index);
-        deliberate_bug!(cx.options.break_rules.acknowledge_before_sync => match_index = index);
+        let match_index = index.min(durable_index);
+        deliberate_bug!(cx.options.break_rules.acknowledge_before_sync => let match_index = index);
         self.respond(leader, response(self.term, match_index), BaseReason::Acknowledges { match_index }, cx);
     }
 }

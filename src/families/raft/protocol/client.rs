@@ -103,8 +103,8 @@ impl<M: StateMachine, P: LogPayload<M>> Group<M, P> {
             return self.admit_as_follower(client, request, asked, cx);
         };
         // The session knows the answer: the command was applied before, so it must not be applied again.
-        let mut remembered = self.machine.store.remembered(client, request);
-        deliberate_bug!(remembered.is_some() && cx.breaks(Rule::IgnoreSessions) => remembered = None);
+        let remembered = self.machine.store.remembered(client, request);
+        deliberate_bug!(remembered.is_some() && cx.breaks(Rule::IgnoreSessions) => let remembered = None);
         if let Some(outcome) = remembered {
             let answer = Answer::Done(outcome);
             cx.effects.reply(client, request, answer, BaseReason::AnsweredFromSession { client, request });

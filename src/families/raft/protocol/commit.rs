@@ -21,8 +21,8 @@ impl<M: StateMachine, P: LogPayload<M>> Group<M, P> {
     /// Figure 2). An entry of an earlier term may still be overwritten, even on a majority (§5.4.2, Figure 8).
     pub(super) fn advance_commit(&mut self, cx: &mut Context<M, P>) {
         let Some(stored) = self.last_uncommitted_on_majority(cx) else { return };
-        let mut is_of_own_term = stored.term == self.term;
-        deliberate_bug!(!is_of_own_term && cx.breaks(Rule::CommitEarlierTerm) => is_of_own_term = true);
+        let is_of_own_term = stored.term == self.term;
+        deliberate_bug!(!is_of_own_term && cx.breaks(Rule::CommitEarlierTerm) => let is_of_own_term = true);
         if is_of_own_term {
             cx.effects.note(self.commit_reason(stored));
             self.commit_to(stored.index, cx);
@@ -43,9 +43,9 @@ impl<M: StateMachine, P: LogPayload<M>> Group<M, P> {
     fn last_uncommitted_on_majority(&self, cx: &mut Context<M, P>) -> Option<Stored> {
         let RoleState::Leader(leadership) = &self.role else { return None };
         let last_index = self.log.last_index();
-        let mut own_index = self.disk.durable_index();
+        let own_index = self.disk.durable_index();
         deliberate_bug!(own_index < last_index && cx.breaks(Rule::LeaderCountsUnsynced)
-            => own_index = last_index);
+            => let own_index = last_index);
         // Most responses come before or after the one that completes a majority.
         if self.commit >= last_index {
             return None;
@@ -55,12 +55,12 @@ impl<M: StateMachine, P: LogPayload<M>> Group<M, P> {
         if !leadership.may_have_copied_beyond(self.commit, quorums.voters.len(), own) {
             return None;
         }
-        let mut copies = leadership.copies(&quorums, own, false);
+        let copies = leadership.copies(&quorums, own, false);
         deliberate_bug!(copies.kept_out_has_more && cx.breaks(Rule::CountKeptOut)
-            => copies = leadership.copies(&quorums, own, true));
-        let mut index = copies.majority;
+            => let copies = leadership.copies(&quorums, own, true));
+        let index = copies.majority;
         deliberate_bug!(copies.one_less > index.max(self.commit) && cx.breaks(Rule::CommitWithoutMajority)
-            => index = copies.one_less);
+            => let index = copies.one_less);
         let term = self.log.term(index).filter(|_| index > self.commit)?;
         let holders = leadership.holders(index, own, false);
         Some(Stored { index, term, holders, is_on_majority: index == copies.majority })

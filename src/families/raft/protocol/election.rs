@@ -241,8 +241,8 @@ impl<M: StateMachine, P: LogPayload<M>> Group<M, P> {
         }
         let is_pre_vote = false;
         let why = self.grant_reason(from, term, (last_log_index, last_log_term), is_pre_vote);
-        let mut is_new_vote = self.voted_for != Some(from);
-        deliberate_bug!(is_new_vote && cx.breaks(Rule::VoteNotPersisted) => is_new_vote = false);
+        let is_new_vote = self.voted_for != Some(from);
+        deliberate_bug!(is_new_vote && cx.breaks(Rule::VoteNotPersisted) => let is_new_vote = false);
         self.voted_for = Some(from);
         if is_new_vote {
             self.persist_hard_state(why, cx);
@@ -304,14 +304,15 @@ impl<M: StateMachine, P: LogPayload<M>> Group<M, P> {
         last_log_term: Term,
         cx: &mut Context<M, P>,
     ) -> Option<BaseReason> {
-        let mut is_old_term = term < self.term;
-        deliberate_bug!(is_old_term && cx.breaks(Rule::VoteInOldTerm) => is_old_term = false);
+        let is_old_term = term < self.term;
+        deliberate_bug!(is_old_term && cx.breaks(Rule::VoteInOldTerm) => let is_old_term = false);
         if is_old_term {
             return Some(BaseReason::RefusedOldTerm { candidate, term, own_term: self.term });
         }
+        // The term is later only in a pre-vote (dissertation §9.6), and the vote in it is still free.
         if term == self.term {
-            let mut other_vote = self.voted_for.filter(|other| *other != candidate);
-            deliberate_bug!(other_vote.is_some() && cx.breaks(Rule::VoteTwice) => other_vote = None);
+            let other_vote = self.voted_for.filter(|other| *other != candidate);
+            deliberate_bug!(other_vote.is_some() && cx.breaks(Rule::VoteTwice) => let other_vote = None);
             if let Some(voted_for) = other_vote {
                 return Some(BaseReason::RefusedVotedAlready { candidate, voted_for, term });
             }
@@ -320,8 +321,8 @@ impl<M: StateMachine, P: LogPayload<M>> Group<M, P> {
                 return Some(BaseReason::RefusedLeaderKnown { candidate, leader, term });
             }
         }
-        let mut is_up_to_date = self.log.is_not_ahead_of(last_log_index, last_log_term);
-        deliberate_bug!(!is_up_to_date && cx.breaks(Rule::SkipLogCheckOnVote) => is_up_to_date = true);
+        let is_up_to_date = self.log.is_not_ahead_of(last_log_index, last_log_term);
+        deliberate_bug!(!is_up_to_date && cx.breaks(Rule::SkipLogCheckOnVote) => let is_up_to_date = true);
         (!is_up_to_date).then(|| self.stale_log_reason(candidate, last_log_index, last_log_term))
     }
 
@@ -397,11 +398,11 @@ impl<M: StateMachine, P: LogPayload<M>> Group<M, P> {
     fn count_votes(&mut self, cx: &mut Context<M, P>) {
         let RoleState::Candidate(votes) = &self.role else { return };
         let quorums = self.quorums(cx);
-        let mut has_won = quorums.is_quorum(votes.granted);
+        let has_won = quorums.is_quorum(votes.granted);
         deliberate_bug!(!has_won
             && quorums.old_tally(votes.granted).into_iter().chain([quorums.tally(votes.granted)])
                 .all(|tally| tally.count + 1 >= tally.needed())
-            && cx.breaks(Rule::WinWithoutMajority) => has_won = true);
+            && cx.breaks(Rule::WinWithoutMajority) => let has_won = true);
         if has_won {
             self.become_leader(votes.granted, cx);
         } else if !quorums.is_quorum(quorums.all_voters().without(votes.refused)) {
@@ -459,14 +460,14 @@ impl<M: StateMachine, P: LogPayload<M>> Group<M, P> {
             RoleState::Leader(leadership) => Some(leadership),
             _ => None,
         };
-        let mut is_new_term = term > self.term;
+        let is_new_term = term > self.term;
         if is_new_term {
             self.term = term;
             self.voted_for = None;
             self.leader = None;
             self.disk.forget_held();
         }
-        deliberate_bug!(is_new_term && cx.breaks(Rule::TermNotPersisted) => is_new_term = false);
+        deliberate_bug!(is_new_term && cx.breaks(Rule::TermNotPersisted) => let is_new_term = false);
         if is_new_term {
             self.persist_hard_state(why, cx);
         }

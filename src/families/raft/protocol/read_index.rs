@@ -181,8 +181,8 @@ impl<M: StateMachine, P: LogPayload<M>> Group<M, P> {
     fn confirm_waiting_reads(&mut self, cx: &mut Context<M, P>) {
         let quorums = self.quorums(cx);
         let mut confirmed_round = 0;
-        let mut count_kept_out = false;
-        deliberate_bug!(cx.options.break_rules.count_kept_out => count_kept_out = true);
+        let count_kept_out = false;
+        deliberate_bug!(cx.options.break_rules.count_kept_out => let count_kept_out = true);
         while let RoleState::Leader(leadership) = &mut self.role
             && let Some((round, read_index)) = leadership.reads.first_round()
         {

@@ -259,20 +259,20 @@ impl<M: StateMachine, P: LogPayload<M>> Group<M, P> {
     ) {
         let RoleState::Leader(leadership) = &mut self.role else { return };
         let Some(progress) = leadership.progress.get_mut(from.index()) else { return };
+        // A late or repeated rejection must not lower nextIndex again.
         if !progress.is_current_rejection(previous_log_index) {
             cx.effects.note(BaseReason::LateAnswer { from, term: self.term });
             return;
         }
         // The logs can match only below the rejected index, at or below the hint, and in no term above the hint's.
-        let by_index = hint_index.min(previous_log_index.saturating_sub(1));
-        let by_term = self.log.last_index_of_term_at_most(hint_index.min(previous_log_index), hint_term);
-        let may_match = by_index.min(by_term);
+        let highest = hint_index.min(previous_log_index.saturating_sub(1));
+        let may_match = self.log.last_index_of_term_at_most(highest, hint_term).min(highest);
         let before = progress.next_index;
-        // The next AppendEntries starts behind that entry, but never at or below matchIndex.
+        // The next AppendEntries starts after that entry, but never at or below matchIndex.
         progress.probe_from(may_match + 1);
         let next_index = progress.next_index;
         if next_index >= before {
-            // Beyond the paper: nextIndex stays above matchIndex, so the follower has lost entries. A retry
+            // Beyond the paper: the follower has lost an entry that it had acknowledged. A retry
             // at once would repeat forever at the speed of the network, so the next heartbeat retries.
             progress.state = ProgressState::Probe { waiting: true };
         }

@@ -252,9 +252,9 @@ impl<M: StateMachine, P: LogPayload<M>> Group<M, P> {
             // The current leader may be sending its own snapshot, so the response must not be about a snapshot's bytes.
             return self.refuse_old_leader(from, term, None, cx);
         }
-        let mut is_needed = last_included_index > self.commit;
+        let is_needed = last_included_index > self.commit;
         deliberate_bug!(last_included_index < self.commit && cx.breaks(Rule::InstallOldSnapshot)
-            => is_needed = true);
+            => let is_needed = true);
         if !is_needed {
             // It may be a late part of one that was installed long ago, while a newer one arrives.
             let commit = self.commit;

@@ -74,8 +74,8 @@ impl Node<TwoPhase> {
             Some(_) => return,
             // It has no record. It keeps one for as long as a participant in doubt could need the other outcome.
             None => {
-                let mut outcome = cx.settings.presumption.outcome();
-                deliberate_bug!(cx.breaks(Rule::PresumeTheOpposite) => outcome = outcome.opposite());
+                let outcome = cx.settings.presumption.outcome();
+                deliberate_bug!(cx.breaks(Rule::PresumeTheOpposite) => let outcome = outcome.opposite());
                 (outcome, false, Reason::Presumes { transaction, outcome })
             }
         };

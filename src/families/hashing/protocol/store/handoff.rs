@@ -488,12 +488,12 @@ impl<O> Store<O> {
                     && held.durable == held.siblings
                     && held.durable.digest() == *digest
             };
-            let mut has_old_tombstone = *may_go
+            let has_old_tombstone = *may_go
                 && cx.options.tombstone_grace_us > 0
                 && !self.handoff.is_aged(place)
                 && self.data.get(place).is_some_and(is_old);
             deliberate_bug!(has_old_tombstone && cx.breaks(Rule::OldTombstoneBroughtBack)
-                => has_old_tombstone = false);
+                => let has_old_tombstone = false);
             if has_old_tombstone {
                 self.age(place, cx);
             }

@@ -50,8 +50,8 @@ impl<O> Store<O> {
         let Work::Read { then_write } = &request.work else { return };
         let (have, needed) = self.quorum(request, cx.options);
         let all_answered = request.slots.iter().all(|slot| slot.answer.is_some());
-        let mut is_enough = have >= needed;
-        deliberate_bug!(!is_enough && have + 1 == needed && cx.breaks(Rule::ReadOfTooFew) => is_enough = true);
+        let is_enough = have >= needed;
+        deliberate_bug!(!is_enough && have + 1 == needed && cx.breaks(Rule::ReadOfTooFew) => let is_enough = true);
         if is_enough && !request.is_answered {
             let (asked, then_write) = (request.asked, then_write.clone());
             let siblings = merged(request);

@@ -149,10 +149,10 @@ impl Ring {
 
     /// The nodes in the order in which a walk from the key meets them, the preference list first (§4.3).
     pub fn walk(&self, place: &Place, count: usize) -> Vec<NodeId> {
-        self.known_walk(place, count).to_vec()
+        self.distinct_nodes(place, count).to_vec()
     }
 
-    fn known_walk(&self, place: &Place, count: usize) -> Rc<[NodeId]> {
+    fn distinct_nodes(&self, place: &Place, count: usize) -> Rc<[NodeId]> {
         let at = (place.position, count);
         let known = self
             .tables
@@ -176,10 +176,10 @@ impl Ring {
 
     /// The top N of the preference list: the first N distinct nodes clockwise, the key's coordinator first (§4.3).
     pub fn owners(&self, place: &Place, options: &Options) -> Vec<NodeId> {
-        let mut owners = self.walk(place, usize::from(options.replicas));
-        deliberate_bug!(let [first, second, ..] = owners.as_mut_slice(), options.break_rules.two_replicas_on_one_node
-            => *second = *first);
-        owners
+        let owners = self.distinct_nodes(place, usize::from(options.replicas));
+        deliberate_bug!(let [first, _, rest @ ..] = &*owners, options.break_rules.two_replicas_on_one_node
+            => return [&[*first, *first], rest].concat());
+        owners.to_vec()
     }
 
     /// Whether a node is on the key's preference list.
@@ -187,7 +187,7 @@ impl Ring {
         if options.break_rules.two_replicas_on_one_node {
             return self.owners(place, options).contains(&node);
         }
-        self.known_walk(place, usize::from(options.replicas)).contains(&node)
+        self.distinct_nodes(place, usize::from(options.replicas)).contains(&node)
     }
 
     /// A number that rings of the same members share.

@@ -247,18 +247,20 @@ impl Version {
     }
 }
 
-/// A truncated clock no longer covers all its ancestors. So a version is forgotten only for a descendant that is kept, or two
-/// replicas could restore each other's versions forever.
-fn keep_uncovered<'a>(mut undecided: Vec<&'a Version>, kept: &mut Vec<&'a Version>) {
+/// The versions that are no ancestors of others. A truncated clock no longer covers all its ancestors. So a version is forgotten
+/// only for a descendant that is kept, or two replicas could restore each other's versions forever.
+fn without_ancestors(mut undecided: Vec<&Version>) -> Vec<&Version> {
+    let mut kept = Vec::new();
     loop {
-        undecided.retain(|version| !version.is_ancestor_of_any(kept));
-        let (ancestors, latest): (Vec<&Version>, Vec<&Version>) =
+        let (mut ancestors, latest): (Vec<&Version>, Vec<&Version>) =
             undecided.iter().partition(|version| version.is_ancestor_of_any(&undecided));
         if latest.is_empty() {
             // Nothing is left, unless corrupt clocks form a cycle. Keeping all of it loses no write.
-            return kept.extend(ancestors);
+            kept.extend(ancestors);
+            return kept;
         }
         kept.extend(latest);
+        ancestors.retain(|version| !version.is_ancestor_of_any(&kept));
         undecided = ancestors;
     }
 }
@@ -322,10 +324,7 @@ impl Siblings {
         versions.sort_by_key(|version| version.dot);
         versions.dedup_by_key(|version| version.dot);
         // An ancestor is forgotten. Versions that are concurrent all stay.
-        let (ancestors, mut kept): (Vec<&Version>, Vec<&Version>) =
-            versions.iter().partition(|version| version.is_ancestor_of_any(&versions));
-        // Beyond the paper: after truncation, an ancestor can lack a kept descendant. It stays, or its write would be lost.
-        keep_uncovered(ancestors, &mut kept);
+        let mut kept = without_ancestors(versions);
         kept.sort_by_key(|version| version.dot);
         Siblings { versions: kept.into_iter().cloned().collect() }
     }

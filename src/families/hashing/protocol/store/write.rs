@@ -152,19 +152,22 @@ impl<O> Store<O> {
         let Some(request) = self.requests.get(&number) else { return };
         let Work::Write { dot, is_sent: true, .. } = request.work else { return };
         let (have, needed) = self.write_quorum(request, cx);
-        let mut has_quorum = have >= needed;
-        deliberate_bug!(have + 1 == needed && cx.breaks(Rule::AcknowledgedByTooFew) => has_quorum = true);
+        let has_quorum = have >= needed;
+        deliberate_bug!(have + 1 == needed && cx.breaks(Rule::AcknowledgedByTooFew) => let has_quorum = true);
         let Some(request) = self.requests.get_mut(&number) else { return };
-        let client_was_answered = request.is_answered;
-        let all_replicas_responded = request.slots.iter().all(|slot| slot.answer.is_some());
-        if has_quorum && !client_was_answered {
+        if has_quorum && !request.is_answered {
             request.is_answered = true;
             let client_request = request.asked;
             let written = Answer::Written { place: request.place.clone(), dot };
             self.answer(client_request, written, Reason::WriteAcknowledged { have, needed }, cx);
         }
-        // The request is kept for late replicas. A joining one can raise the quorum after the client has had its answer.
-        if all_replicas_responded && (has_quorum || client_was_answered) {
+        self.end_write_if_complete(number, cx);
+    }
+
+    /// An acknowledged request is kept until its late replicas have responded too.
+    fn end_write_if_complete(&mut self, number: RequestNumber, cx: &mut Context) {
+        let Some(request) = self.requests.get(&number) else { return };
+        if request.is_answered && request.slots.iter().all(|slot| slot.answer.is_some()) {
             self.end_request(number, Reason::AllReplicasAnswered, cx);
         }
     }

@@ -76,33 +76,39 @@ impl Acceptor {
         turn: &mut Turn<'_, '_>,
     ) -> Option<Recorded> {
         let ballot = proposal.ballot;
-        let mut higher_promise = self.promised.filter(|promised| *promised > ballot);
-        deliberate_bug!(higher_promise.is_some() && turn.breaks(Rule::AcceptBelowPromise)
-            => higher_promise = None);
-        if let Some(promised) = higher_promise {
+        deliberate_bug!(self.promised > Some(ballot) && turn.breaks(Rule::AcceptBelowPromise)
+            => return self.accept_and_announce(from, proposal, turn));
+        if let Some(promised) = self.promised.filter(|promised| *promised > ballot) {
             let why = Reason::AcceptRefused { ballot, promised };
             turn.say(from, Message::Refused { ballot, promised }, why);
             return None;
         }
-        // The network may repeat a request. The acceptor then only repeats its response.
-        let is_repeated = self.accepted_ballot() == Some(ballot);
-        if !is_repeated {
-            self.accepted = Some(proposal.clone());
-            deliberate_bug!(self.promised < Some(ballot) && turn.breaks(Rule::AcceptWithoutPromise)
-                => return self.announce(from, Some(Record::Accepted(proposal)), turn));
-            // To accept a ballot is also to promise it. Otherwise, a lower one could replace it.
-            self.promised = self.promised.max(Some(ballot));
-        }
-        self.announce(from, (!is_repeated).then_some(Record::Accepted(proposal)), turn)
+        self.accept_and_announce(from, proposal, turn)
     }
 
-    /// Tells the proposer and every learner what is accepted, once the record is on disk.
-    fn announce(&self, proposer: NodeId, record: Option<Record>, turn: &Turn<'_, '_>) -> Option<Recorded> {
-        let accepted = self.accepted.clone()?;
+    /// Returns the record to write, and the response to the proposer and every learner that waits for it.
+    fn accept_and_announce(
+        &mut self,
+        proposer: NodeId,
+        proposal: Proposal,
+        turn: &mut Turn<'_, '_>,
+    ) -> Option<Recorded> {
+        let ballot = proposal.ballot;
+        let mut record = None;
+        // The network may repeat a request. The acceptor then only repeats its response.
+        if self.accepted_ballot() != Some(ballot) {
+            self.accepted = Some(proposal.clone());
+            record = Some(Record::Accepted(proposal));
+            // To accept a ballot is also to promise it. Otherwise, a lower one could replace it.
+            let promised = self.promised.max(Some(ballot));
+            deliberate_bug!(self.promised < promised && turn.breaks(Rule::AcceptWithoutPromise)
+                => let promised = self.promised);
+            self.promised = promised;
+        }
         let mut to = turn.learners();
         to.insert(proposer);
-        let why = Reason::Accepted { ballot: accepted.ballot };
-        Some(Recorded { record, to, message: Message::Accepted(accepted), why })
+        let message = Message::Accepted(self.accepted.clone()?);
+        Some(Recorded { record, to, message, why: Reason::Accepted { ballot } })
     }
 }
 

@@ -219,11 +219,11 @@ impl Synod {
     ) -> Option<u16> {
         let needed = turn.quorums().phase_2;
         let is_duplicate = self.learner.has_counted(from, proposal);
-        let mut count = self.learner.count(from, proposal);
-        deliberate_bug!(count < needed && is_duplicate && turn.breaks(Rule::CountDuplicates) => count += 1);
+        let count = self.learner.count(from, proposal);
+        deliberate_bug!(count < needed && is_duplicate && turn.breaks(Rule::CountDuplicates) => let count = count + 1);
         deliberate_bug!(count < needed && self.learner.count_of_all_ballots() >= needed && turn.breaks(Rule::CountMixedBallots)
-            => count = needed);
-        deliberate_bug!(count < needed && turn.breaks(Rule::LearnFromOne) => count = needed);
+            => let count = needed);
+        deliberate_bug!(count < needed && turn.breaks(Rule::LearnFromOne) => let count = needed);
         (count >= needed).then_some(count)
     }
 

@@ -171,16 +171,16 @@ impl Proposer {
             return turn.effects.note(Reason::AnswerTooLate { ballot: promised });
         };
         let ballot = *ballot;
-        let mut is_for_this_ballot = promised == ballot;
+        let is_for_this_ballot = promised == ballot;
         deliberate_bug!(promised < ballot && promised.node == turn.me() && turn.breaks(Rule::CountPromiseOfOlderBallot)
-            => is_for_this_ballot = true);
+            => let is_for_this_ballot = true);
         if !is_for_this_ballot || promised_by.contains(from) {
             return turn.effects.note(Reason::AnswerTooLate { ballot: promised });
         }
         promised_by.insert(from);
-        let mut is_highest = reported.as_ref().map(|it| it.ballot) > highest.as_ref().map(|it| it.ballot);
+        let is_highest = reported.as_ref().map(|it| it.ballot) > highest.as_ref().map(|it| it.ballot);
         deliberate_bug!(reported.is_some() && highest.is_some() && reported != *highest && turn.breaks(Rule::AdoptLowestBallot)
-            => is_highest = !is_highest);
+            => let is_highest = !is_highest);
         if is_highest {
             highest.clone_from(&reported);
         }
@@ -203,18 +203,23 @@ impl Proposer {
     fn begin_phase_2(&mut self, ballot: Ballot, highest: Option<Proposal>, turn: &mut Turn<'_, '_>) {
         deliberate_bug!(self.differs_from_own_value(highest.as_ref()) && turn.breaks(Rule::IgnoreAcceptedValue)
             => return self.propose_own_value_instead(ballot, highest, turn));
-        let (value, why) = match (&highest, &self.wish) {
+        let own_value = &self.wish;
+        let (value, why) = match (&highest, own_value) {
             (Some(reported), _) => {
                 (reported.value.clone(), Reason::AcceptedValueTakenOver { ballot, from: reported.ballot })
             }
             (None, Some(own)) => (own.clone(), Reason::OwnValueProposed { ballot }),
             // A node without a value of its own has only asked whether one was chosen (§2.3).
-            (None, None) => {
-                turn.effects.note(Reason::NothingToFinish { ballot });
-                return self.stop(Reason::NothingToFinish { ballot }, turn);
-            }
+            (None, None) => return self.stop_without_proposal(ballot, turn),
         };
         self.send_accept_requests(Proposal { ballot, value }, why, turn);
+    }
+
+    #[track_caller]
+    fn stop_without_proposal(&mut self, ballot: Ballot, turn: &mut Turn<'_, '_>) {
+        let why = Reason::NothingToFinish { ballot };
+        turn.effects.note(why);
+        self.stop(why, turn);
     }
 
     fn differs_from_own_value(&self, reported: Option<&Proposal>) -> bool {
@@ -248,14 +253,14 @@ impl Proposer {
         turn: &mut Turn<'_, '_>,
     ) -> Option<u16> {
         let Phase::Proposing { proposal, accepted_by } = &mut self.phase else { return None };
-        let mut is_this_proposal = proposal == accepted;
-        deliberate_bug!(!is_this_proposal && turn.breaks(Rule::CountMixedBallots) => is_this_proposal = true);
+        let is_this_proposal = proposal == accepted;
+        deliberate_bug!(!is_this_proposal && turn.breaks(Rule::CountMixedBallots) => let is_this_proposal = true);
         if !is_this_proposal {
             return None;
         }
-        let mut is_new = accepted_by.insert(from);
-        deliberate_bug!(let Some(silent) = turn.acceptors().without(*accepted_by).first(), !is_new && turn.breaks(Rule::CountDuplicates)
-            => is_new = accepted_by.insert(silent));
+        let is_new = accepted_by.insert(from);
+        deliberate_bug!(!is_new && !turn.acceptors().without(*accepted_by).is_empty() && turn.breaks(Rule::CountDuplicates)
+            => let is_new = turn.acceptors().without(*accepted_by).first().is_some_and(|it| accepted_by.insert(it)));
         if !is_new {
             return None;
         }
@@ -280,19 +285,24 @@ impl Proposer {
             return false;
         }
         turn.effects.note(Reason::Preempted { ballot, by: promised });
-        let options = turn.setup.options;
-        if !options.back_off {
+        // Without the wait, a scenario can show that livelock.
+        if !turn.setup.options.back_off {
             turn.effects.note(Reason::OutbidAtOnce { above: promised });
             return true;
         }
-        // The configured limit applies to the first wait, and doubles with each refusal.
-        let longest = options.back_off_us_max.saturating_mul(1 << self.refusals.min(DOUBLINGS_MAX));
-        let wait_us = turn.surroundings.random_between(options.back_off_us_min, longest);
-        self.refusals = self.refusals.saturating_add(1).min(DOUBLINGS_MAX);
         self.phase = Phase::BackingOff;
         turn.effects.cancel_timer(Timer::Resend, Reason::Preempted { ballot, by: promised });
+        let wait_us = self.random_wait_us(turn);
         turn.effects.set_timer(Timer::BackOff, wait_us, Reason::BackOff { wait_us });
         false
+    }
+
+    /// The configured limit applies to the first wait, and doubles with each refusal.
+    fn random_wait_us(&mut self, turn: &mut Turn<'_, '_>) -> u64 {
+        let options = turn.setup.options;
+        let longest = options.back_off_us_max.saturating_mul(1 << self.refusals.min(DOUBLINGS_MAX));
+        self.refusals = self.refusals.saturating_add(1).min(DOUBLINGS_MAX);
+        turn.surroundings.random_between(options.back_off_us_min, longest)
     }
 
     /// Asks the acceptors that have not answered yet once more, in the same ballot.
