@@ -80,6 +80,16 @@ pub fn outcome_text(outcome: &Outcome, lang: Lang) -> String {
     }
 }
 
+/// The same without its cause, if it has one.
+#[doc(hidden)]
+pub fn short_outcome_text(outcome: &Outcome, lang: Lang) -> Option<String> {
+    match outcome {
+        Outcome::Swapped(false) => Some(say!(lang, "not set", "未设置")),
+        Outcome::Stale => Some(say!(lang, "stale", "过期")),
+        _ => None,
+    }
+}
+
 /// The verdict on a command that has its response, without a cause unless the outcome implies one.
 #[doc(hidden)]
 pub fn served(command: &Command, outcome: &Outcome, lang: Lang) -> Conclusion {

@@ -411,6 +411,12 @@ pub trait Portray: Presets {
         Self::answer_text(answer, names.lang())
     }
 
+    /// An answer without its details, for a narrow box.
+    #[doc(hidden)]
+    fn answer_outcome(_answer: &Self::Answer, _names: &dyn Names) -> Option<String> {
+        None
+    }
+
     /// [`Portray::violation_text`] with these names for nodes.
     #[doc(hidden)]
     fn named_violation(violation: &ViolationOf<Self>, names: &dyn Names) -> (String, String) {

@@ -179,10 +179,10 @@ impl<P: Portray> Moment<'_, P> {
         Label::of_forms([self.typed_text(command)].into_iter().chain(short).collect())
     }
 
-    /// A response, or only its outcome where the details after the colon do not fit. The verdict has those too.
+    /// A response, or only its outcome where the details do not fit. The verdict has those too.
     fn response_label(&self, mark: &str, answer: &P::Answer) -> Label {
         let text = format!("{mark}{}", self.response_text(answer));
-        let outcome = text.split_once(word!(self.lang, ": ", "：")).map(|(outcome, _)| outcome.to_owned());
+        let outcome = P::answer_outcome(answer, &self.picture_names()).map(|it| format!("{mark}{it}"));
         Label::of_forms([text].into_iter().chain(outcome).collect())
     }
 

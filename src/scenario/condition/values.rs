@@ -14,8 +14,7 @@ struct Moment<'m> {
     cluster: &'m [Fact],
     /// The name of the first invariant that was violated.
     violated: Option<&'m str>,
-    /// Replaces the addresses in a text with names.
-    named: &'m dyn Fn(String) -> String,
+    name: &'m dyn Fn(Address) -> String,
 }
 
 impl Condition {
@@ -26,10 +25,10 @@ impl Condition {
         parties: &[(Address, Vec<Fact>)],
         cluster: &[Fact],
         violated: Option<&str>,
-        named: &dyn Fn(String) -> String,
+        name: &dyn Fn(Address) -> String,
     ) -> Vec<String> {
         let mut values = Vec::new();
-        self.collect(&self.tree, &Moment { parties, cluster, violated, named }, &mut |value| {
+        self.collect(&self.tree, &Moment { parties, cluster, violated, name }, &mut |value| {
             if values.len() < VALUES_MAX && !values.contains(&value) {
                 values.push(value);
             }
@@ -38,12 +37,17 @@ impl Condition {
     }
 
     fn collect(&self, tree: &Tree, moment: &Moment<'_>, add: &mut dyn FnMut(String)) {
-        let value = |name: &str, facts: &[Fact], key: &str| match facts.iter().find(|fact| fact.key == key) {
-            Some(Fact { value: nodes @ (FactValue::Node(_) | FactValue::Nodes(_)), .. }) => {
-                format!("{name}.{key} = {}", (moment.named)(nodes.to_string()))
-            }
-            Some(fact) => format!("{name}.{key} = {}", fact.value),
-            None => format!("{name} is down"),
+        let node_name = |node: &NodeId| (moment.name)((*node).into());
+        let value = |name: &str, facts: &[Fact], key: &str| {
+            let text = match facts.iter().find(|fact| fact.key == key).map(|fact| &fact.value) {
+                Some(FactValue::Node(node)) => node_name(node),
+                Some(FactValue::Nodes(nodes)) if !nodes.is_empty() => {
+                    Vec::from_iter(nodes.iter().map(node_name)).join(" ")
+                }
+                Some(other) => other.to_string(),
+                None => return format!("{name} is down"),
+            };
+            format!("{name}.{key} = {text}")
         };
         let mut of_parties = |of: Whom, who: Who, key: &str| {
             if of == Whom::Cluster {
@@ -66,7 +70,7 @@ impl Condition {
                     _ => true,
                 };
                 if kind == of && is_meant {
-                    add(value(&(moment.named)(party.to_string()), facts, key));
+                    add(value(&(moment.name)(*party), facts, key));
                 }
             }
         };

@@ -315,12 +315,12 @@ impl<P: Portray> Machine for MachineOf<P> {
         let violation = self.recording.violations().next();
         let invariant = violation.map(|(_, violation)| P::violation_text(violation, lang).0);
         let names = self.roles.names(lang);
-        let named = |text| crate::narration::named(text, &names);
+        let name = |party| names.given(party).map_or_else(|| party.to_string(), str::to_owned);
         condition.values(
             &condition::facts(head),
             &condition::cluster_facts(head),
             invariant.as_deref(),
-            &named,
+            &name,
         )
     }
 }

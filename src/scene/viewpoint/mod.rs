@@ -32,7 +32,7 @@ pub struct Hints<P: Portray> {
 impl<P: Portray> Hints<P> {
     pub const NONE: Self = Hints {
         state: |_, _, _, _| Vec::new(),
-        record: |record, names| Some(P::record_text(record, names.lang())),
+        record: |record, names| Some(crate::narration::named(P::record_text(record, names.lang()), names)),
         content: |_, _| None,
     };
 }

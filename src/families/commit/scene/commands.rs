@@ -9,7 +9,7 @@ use lamplight_scene::names::{Names, is_for_picture};
 use lamplight_scene::{say, word};
 
 use super::beats::transaction_text;
-use crate::protocol::{Answer, Command, Operation, Place, Reading};
+use crate::protocol::{Answer, Command, Operation, Place, Reading, TransactionId};
 use crate::scenario::ACCOUNTS;
 
 /// Reads a command.
@@ -103,6 +103,19 @@ pub(super) fn answer_text(answer: &Answer, names: &dyn Names) -> String {
             say!(lang, "redirected to {to}", "请改发给 {to}")
         }
         Answer::NotReady => word!(lang, "not ready; try again", "尚未就绪；请重试").to_owned(),
+    }
+}
+
+pub(super) fn outcome_text(answer: &Answer, names: &dyn Names) -> Option<String> {
+    let lang = names.lang();
+    let name = |transaction: &TransactionId| transaction_text(*transaction, names);
+    match answer {
+        Answer::Committed { transaction, .. } => {
+            Some(say!(lang, "{} committed", "{} 已提交", name(transaction)))
+        }
+        Answer::Aborted { transaction, .. } => Some(say!(lang, "{} aborted", "{} 已中止", name(transaction))),
+        Answer::Refused { .. } => Some(say!(lang, "rejected", "被拒绝")),
+        Answer::Redirected { .. } | Answer::NotReady => None,
     }
 }
 

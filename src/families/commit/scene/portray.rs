@@ -293,6 +293,10 @@ macro_rules! shared_items {
             commands::answer_text(answer, &WithArticles(names))
         }
 
+        fn answer_outcome(answer: &Answer, names: &dyn Names) -> Option<String> {
+            commands::outcome_text(answer, names)
+        }
+
         fn properties(setup: &ClusterSetup<Self>, lang: Lang) -> Vec<Property> {
             properties::list(setup, lang)
         }

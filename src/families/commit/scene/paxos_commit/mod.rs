@@ -292,6 +292,10 @@ impl Portray for PaxosCommit {
         commands::answer_text(answer, names)
     }
 
+    fn answer_outcome(answer: &Answer, names: &dyn Names) -> Option<String> {
+        commands::outcome_text(answer, names)
+    }
+
     fn operation_text(operation: &OperatorRequest) -> String {
         TwoPhaseCommit::operation_text(operation)
     }

@@ -1,6 +1,6 @@
 //! The coordinator's card: its phases, with the votes that it has and the decision in its log.
 
-use lamplight_protocol::NodeId;
+use lamplight_protocol::{NodeId, NodeSet};
 use lamplight_scene::model::Tone;
 use lamplight_scene::moment::Moment;
 use lamplight_scene::picture::{Block, Card, CardStyle, Content, Fill, Label, Slots, Subject, Tile};
@@ -53,11 +53,13 @@ pub(super) fn card<P: Drawn>(moment: &Moment<'_, P>, focus: Option<&Focus<'_>>, 
 }
 
 /// Whether a crash has erased a commit that the coordinator had announced too early, so that a bank has aborted.
+/// An operator's abort does not show that.
 fn has_forgotten_commit<P: Drawn>(moment: &Moment<'_, P>, focus: &Focus<'_>) -> bool {
     let node = moment.cluster.node(COORDINATOR);
+    let guessed: NodeSet = focus.guesses.iter().map(|guess| guess.site).collect();
     node.is_some_and(|node| node.incarnation() != focus.t.incarnation)
         && focus.committed.contains(COORDINATOR)
-        && focus.is_split()
+        && !focus.aborted.without(guessed).is_empty()
         && P::settings(moment.options()).break_rules.tell_commit_before_durable
 }
 

@@ -51,6 +51,10 @@ pub(in crate::scene) fn record(record: &Record, names: &dyn Names) -> Option<Str
             say!(lang, "commit {}", "提交 {}", transaction_tag(*transaction))
         }
         Record::Abort { transaction, .. } => say!(lang, "abort {}", "中止 {}", transaction_tag(*transaction)),
+        Record::Refused(session) => {
+            let client = names.party(session.client.into());
+            say!(lang, "{client}: {} aborted", "{client}：{} 已中止", transaction_tag(session.transaction))
+        }
         _ => records::text(record, lang),
     })
 }

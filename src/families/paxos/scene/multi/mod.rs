@@ -444,6 +444,11 @@ impl Portray for MultiPaxos {
         matches!(answer, Answer::Done(outcome) if outcome.is_success())
     }
 
+    fn answer_outcome(answer: &Answer, names: &dyn Names) -> Option<String> {
+        let Answer::Done(outcome) = answer else { return None };
+        key_value::short_outcome_text(outcome, names.lang())
+    }
+
     fn named_answer(answer: &Answer, names: &dyn Names) -> String {
         let lang = names.lang();
         match answer {

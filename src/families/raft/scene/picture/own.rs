@@ -11,6 +11,7 @@ use lamplight_scene::{say, word};
 use super::data::assignment;
 use crate::Server;
 use crate::group::{LogPayload, Message, MessageOf, Options, PayloadRef, Record, RecordOf};
+use crate::scene::membership::configuration_text;
 use crate::scene::{entry_hint, payload_text, record_text};
 
 const ENTRIES_SHOWN: u64 = 4;
@@ -54,6 +55,7 @@ fn record(record: &Record<Store>, names: &dyn Names) -> Option<String> {
         RecordOf::Entry { index, entry } => {
             Some(say!(lang, "entry {index} of term {}", "任期 {} 的条目 {index}", entry.term))
         }
+        RecordOf::Configuration { configuration, .. } => Some(configuration_text(configuration, names)),
         _ => Some(record_text(record, lang)),
     }
 }
