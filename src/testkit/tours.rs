@@ -165,7 +165,7 @@ impl Script {
         }
     }
 
-    /// The strip has these results, and the fork of each plays to an explanation of every band.
+    /// The strip has these results, and the fork of each plays to an explanation of every band. Next then returns.
     pub fn check_strip(self, expected: &[&str]) {
         let results = self.results();
         assert_eq!(Vec::from_iter(results.iter().map(|(label, _)| label)), expected);
@@ -180,6 +180,11 @@ impl Script {
                 assert!(!text.is_empty() && !explanations.contains(&text), "“{label}”: {text}");
                 explanations.push(text);
             }
+            assert_eq!(place(&player).next.label, "Continue the tour", "after “{label}”");
+            player.press(Press::Next, Lang::En).unwrap();
+            play_out(&mut player);
+            let view = place(&player);
+            assert_eq!((view.stop, view.strip.unwrap().marker), (1, None), "after “{label}”");
         }
     }
 }

@@ -120,6 +120,12 @@ impl Player {
         if self.tour.is_none() && !(forward && self.touring().is_some_and(Tour::is_ahead)) {
             self.go_by_beats(true);
         }
+        if forward && self.has_fork_ended() {
+            let mut change = self.show_stop(self.tour.as_ref()?.stop_to_return_to());
+            self.motion = Motion::Still;
+            change.merge(self.step_tour(true));
+            return Some(change);
+        }
         match self.onward().filter(|_| forward) {
             Some(Onward::Tour) => return self.continue_tour(),
             Some(Onward::Beats) => self.go_by_beats(true),
@@ -128,6 +134,12 @@ impl Player {
         }
         self.touring()?;
         Some(self.step_tour(forward))
+    }
+
+    /// Whether the fork of a `whatif` has shown its last verdict. Only Play goes further in it.
+    fn has_fork_ended(&self) -> bool {
+        let is_last = |tour: &Tour| tour.next_verdict(self.bench.cursor()).is_none();
+        self.shown == Shown::WhatIf && !self.is_moving() && self.tour.as_ref().is_some_and(is_last)
     }
 
     fn continue_tour(&mut self) -> Option<Change> {
@@ -164,6 +176,9 @@ impl Player {
             let to_own =
                 self.parked.as_ref().map(|_| Button::new(word!(lang, "Your run", "你的运行"), Press::OwnRun));
             view.swap = if self.shown == Shown::WhatIf { Some(to_tour) } else { to_own };
+            if self.has_fork_ended() {
+                view.next.label = say!(lang, "Continue the {noun}", "继续{noun}");
+            }
             return Some(view);
         };
         let moves = own.tour.view(cursor, lang);
