@@ -36,8 +36,9 @@ export function challenges({ id, figure, site, begin, opened, isShown }) {
     // What was found in a run that another one has replaced meanwhile says nothing of it.
     if (!isActive(challenge)) return undefined;
     const found = { ...verdict, text: explain(goals, verdict, document.documentElement.lang, cursor) };
-    // A rule is marked as broken only once the reader has seen that step.
-    mark(challenge, { ...found, broken: found.broken?.step <= cursor ? found.broken : undefined });
+    // A goal or a rule is marked only once the reader has seen its step. A check that succeeds goes there.
+    const reached = found.reached.filter((step) => step <= (found.solvedAt ?? cursor));
+    mark(challenge, { ...found, reached, broken: found.broken?.step <= cursor ? found.broken : undefined });
     return found;
   }
 

@@ -36,7 +36,10 @@ export function terms() {
     const { offsetWidth: width, offsetHeight: height } = meaning;
     const room = document.documentElement.clientWidth - width - EDGE;
     const below = at.bottom + GAP;
-    const isAbove = below + height > innerHeight - EDGE && at.top - GAP - height > EDGE;
+    // On a phone, the bar with Next is fixed at the bottom.
+    const bar = document.querySelector(".walk")?.getBoundingClientRect();
+    const floor = bar && bar.top > at.top && bar.left < at.right ? Math.min(bar.top, innerHeight) : innerHeight;
+    const isAbove = below + height > floor - EDGE && at.top - GAP - height > EDGE;
     meaning.style.left = `${Math.max(EDGE, Math.min(at.left - GAP, room))}px`;
     meaning.style.top = `${isAbove ? at.top - GAP - height : below}px`;
   }

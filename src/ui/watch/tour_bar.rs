@@ -71,7 +71,7 @@ pub(crate) fn TourBar(TourBarProps { ui, tour, is_playing, speed, onward }: &Tou
                 if let Some(Button { label, press }) = &tour.swap {
                     <button type="button" class={if tour.is_on_script() { "boxed" } else { "strong" }} onclick={pressed(ui, *press)}>{ label.clone() }</button>
                 }
-                if let Some(onward) = onward.clone().filter(|_| tour.is_at_end) {
+                if let Some(onward) = onward.clone().filter(|_| tour.is_at_end || (tour.is_own_run && tour.stop + 1 == tour.stops)) {
                     { onward }
                 } else if tour.is_on_script() {
                     <span>{ tour.count.clone() }</span>

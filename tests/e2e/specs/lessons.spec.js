@@ -116,6 +116,7 @@ test("a check says that a broken rule still lies ahead", async ({ page }) => {
   await started(page);
   await challenge.getByRole("button", { name: "Check my run" }).click();
   await expect(challenge.locator(".verdict")).toContainText("Without another move, your run will break this rule");
+  await expect(challenge.locator(".goals li.reached, .rules li.broken")).toHaveCount(0);
 });
 
 test("the text after a prediction is withheld until it is answered or skipped", { tag: "@journey" }, async ({ page }) => {

@@ -44,6 +44,9 @@ test("the tour opens from the picker, and the keyboard follows it to its end", {
   await expect(track).toHaveAttribute("aria-valuetext", /26 of 26$/);
   await expect(button(page, "Next")).toHaveAttribute("aria-disabled", "true");
 
+  // A reader who tries a goal keeps the way on.
+  await send(page);
+  await expect(button(page, "Back to the tour")).toBeVisible();
   await button(page, "What next?").press("Enter");
   await expect(page.getByRole("link", { name: "Next: Raft, lesson 1" })).toHaveAttribute("href", "./learn/raft/1-an-election.html");
   await expectNoAxeViolations(page);

@@ -288,9 +288,12 @@ impl Composed {
         end(from).zip(end(to))
     }
 
-    /// The path of a link, unless the picture has neither of its ends, or one is idle.
+    /// The path of a link, unless the picture has neither of its ends, one is idle, or one is a box on the other's card.
     fn route(&self, from: Address, to: Address) -> Option<Route> {
-        if self.picture.idle.contains(&from) || self.picture.idle.contains(&to) {
+        let is_on_card =
+            |guest, host| self.place(host).is_some_and(|card| self.guests.contains(&(guest, card)));
+        let is_idle = self.picture.idle.contains(&from) || self.picture.idle.contains(&to);
+        if is_idle || is_on_card(from, to) || is_on_card(to, from) {
             return None;
         }
         if let Some((from, to)) = self.ends(from, to) {
