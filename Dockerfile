@@ -1,7 +1,7 @@
 # An image with the `lamplight` command and a shell, for docs/cluster/check-job.yaml. Tag it with the version in Cargo.toml:
 #
-#   docker build --tag lamplight:0.4.0 .
-#   docker run --rm lamplight:0.4.0 check raft --seeds 0..100
+#   docker build --tag lamplight:0.5.0 .
+#   docker run --rm lamplight:0.5.0 check raft --seeds 0..100
 FROM rust:1.95.0-slim-bookworm AS build
 WORKDIR /lamplight
 COPY . .

@@ -20,7 +20,7 @@ spec:
       containers:
         - name: check
           # Built from the Dockerfile in the repository's root. Add your registry to the name.
-          image: lamplight:0.4.0
+          image: lamplight:0.5.0
           env:
             - { name: CHECK, value: "raft --seeds 0..1000000" }
             # The same number as `completions`.
