@@ -78,7 +78,7 @@ impl<V: Variant> Node<V> {
     }
 
     /// A participant writes its yes record before it votes yes (Bernstein et al. §7.4). After a crash, it can then still commit
-    /// or abort, and knows whom to ask.
+    /// or abort, and knows whom to ask: the coordinator, which is fixed, and the other participants.
     fn prepare(&mut self, cx: &mut Context<'_, V>, transaction: TransactionId) {
         let Some(branch) = self.site.branches.get_mut(&transaction) else { return };
         branch.state = BranchState::Preparing;

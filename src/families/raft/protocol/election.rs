@@ -309,7 +309,7 @@ impl<M: StateMachine, P: LogPayload<M>> Group<M, P> {
         if is_old_term {
             return Some(BaseReason::RefusedOldTerm { candidate, term, own_term: self.term });
         }
-        // The term is later only in a pre-vote (dissertation §9.6), and the vote in it is still free.
+        // Only the vote of the current term can be taken. A pre-vote asks about a later one (dissertation §9.6).
         if term == self.term {
             let other_vote = self.voted_for.filter(|other| *other != candidate);
             deliberate_bug!(other_vote.is_some() && cx.breaks(Rule::VoteTwice) => let other_vote = None);

@@ -266,6 +266,7 @@ impl<M: StateMachine, P: LogPayload<M>> Group<M, P> {
         }
         // The logs can match only below the rejected index, at or below the hint, and in no term above the hint's.
         let highest = hint_index.min(previous_log_index.saturating_sub(1));
+        // The search does not go below this server's snapshot, which may end above `highest`.
         let may_match = self.log.last_index_of_term_at_most(highest, hint_term).min(highest);
         let before = progress.next_index;
         // The next AppendEntries starts after that entry, but never at or below matchIndex.

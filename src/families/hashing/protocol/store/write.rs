@@ -150,6 +150,7 @@ impl<O> Store<O> {
     /// request waits for its timeout. Beyond the paper, a replica that is joining raises the number that is needed.
     pub(super) fn check_write_quorum(&mut self, number: RequestNumber, cx: &mut Context) {
         let Some(request) = self.requests.get(&number) else { return };
+        // The write goes to the other replicas only once the coordinator's own copy is on disk.
         let Work::Write { dot, is_sent: true, .. } = request.work else { return };
         let (have, needed) = self.write_quorum(request, cx);
         let has_quorum = have >= needed;

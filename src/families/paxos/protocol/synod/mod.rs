@@ -193,8 +193,8 @@ impl Synod {
             => self.proposer.recorded(ballot, turn));
     }
 
-    /// A value is chosen once a quorum of acceptors has accepted the same proposal. Its proposer counts their responses, and so
-    /// does every learner ("Paxos Made Simple" §2.3).
+    /// A value is chosen once a quorum of acceptors has accepted the same proposal. Every learner counts their responses ("Paxos
+    /// Made Simple" §2.3). So does the proposal's own proposer, which must answer its client even if it is no learner.
     fn on_accepted(&mut self, from: NodeId, proposal: Proposal, is_proposer: bool, turn: &mut Turn<'_, '_>) {
         if self.chosen.is_some() {
             return;
