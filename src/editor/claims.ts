@@ -35,7 +35,9 @@ const PREDICATES: [fact: string, (value: Fact) => string | undefined][] = [
 function claimsOf(facts: Facts, names: Names): string[] {
   const nodes = Object.keys(facts).filter((address) => /^n\d/.test(address));
   return PREDICATES.flatMap(([fact, predicate]) => {
-    const of = (address: string) => (fact in facts[address] ? predicate(facts[address][fact]) : undefined);
+    // While a client waits, its last response belongs to an earlier command.
+    const isStale = (address: string) => (fact === "answered" || fact === "result") && Boolean(facts[address].waiting);
+    const of = (address: string) => (fact in facts[address] && !isStale(address) ? predicate(facts[address][fact]) : undefined);
     const shared = nodes.every((node) => of(node) === of(nodes[0])) ? of(nodes[0]) : undefined;
     const subjects = Object.keys(facts).filter((address) => !(shared && nodes.includes(address)));
     const own = subjects.flatMap((address) => (of(address) ? [wordFor(address, names) + String(of(address))] : []));

@@ -49,7 +49,7 @@ export class Editor {
   }
 
   get moment(): Moment {
-    const unsaid = say("*There is no stop here yet.* Wait for an effect, or add a stop.", "*此处还没有讲解点。*可以等待某个结果出现，或添加讲解点。");
+    const unsaid = say("*There is no stop here yet.* Choose a “Wait until” below the script, or add a stop.", "*此处还没有讲解点。*请在脚本下方的“等到”中选一项，或添加讲解点。");
     return momentAt(this.field.value, this.field.cursorLine, this.picture.stop, unsaid);
   }
 

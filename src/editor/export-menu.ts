@@ -76,6 +76,14 @@ export class ExportMenu {
       field.focus();
       field.select();
     }
+    // A link is a way to share a draft, but a page would show the mistake to its readers.
+    const problem = format === "link" ? undefined : await this.#problem(script).catch(() => undefined);
+    if (problem && field.isConnected) field.after(html("p", { className: "wrong" }, problem));
+  }
+
+  async #problem(script: string) {
+    const wrong = (await runNotes(this.#engines.of(script), script)).find(({ kind }) => kind === "error" || kind === "failure");
+    return wrong && say(`Correct line ${String(wrong.line)} first: ${wrong.text}`, `请先修正第 ${String(wrong.line)} 行：${wrong.text}`);
   }
 
   async #exportImage(what: string, format: string, { script, stop, isDark }: Subject, signal: AbortSignal) {
@@ -101,8 +109,8 @@ export class ExportMenu {
   /** Throws if an image of the script would be missing or untrue. An animation needs no stop. */
   async #open(script: string, stop: number, isAnimation: boolean) {
     const engine = this.#engines.of(script);
-    const wrong = (await runNotes(engine, script)).find(({ kind }) => kind === "error" || kind === "failure");
-    if (wrong) throw new ModuleError(say(`Correct line ${String(wrong.line)} first: ${wrong.text}`, `请先修正第 ${String(wrong.line)} 行：${wrong.text}`), false);
+    const problem = await this.#problem(script);
+    if (problem) throw new ModuleError(problem, false);
     if (!isAnimation && (stop < 0 || stop >= stopLines(script).length)) throw new ModuleError(say("This moment has no stop. Press “Add a stop” first.", "此处还没有讲解点。请先点击“添加讲解点”。"), false);
     await engine.call("open", script, undefined, lang);
     return engine;

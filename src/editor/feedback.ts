@@ -17,9 +17,10 @@ export function showSummary(notes: Note[], stops: number, goTo: (line: number) =
   const facts = [say(counted(stops, "stop", "stops"), `${String(stops)} 个讲解点`)];
   if (claims) facts.push(say(`claims that hold: ${String(held)} of ${String(claims)}`, `${String(claims)} 条断言中有 ${String(held)} 条成立`));
   if (warnings) facts.push(say(counted(warnings, "warning", "warnings"), `${String(warnings)} 条警告`));
-  const first = [...of("error"), ...of("failure"), ...of("warning")].at(0);
+  // A claim that fails often causes the error below it.
+  const first = [...of("error"), ...of("failure")].sort((one, other) => one.line - other.line).at(0) ?? of("warning").at(0);
   const problem = first && button(say(`Line ${String(first.line)}: ${first.text}`, `第 ${String(first.line)} 行：${first.text}`), () => goTo(first.line), `problem is-${first.kind}`);
-  byId("summary", HTMLElement).replaceChildren(...(first?.kind === "error" ? [] : [html("span", {}, facts.join(" · "))]), problem ?? "");
+  byId("summary", HTMLElement).replaceChildren(...(of("error").length ? [] : [html("span", {}, facts.join(" · "))]), problem ?? "");
 }
 
 export function showClaims({ now, later }: Claims, add: (line: string) => void): void {

@@ -46,9 +46,10 @@ export class ScriptField {
     this.#view.focus();
   }
 
-  /** Puts the cursor at the end of a line. */
+  /** Puts the cursor at the end of a line, with room for a note below it. */
   moveTo(line: number) {
-    this.#view.dispatch({ selection: { anchor: this.#line(line).to }, scrollIntoView: true });
+    const anchor = this.#line(line).to;
+    this.#view.dispatch({ selection: { anchor }, effects: EditorView.scrollIntoView(anchor, { yMargin: 4 * this.#view.defaultLineHeight }) });
   }
 
   /** Adds lines below `line`, and puts the cursor on a blank line below them. */

@@ -18,7 +18,7 @@ class NoteWidget extends WidgetType {
   toDOM() {
     const { kind, text } = this.note;
     if (kind === "success") return html("span", { className: "holds", title: text }, say("✓ holds", "✓ 成立"));
-    return html("div", { className: `note is-${kind}` }, html("div", {}, text));
+    return html("span", { className: `note is-${kind}` }, text);
   }
 }
 
@@ -38,8 +38,9 @@ function marks<Value>(decorate: (value: Value, state: EditorState) => Range<Deco
 
 const lineOf = ({ doc }: EditorState, number: number) => doc.line(Math.min(Math.max(number, 1), doc.lines));
 
+/** A note is part of its line. Below a block widget, CodeMirror 6.44 joins the next line to the one that is typed in. */
 export const notes = marks<Note[]>((all, state) =>
-  all.map((note) => Decoration.widget({ widget: new NoteWidget(note), block: note.kind !== "success", side: 1 }).range(lineOf(state, note.line).to)),
+  all.map((note) => Decoration.widget({ widget: new NoteWidget(note), side: 1 }).range(lineOf(state, note.line).to)),
 );
 
 export const shownLine = marks<number>((line, state) => [Decoration.line({ class: "ran" }).range(lineOf(state, line).from)]);
@@ -49,8 +50,10 @@ export const lineMarks = [
   shownLine.field,
   EditorView.theme({
     ".holds": { marginLeft: "1em", color: "var(--good)", font: "0.9em var(--sans)", whiteSpace: "nowrap" },
-    ".note": { padding: "0.15em 0.5em 0.3em" },
-    ".note > div": { padding: "0.2em 0.6em", borderLeft: "3px solid var(--bad)", background: "var(--bad-soft)", font: "1em/1.4 var(--sans)", whiteSpace: "pre-wrap" },
-    ".is-warning > div": { borderColor: "var(--amber)", background: "var(--amber-soft)" },
+    ".note": {
+      display: "inline-block", boxSizing: "border-box", width: "calc(100% - 2px)", margin: "0.15em 0 0.3em", padding: "0.2em 0.6em", verticalAlign: "top",
+      borderLeft: "3px solid var(--bad)", background: "var(--bad-soft)", font: "1em/1.4 var(--sans)", whiteSpace: "pre-wrap",
+    },
+    ".note.is-warning": { borderColor: "var(--amber)", background: "var(--amber-soft)" },
   }),
 ];

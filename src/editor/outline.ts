@@ -40,6 +40,12 @@ const stopsAmong = (kinds: Kind[]) => kinds.flatMap((kind, line) => (kind === "s
 /** The line of each `say`. */
 export const stopLines = (script: string) => stopsAmong(kindsOf(script.split("\n")));
 
+/** The script as far as its last stop above a line. */
+export function stopsAbove(script: string, line: number): { script: string; stops: number } {
+  const stops = stopLines(script).filter((at) => at < line);
+  return { script: script.split("\n").slice(0, (stops.at(-1) ?? -1) + 1).join("\n"), stops: stops.length };
+}
+
 export const isStatement = (script: string, line: number) => kindsOf(script.split("\n"))[line] === "statement";
 
 /**

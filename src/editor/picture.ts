@@ -3,9 +3,9 @@
 import { nameOf } from "../embed/actions.js";
 import type { LamplightCluster } from "../embed/element.ts";
 import type { Address, KnownIntervention, Stage } from "../embed/lamplight.d.ts";
-import { scriptProtocol } from "../embed/script-source.ts";
+import { scriptProtocol, splitLine } from "../embed/script-source.ts";
 import { ownEngine } from "./engines.ts";
-import type { Moment } from "./outline.ts";
+import { type Moment, stopsAbove } from "./outline.ts";
 import type { Names } from "./statements.ts";
 
 /** What src/embed/figure.js asks of the editor. */
@@ -31,7 +31,8 @@ export class Picture {
   readonly #author: Author = { stop: 0 };
   #wanted: Moment | undefined;
   #loaded: string | undefined;
-  #refused: string | undefined;
+  /** With the line of its error, counted from 0. */
+  #refused: { script: string; line: number } | undefined;
   #isBusy = false;
 
   constructor(element: LamplightCluster, listener: Listener) {
@@ -65,7 +66,7 @@ export class Picture {
     let isCurrent = false;
     for (let next: Moment | undefined = moment; next; next = this.#wanted) {
       this.#wanted = undefined;
-      isCurrent = (await this.#draw(next.script, next.stop)) || (await this.#draw(next.opening, next.stop));
+      isCurrent = await this.#drawMoment(next);
     }
     this.#isBusy = false;
     this.#listener.onShown(isCurrent ? "current" : this.#element.state() ? "stale" : "none");
@@ -76,19 +77,28 @@ export class Picture {
     this.#refused = undefined;
   }
 
+  /** Every stop above an error stays within reach of Next. */
+  async #drawMoment({ script, opening, stop }: Moment) {
+    if (await this.#draw(script, stop)) return true;
+    const above = stopsAbove(script, this.#refused?.line ?? 0);
+    return (above.stops > stop + 1 && (await this.#draw(above.script, stop))) || this.#draw(opening, stop);
+  }
+
   /** Resolves to whether the script runs. */
   async #draw(script: string, stop: number) {
     const protocol = scriptProtocol(script);
     // Without a protocol, the element would take the text for a scenario's name.
-    if (!protocol || script === this.#refused) return false;
+    if (!protocol || script === this.#refused?.script) return false;
     const before = this.#author.stop;
     this.#author.stop = stop;
     try {
       if (script !== this.#loaded) await this.#load(script, protocol);
       else if (stop !== before) await (await this.#element.ready()).showStop(stop);
       return true;
-    } catch {
-      [this.#refused, this.#loaded, this.#author.stop] = [script, undefined, before];
+    } catch (error) {
+      this.#refused = { script, line: splitLine((error as Error).message).line - 1 };
+      this.#loaded = undefined;
+      this.#author.stop = before;
       return false;
     }
   }

@@ -117,9 +117,13 @@ impl<'t> Parser<'_, 't> {
                 while groups.is_empty() && group.is_empty() || !words.rest.is_empty() {
                     match words.takes("|") {
                         true => groups.push(std::mem::take(&mut group)),
-                        false => group.extend(
-                            self.target(words)?.nodes().into_iter().filter_map(|node| named.add(node).node()),
-                        ),
+                        false => {
+                            let is_separator = ["from", "vs", "against"].contains(&words.peek());
+                            let separator = is_separator.then(|| words.expected("`|`"));
+                            let target = self.target(words).map_err(|error| separator.unwrap_or(error))?;
+                            group
+                                .extend(target.nodes().into_iter().filter_map(|node| named.add(node).node()));
+                        }
                     }
                 }
                 groups.push(group);

@@ -33,6 +33,20 @@ async function openEditor(page, script = STORY, name = "editor.html") {
 
 const draftOf = (page, protocol = "raft") => page.evaluate((key) => localStorage.getItem(key), `lamplight.script.${protocol}`);
 
+test("typing in a line with a note changes only that line, and the stops above an error stay in reach", async ({ page }) => {
+  const script = `${STORY}\ncrash east west from\nwait 1s\nsay "Later."`;
+  const { caption, line } = await openEditor(page, script);
+  await expect(page.locator(".note.is-error")).toBeVisible();
+  await expect(page.locator("#figure").getByText("1 / 2")).toBeVisible();
+  await line("crash east").click({ position: { x: 400, y: 8 } });
+  await page.keyboard.type("x");
+  await expect.poll(() => draftOf(page)).toBe(script.replace("west from", "west fromx"));
+  await line("It leads.").click();
+  await expect(caption).toHaveText("It leads.");
+  await page.locator("#figure").getByRole("button", { name: "Next", exact: true }).click();
+  await expect(caption).toHaveText("It is stored.");
+});
+
 test("the figure follows the cursor and the keys, and keeps its picture after an error", async ({ page }) => {
   const { field, caption, summary, line, button } = await openEditor(page);
   await expect(caption).toHaveText("It leads.");
