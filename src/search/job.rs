@@ -212,8 +212,8 @@ impl Ending {
         let (searched, states) = (status.searched(lang), number(status.states));
         match self {
             Ending::Found(verified) => {
-                let (before, after) =
-                    (verified.before.text(lang), Size::of(&verified.found.trace).text(lang));
+                let size = Size::of(&verified.found.trace);
+                let (before, after) = (verified.before.text(lang), size.text(lang));
                 let origin = match (status.runs, status.states) {
                     (0, 0) => String::new(),
                     (0, _) => say!(lang, "Found after {states} states. ", "访问 {states} 个状态后找到。"),
@@ -221,11 +221,16 @@ impl Ending {
                 };
                 match before == after {
                     true => say!(lang, "{origin}The run has {after}.", "{origin}该运行有 {after}。"),
-                    false if verified.found.trace.steps > verified.before.steps => say!(
-                        lang,
-                        "{origin}The simplified run has {after}; the original had {before}.",
-                        "{origin}简化后的运行有 {after}；原运行有 {before}。"
-                    ),
+                    false
+                        if size.steps > verified.before.steps
+                            || size.interventions > verified.before.interventions =>
+                    {
+                        say!(
+                            lang,
+                            "{origin}The simplified run has {after}; the original had {before}.",
+                            "{origin}简化后的运行有 {after}；原运行有 {before}。"
+                        )
+                    }
                     false => say!(
                         lang,
                         "{origin}Shrunk from {before} to {after}.",

@@ -76,7 +76,7 @@ pub(super) fn of_repair<P: Portray>(actions: &[InterventionOf<P>], names: &RunNa
             say!(lang, "reset the link between {ends}", "还原{ends}之间的链路")
         }
         [I::Disk { node: Some(node), .. }] => {
-            say!(lang, "reset the disk settings of {}", "还原{}的磁盘设置", names.of(*node))
+            say!(lang, "make {}'s disk normal", "让{}的磁盘恢复正常", names.of(*node))
         }
         [I::Clock { node, .. }] => say!(lang, "reset the clock of {}", "还原{}的时钟", names.of(*node)),
         [I::Chaos { .. }] => say!(lang, "stop the random faults", "停止随机故障"),

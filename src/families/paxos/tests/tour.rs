@@ -147,7 +147,7 @@ fn the_verdict_and_the_card_name_the_livelock() {
         "Nothing is chosen, because Pat and Quinn keep preempting each other. This duel is a livelock."
     );
     assert!(picture(&player).contains("waiting: livelock"));
-    assert_eq!(said(&player).offers[0].label, "Reset the disk settings of Cal");
+    assert_eq!(said(&player).offers[0].label, "Make Cal's disk normal");
 }
 
 #[test]

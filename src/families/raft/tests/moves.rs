@@ -161,6 +161,9 @@ const CLAIMS: &[Claim] = &[
             && texts[0] != texts[1]
             && !seen.holds(&format!("{} is down", texts[1]))
     }),
+    ("Your client kept retrying, and found {}", |seen, texts| {
+        seen.is_answered() && seen.held("any client waits") && !seen.holds(&format!("{} is down", texts[0]))
+    }),
     ("Nothing can commit", never_commits),
     ("only {} ever campaigns, and its log is too old to win", |seen, texts| {
         seen.count("{} is a candidate or {} is a pre-candidate") == 1

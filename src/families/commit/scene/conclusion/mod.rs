@@ -54,9 +54,18 @@ impl<P: Drawn> Case<'_, P> {
         }
         self.by_hand()
             .or_else(|| unanswered.map(|(request, obstacle)| self.unanswered(request, obstacle)))
+            .or_else(|| self.has_just_lost_coordinator().then(|| self.availability()))
             .or_else(|| self.unfinished(None))
             .or_else(|| self.ended_without_reader())
             .or_else(|| Some(self.availability()))
+    }
+
+    /// That matters more than an older transaction that waits for a bank, unless it blocks one.
+    fn has_just_lost_coordinator(&self) -> bool {
+        self.is_target(COORDINATOR)
+            && self.now.has_lost_disk(COORDINATOR)
+            && self.now.blocked().is_none()
+            && self.now.unapplied().is_some()
     }
 
     fn name(&self, node: NodeId) -> String {

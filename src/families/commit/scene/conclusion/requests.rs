@@ -100,6 +100,12 @@ impl<P: Drawn> Case<'_, P> {
     /// The subject's name. It has its amount only beside another request.
     pub(super) fn yours(&self, command: &Command) -> String {
         let is_retried = self.settled.iter().any(|it| it.is_subject && it.is_retried);
+        if amount(command).is_some()
+            && !is_retried
+            && self.others().any(|it| amount(&it.command) == amount(command))
+        {
+            return as_name(word!(self.lang, "your last payment", "最后一笔转账"));
+        }
         if self.has_settled_others() {
             return self.requests_name(&[command], is_retried);
         }

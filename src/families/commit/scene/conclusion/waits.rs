@@ -135,6 +135,14 @@ impl<P: Drawn> Case<'_, P> {
                     "你的客户端一次只发送一个请求，并且一直重试到收到响应为止。两个请求都没有失败，之后都可能提交。"
                 ),
             ),
+            COORDINATOR if obstacle.fault == Fault::DiskLost => (
+                word!(lang, "no answer", "没有答复"),
+                say!(
+                    lang,
+                    "The coordinator's log held its decisions. Without it, any answer could contradict one, so the coordinator stays out, even after a restart.",
+                    "协调者的决定都记在它的日志里。日志丢失后，任何答复都可能与先前的决定矛盾，所以即使重启，它也不再参与。"
+                ),
+            ),
             COORDINATOR => (
                 word!(lang, "pending", "等待中"),
                 say!(
@@ -257,10 +265,11 @@ impl<P: Drawn> Case<'_, P> {
     }
 
     /// Whether the move was aimed at this node.
-    fn is_target(&self, wanted: NodeId) -> bool {
+    pub(super) fn is_target(&self, wanted: NodeId) -> bool {
         self.made.actions.iter().any(|action| match action {
             Intervention::Crash { node, .. }
             | Intervention::Pause { node }
+            | Intervention::LoseDisk { node }
             | Intervention::Restart { node } => *node == wanted,
             Intervention::Partition { groups } => groups.iter().any(|group| *group == [wanted]),
             _ => false,

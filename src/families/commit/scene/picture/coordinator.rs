@@ -18,7 +18,6 @@ use crate::scene::view::Drawn;
 pub(super) fn card<P: Drawn>(moment: &Moment<'_, P>, focus: Option<&Focus<'_>>, is_wide: bool) -> Card {
     let lang = moment.lang;
     let status = match (moment.cluster.node(COORDINATOR).map(P::duty), focus) {
-        (Some(Duty::Out(_)), _) => say!(lang, "quarantined", "已停用"),
         (Some(Duty::Starting), _) => say!(lang, "starting", "启动中"),
         (_, Some(Focus { book: Some(book), .. })) if book.phase == Phase::Working => {
             say!(lang, "executing", "执行中")
@@ -36,6 +35,13 @@ pub(super) fn card<P: Drawn>(moment: &Moment<'_, P>, focus: Option<&Focus<'_>>, 
     {
         true => (
             Label::or(word!(lang, "damage reported", "已收到不一致报告"), word!(lang, "damage", "不一致")),
+            Tone::Bad,
+        ),
+        false if matches!(moment.cluster.node(COORDINATOR).map(P::duty), Some(Duty::Out(_))) => (
+            Label::or(
+                word!(lang, "quarantined: disk lost", "已停用：磁盘丢失"),
+                word!(lang, "quarantined", "已停用"),
+            ),
             Tone::Bad,
         ),
         false if focus.is_some_and(|focus| has_forgotten_commit(moment, focus)) => (

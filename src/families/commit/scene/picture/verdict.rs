@@ -90,9 +90,10 @@ pub(super) fn of<P: Drawn>(cluster: &Cluster<P>, focus: &Focus<'_>, names: &dyn 
                 && focus.account.participants.iter().all(|site| focus.committed.contains(*site)) =>
         {
             let (t, coordinator) = (transaction_name(t, lang), roles::coordinator(names));
+            let state = if cluster.node(COORDINATOR).is_some() { "takes no part" } else { "is down" };
             let text = say!(
                 lang,
-                "{t} has committed, although {coordinator} is down.",
+                "{t} has committed, although {coordinator} {state}.",
                 "{coordinator}不可用，但 {t} 已提交。"
             );
             Verdict::new(text, Tone::Good)

@@ -170,6 +170,8 @@ impl Case<'_> {
                 )),
             algorithm if has_ranges(algorithm) && changed.len() == 1 && options.weights.is_empty() => done
                 .because(match after.contains(node) {
+                    // Its ranges on the ring show only the keys for which it is the first replica.
+                    _ if options.replicas > 1 => say!(lang, "only its own copies move", "只有属于它的副本需要迁移"),
                     true => say!(lang, "only keys in its new ranges move", "只有落在它新区间里的键需要迁移"),
                     false => say!(lang, "only keys in its old ranges move", "只有落在它原区间里的键需要迁移"),
                 })

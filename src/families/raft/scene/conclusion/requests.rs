@@ -32,12 +32,22 @@ impl<'a> Case<'a> {
                 false => say!(lang, "{id} now leads.", "现在由 {id} 领导。"),
             }
         });
-        let asked = self.made.before.clients().get(request.client.index()).map(|client| client.target);
+        let client = self.made.before.clients().get(request.client.index());
+        let asked = client.map(|client| client.target);
+        // A client that has been retrying has asked several servers, and the last one is no more to blame than the others.
+        let was_retrying = client.and_then(|it| it.outstanding.as_ref()).is_some_and(|it| it.attempts > 1);
         let was_silent = |node: &NodeId| {
             *node != server.id() && self.made.before.node(*node).is_none_or(Server::is_leader)
         };
         let retry = asked.filter(was_silent).map(|node| {
             let (first, second) = (self.name(node), self.name(server.id()));
+            if was_retrying {
+                return say!(
+                    lang,
+                    "Your client kept retrying, and found {second}.",
+                    "你的客户端不断重试，找到了 {second}。"
+                );
+            }
             say!(
                 lang,
                 "Your client gave up on {first}, and found {second}.",

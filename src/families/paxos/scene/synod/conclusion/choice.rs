@@ -68,7 +68,17 @@ impl Case<'_> {
                 Some(_) => say!(lang, "{result} stays chosen", "选定的仍是{result}"),
                 None => say!(lang, "{result} is chosen", "{result}被选定了"),
             };
-            return self.choice(outcome, value).about([node]);
+            let conclusion = self.choice(outcome, value).about([node]);
+            // With this bug, an accepted value binds no proposer.
+            let is_luck = wish.is_some() && self.cluster.setup().options.break_rules.ignore_accepted_value;
+            return match is_luck && self.earlier_choice(value).is_some() {
+                true => conclusion.because(say!(
+                    lang,
+                    "{id} happened to want the same value",
+                    "{id} 碰巧也想要这个值"
+                )),
+                false => conclusion,
+            };
         };
         let tally = self.cluster.node(node).and_then(|node| node.proposer().tally.as_ref());
         let has_proposed =
