@@ -111,8 +111,11 @@ impl<'a> Strip<'a> {
 
     /// The marker's distance from the left side.
     pub fn marker_x(&self) -> f64 {
-        let in_cell = |cell: usize| f64::midpoint(self.edge(cell), self.edge(cell + 1));
-        self.view.marker.map_or(self.edge(0) - REST_WIDTH / 2.0, in_cell)
+        self.view.marker.map_or(self.edge(0) - REST_WIDTH / 2.0, |cell| self.middle(cell))
+    }
+
+    fn middle(&self, cell: usize) -> f64 {
+        f64::midpoint(self.edge(cell), self.edge(cell + 1))
     }
 
     fn edge(&self, index: usize) -> f64 {
@@ -142,6 +145,11 @@ impl<'a> Strip<'a> {
 
     pub fn list(&self) -> DisplayList {
         let mut items: Vec<Item> = self.stretches().iter().flat_map(|stretch| self.band(stretch)).collect();
+        // It looks like the track's thumb, because it is the same moment.
+        items.extend(self.view.present.map(|cell| {
+            let center = (self.middle(cell), HEIGHT - PLACED_RADIUS);
+            Item::circle(center, 5.0).class("present").fill(Paint::Amber).stroke(Paint::AmberText, 1.5)
+        }));
         let x = self.marker_x();
         let (center, radius) = match self.view.marker {
             Some(_) => ((x.min(self.width - PLACED_RADIUS), HEIGHT - PLACED_RADIUS), PLACED_RADIUS),

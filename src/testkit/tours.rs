@@ -180,7 +180,6 @@ impl Script {
                 assert!(!text.is_empty() && !explanations.contains(&text), "“{label}”: {text}");
                 explanations.push(text);
             }
-            assert_eq!(place(&player).next.label, "Continue the tour", "after “{label}”");
             player.press(Press::Next, Lang::En).unwrap();
             play_out(&mut player);
             let view = place(&player);

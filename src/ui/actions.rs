@@ -64,12 +64,7 @@ pub(crate) fn menu(
                 }
             }
             items.extend(is_short.then(details));
-            let title = if party.role == party.name {
-                party.name.clone()
-            } else {
-                format!("{} · {}", party.name, party.role)
-            };
-            Some((title, items))
+            Some((party.name.clone(), items))
         }
         Subject::Message(id) => {
             let message = stage.messages.iter().find(|message| message.id == id)?;

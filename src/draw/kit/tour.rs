@@ -53,6 +53,8 @@ pub struct StripView {
     pub edges: Vec<TrackPosition>,
     /// The cell whose fork is shown.
     pub marker: Option<usize>,
+    /// Otherwise, the cell of the tour's present step. Wide labels can move it away from its place on the track.
+    pub present: Option<usize>,
     /// Whether the reader has come to its steps, and is not on a fork of their own, to which it would seem to apply.
     pub is_relevant: bool,
     /// Whether the tour is at the stop that points to the strip.

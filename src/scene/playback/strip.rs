@@ -50,6 +50,7 @@ pub(super) fn view(
         cells: forks.verdicts().iter().map(|ids| ids.iter().enumerate().filter_map(band).collect()).collect(),
         edges,
         marker: marker.map(|marker| marker.cell),
+        present: None,
         is_relevant: false,
         is_introduced: false,
     }

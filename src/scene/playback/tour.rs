@@ -324,7 +324,7 @@ impl Tour {
             / (leg.end - leg.start).max(1);
         let title =
             |at: usize| self.guide.chapters.get(at).map_or("", |chapter| chapter.title_in(lang)).to_owned();
-        let (strip, stops) = (self.strip(&positions, lang), self.guide.stops.len());
+        let (strip, stops) = (self.strip(&positions, cursor, lang), self.guide.stops.len());
         let is_at_end = self.marker.is_none() && self.is_at_end();
         let has_track = strip.is_some() || !self.guide.chapters.is_empty();
         TourView {
@@ -369,7 +369,7 @@ impl Tour {
         Some(spans(self.forks()?.block.verdict(*id)?.explanation.as_ref()?.get(lang)))
     }
 
-    fn strip(&self, positions: &[TrackPosition], lang: Lang) -> Option<StripView> {
+    fn strip(&self, positions: &[TrackPosition], cursor: u32, lang: Lang) -> Option<StripView> {
         let (first, forks) = self.forks.as_ref().filter(|(_, forks)| !forks.verdicts().is_empty())?;
         let last = first + forks.block.to_stop;
         let position = |index: usize| u32::from(positions.get(index).copied().unwrap_or(TRACK_END));
@@ -385,7 +385,10 @@ impl Tour {
         let is_reached =
             self.index >= first + forks.block.from_stop && self.run() == self.guide.stops.get(last)?.run;
         let is_relevant = self.marker.is_some() || is_reached;
-        Some(StripView { is_relevant, is_introduced: self.index == first + forks.block.own_stop, ..view })
+        let is_introduced = self.index == first + forks.block.own_stop;
+        let present =
+            forks.cursors.clone().position(|at| at == cursor).filter(|_| is_reached && self.marker.is_none());
+        Some(StripView { present, is_relevant, is_introduced, ..view })
     }
 }
 

@@ -111,10 +111,9 @@ impl Player {
                 stop.judged.sentence
             )),
             (Some(stop), _) => self.verdict(own, stop, lang),
-            (_, Some(stop)) if own.by_beats && self.is_before_first_message(stop) => Commentary {
-                lead: say!(lang, "Next plays one round of messages.", "每点一次“下一步”播放一轮消息。"),
-                ..Commentary::default()
-            },
+            (_, Some(stop)) if own.by_beats && self.is_before_first_message(stop) => {
+                saying(say!(lang, "Next plays one round of messages.", "每点一次“下一步”播放一轮消息。"))
+            }
             _ if own.by_beats => Commentary::default(),
             (None, Some(stop)) if own.tour.is_ahead() => {
                 Commentary { is_ahead: true, ..saying(stop.judged.sentence.clone()) }

@@ -176,9 +176,6 @@ impl Player {
             let to_own =
                 self.parked.as_ref().map(|_| Button::new(word!(lang, "Your run", "你的运行"), Press::OwnRun));
             view.swap = if self.shown == Shown::WhatIf { Some(to_tour) } else { to_own };
-            if self.has_fork_ended() {
-                view.next.label = say!(lang, "Continue the {noun}", "继续{noun}");
-            }
             return Some(view);
         };
         let moves = own.tour.view(cursor, lang);

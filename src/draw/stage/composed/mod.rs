@@ -288,12 +288,14 @@ impl Composed {
         end(from).zip(end(to))
     }
 
-    /// The path of a link, unless the picture has neither of its ends, one is idle, or one is a box on the other's card.
+    /// Whether a client's box is on a node's card, so that no message between them has a way to travel.
+    fn is_on_card(&self, client: Address, node: Address) -> bool {
+        self.place(node).is_some_and(|card| self.guests.contains(&(client, card)))
+    }
+
+    /// The path of a link, unless the picture has neither of its ends, or one is idle.
     fn route(&self, from: Address, to: Address) -> Option<Route> {
-        let is_on_card =
-            |guest, host| self.place(host).is_some_and(|card| self.guests.contains(&(guest, card)));
-        let is_idle = self.picture.idle.contains(&from) || self.picture.idle.contains(&to);
-        if is_idle || is_on_card(from, to) || is_on_card(to, from) {
+        if self.picture.idle.contains(&from) || self.picture.idle.contains(&to) {
             return None;
         }
         if let Some((from, to)) = self.ends(from, to) {
