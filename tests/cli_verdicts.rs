@@ -119,6 +119,18 @@ fn an_expectation_that_is_met_only_by_its_letter_case_gets_a_warning() {
 }
 
 #[test]
+fn an_expectation_that_an_earlier_response_meets_gets_a_warning() {
+    let script = "protocol raft\nc1 put x 1\nexpect c1 was answered\nc1 put x 2\n";
+    prints(
+        "run -",
+        &format!("{script}expect c1 was answered"),
+        0,
+        "Line 5: this holds because of an earlier",
+    );
+    assert!(!lamplight("run -", &format!("{script}expect not c1 waits"), 0).contains("earlier response"));
+}
+
+#[test]
 fn format_2_has_the_real_defaults_in_scripts_and_files() {
     let has_option =
         |source: &str| lamplight::scene::open(source).ok().unwrap().json().contains("blocking_locks");

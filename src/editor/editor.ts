@@ -49,7 +49,7 @@ export class Editor {
   }
 
   get moment(): Moment {
-    const unsaid = say("*There is no stop here yet.* Choose a “Wait until” below the script, or add a stop.", "*此处还没有讲解点。*请在脚本下方的“等到”中选一项，或添加讲解点。");
+    const unsaid = say("*There is no stop here yet.* Time stands still until the script waits for something.", "*此处还没有讲解点。*脚本不等待，时间就不会前进。");
     return momentAt(this.field.value, this.field.cursorLine, this.picture.stop, unsaid);
   }
 

@@ -2,7 +2,7 @@
 
 use super::{Condition, Operand, Operator, Tree, Who};
 use crate::facts::FactValue;
-use crate::protocol::NodeId;
+use crate::protocol::{ClientId, NodeId};
 
 /// How a label is printed. Plans number their labels, and do not keep the names that a script gave them.
 pub(crate) fn label_name(label: u8) -> String {
@@ -41,6 +41,15 @@ impl Condition {
             }
         }
         (lowercase != *self).then_some(lowercase)
+    }
+
+    /// The client, if this is just `c1 was answered`.
+    pub(crate) fn answered_client(&self) -> Option<ClientId> {
+        let Tree::Parties { who: Who::One(index), test } = self.tree else { return None };
+        let test = self.tests.get(test).filter(|test| test.fact == "answered")?;
+        let is_first =
+            test.operator == Operator::AtLeast && test.value == Operand::Value(FactValue::Number(1));
+        is_first.then_some(ClientId(index))
     }
 
     /// The first time after `now_us` at which a claim about the time can change, in µs.
