@@ -274,3 +274,11 @@ fn a_failed_expectation_of_a_later_run_is_a_notice_of_the_first() {
         report.run.unwrap().notices(Lang::En).concat().starts_with("Line 4: `expect now n1 is down` fails")
     );
 }
+
+#[test]
+fn losing_the_coordinator_matters_more_than_a_bank_that_is_already_down() {
+    let mut player = TOUR.player_at(HALF_DONE);
+    make(&mut player, lamplight_testkit::questions::crash(3));
+    let verdict = make(&mut player, Action::LoseDisk { node: NodeId(0) }).text();
+    assert!(verdict.contains("the coordinator has lost its disk"), "{verdict}");
+}

@@ -226,6 +226,7 @@ const CLAIMS: &[Claim] = &[
     }),
     ("That is only on {}", |seen, texts| !nodes(texts[0]).is_empty() && !keys(seen.now.as_ref()).is_empty()),
     ("“{}” belongs to {}, which has none", belongs),
+    ("“{}” belongs to {}, which have none", belongs),
     ("“{}” belongs to {}, which has it on disk", |seen, texts| {
         belongs(seen, texts) && seen.fact(texts[1], "keys") != "0"
     }),
@@ -282,6 +283,10 @@ const CLAIMS: &[Claim] = &[
     ("only keys in its {} ranges move", |seen, texts| {
         let has_grown = members(seen.now.as_ref()).len() > members(seen.before.as_ref()).len();
         has_grown == (texts[0] == "new") && seen.now.json().contains("\"algorithm\": \"ring\"")
+    }),
+    ("only its own copies move", |seen, _| {
+        let difference = members(seen.now.as_ref()).len().abs_diff(members(seen.before.as_ref()).len());
+        difference == 1 && options(seen).replicas > 1 && seen.now.json().contains("\"algorithm\": \"ring\"")
     }),
     ("Your {} still waits, but nothing is lost", |seen, _| seen.is_waiting() && lost_writes(seen) == 0),
     ("it waits for {}, which {}", ends_with_out),

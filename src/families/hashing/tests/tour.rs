@@ -295,3 +295,20 @@ fn a_pasted_list_has_the_whole_box_and_enter_says_what_it_does() {
         assert_eq!(defects(&list), [""; 0]);
     }
 }
+
+#[test]
+fn the_picture_and_the_verdict_count_overlapping_joins_alike() {
+    let mut player = TOUR.player_at(FIRST_JOIN);
+    // The tour takes this one as its own.
+    player.apply(Command::Act(operate(3, "join")), Lang::En).unwrap();
+    play_out(&mut player);
+    for node in [4, 5] {
+        player.apply(Command::Act(operate(node, "join")), Lang::En).unwrap();
+    }
+    let verdict = make(&mut player, operate(6, "join")).text();
+    let (count, _) = verdict.split_once("and ").unwrap().1.split_once(" changed servers").expect(&verdict);
+    assert!(
+        verdict.contains("from 4 to 7") && picture(&player).contains(&format!("{count} moved")),
+        "{verdict}"
+    );
+}

@@ -282,6 +282,11 @@ const PAXOS: &[Claim] = &[
     ("The proposal gets no answer", |seen, _| {
         seen.holds("any client waits") && (seen.has_timed_actions() || !seen.comes_true("no client waits"))
     }),
+    ("{} is stuck too", is_stuck),
+    ("A higher ballot preempted {}", |seen, texts| seen.holds(&format!("{}.role = backing-off", texts[0]))),
+    ("{} happened to want the same value", |seen, texts| {
+        seen.holds(&format!("{0}.wish = {0}.chosen", texts[0]))
+    }),
     ("{} is stuck", is_stuck),
     ("{} cannot finish a ballot", cannot_finish),
 ];

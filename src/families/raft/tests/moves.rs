@@ -196,6 +196,13 @@ const CLAIMS: &[Claim] = &[
         seen.now.stage(Lang::En).cuts.iter().any(|cut| cut.from.node().and(cut.to.node()).is_none())
     }),
     ("Nothing is lost", loses_nothing),
+    ("{}'s disk is empty, but no committed entry is lost", |seen, texts| {
+        seen.holds(&format!("{} is down", texts[0])) && loses_nothing(seen, texts)
+    }),
+    ("The committed entry {} remains lost", |seen, texts| {
+        seen.held(&format!("any node.commit_index >= {}", texts[0]))
+            && !seen.holds(&format!("any node.commit_index >= {}", texts[0]))
+    }),
     ("The committed entry {} is lost", |seen, _| {
         seen.holds("violated") || seen.now.json().contains("lose_disk")
     }),

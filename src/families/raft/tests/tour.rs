@@ -337,3 +337,20 @@ fn a_replaced_run_is_named_and_survives_a_reload() {
     press(&mut reloaded, Press::BringBack);
     assert_eq!(reloaded.commentary(Lang::En).unwrap().caption, verdict.caption);
 }
+
+#[test]
+fn a_lost_entry_is_the_verdict_of_one_move_only() {
+    let mut player = player_at(place(&player_at(0)).stops - 1);
+    let wipe = |node| Intervention::LoseDisk { node: NodeId(node) };
+    assert!(make(&mut player, wipe(0)).text().contains("n1's disk is empty, but no committed entry is lost"));
+    let verdicts = Vec::from_iter((1..5).map(|node| make(&mut player, wipe(node)).text()));
+    assert_eq!(verdicts.iter().filter(|text| text.contains("has lost its disk")).count(), 1, "{verdicts:#?}");
+    let later = make(&mut player, Intervention::Restart { node: NodeId(0) }).text();
+    assert!(later.contains("remains lost") && !later.starts_with("The committed entry"), "{later}");
+}
+
+#[test]
+fn the_strip_marks_the_result_of_the_present_stop() {
+    let strip = place(&player_at(FIRST_TURN + 2)).strip.unwrap();
+    assert_eq!(strip.cells[strip.present.unwrap()][0].label, "survives");
+}

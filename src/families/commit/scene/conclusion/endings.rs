@@ -220,16 +220,22 @@ impl<P: Drawn> Case<'_, P> {
         let (lang, bank) = (self.lang, &self.bank);
         let focus = Focus::about(self.now.moment.cluster, t);
         let banks = focus.iter().flat_map(|focus| &focus.account.participants);
-        let obstacle = banks
-            .filter_map(|bank| self.now.obstacle(COORDINATOR, *bank))
-            .min_by_key(|it| it.fault != Fault::DiskLost);
+        let obstacles = Vec::from_iter(banks.filter_map(|bank| self.now.obstacle(COORDINATOR, *bank)));
+        let obstacle = obstacles.iter().copied().min_by_key(|it| it.fault != Fault::DiskLost);
+        let is_isolated = obstacles.len() > 1
+            && obstacles.iter().filter(|it| it.fault == Fault::Unreachable).count()
+                == self.now.banks().count();
         if obstacle.is_some_and(|it| it.fault != Fault::DiskLost) {
             (aborted.state, aborted.label) = (State::Stuck, say!(lang, "timed out", "已超时"));
         }
-        let cause = obstacle.map_or_else(
-            || say!(lang, "not every {bank} was ready in time", "有{bank}没有按时就绪"),
-            |obstacle| self.obstacle_text(obstacle),
-        );
+        let cause = match obstacle {
+            _ if is_isolated => {
+                let coordinator = self.name(COORDINATOR);
+                say!(lang, "{coordinator} reaches no {bank}", "{coordinator}联系不上任何{bank}")
+            }
+            Some(obstacle) => self.obstacle_text(obstacle),
+            None => say!(lang, "not every {bank} was ready in time", "有{bank}没有按时就绪"),
+        };
         aborted.because(cause).about([obstacle.map_or(COORDINATOR, |it| it.node)]).explained(say!(
             lang,
             "A commit needs a yes from every {bank}, and the coordinator waits for that only so long. Aborting is safe, because no {bank} commits before it is told to.",

@@ -63,7 +63,7 @@ impl<P: Drawn> Case<'_, P> {
     /// That matters more than an older transaction that waits for a bank, unless it blocks one.
     fn has_just_lost_coordinator(&self) -> bool {
         self.is_target(COORDINATOR)
-            && self.now.has_lost_disk(COORDINATOR)
+            && self.now.absence(COORDINATOR).is_some()
             && self.now.blocked().is_none()
             && self.now.unapplied().is_some()
     }

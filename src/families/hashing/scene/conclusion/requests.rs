@@ -158,6 +158,13 @@ impl Case<'_> {
             (1, true) if !has_value => {
                 say!(lang, "{key} belongs to {listed}, which has none", "{key}属于 {listed}，而它那里没有值")
             }
+            (_, true) if !has_value => {
+                say!(
+                    lang,
+                    "{key} belongs to {listed}, which have none",
+                    "{key}属于 {listed}，而它们那里都没有值"
+                )
+            }
             (1, _) if has_value => say!(
                 lang,
                 "{key} belongs to {listed}, which has it on disk",

@@ -25,7 +25,11 @@ pub(super) struct Change {
 impl Change {
     /// The node that joins or leaves.
     pub(super) fn node(self) -> Option<NodeId> {
-        self.before.without(self.after).union(self.after.without(self.before)).first()
+        self.changed().first()
+    }
+
+    pub(super) fn changed(self) -> NodeSet {
+        self.before.without(self.after).union(self.after.without(self.before))
     }
 }
 

@@ -137,6 +137,9 @@ fn moves(spread: &Spread<'_>, other: Option<&Assignment>) -> Option<(String, Ton
     };
     let tone = if own.moves_needlessly() { Tone::Bad } else { Tone::Plain };
     let text = match (spread.has_arrived(), other) {
+        (false, _) if own.change.changed().len() > 1 => {
+            say!(lang, "The members change, so {count} move.", "成员变更，{count}需要迁移。")
+        }
         (false, _) if own.change.after.contains(node) => {
             say!(lang, "{id} joins, so {count} move.", "{id} 加入，{count}需要迁移。")
         }

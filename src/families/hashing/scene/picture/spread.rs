@@ -15,7 +15,7 @@ use super::assignment::{Assignment, Change, Replicas};
 use super::{bars, buckets, groups, halves, headline, inputs, ring};
 use crate::protocol::store::{Operation, Place, Server, ServerOptions};
 use crate::scene::adjusting::{self, COMPARISON, KEY, VIRTUAL_NODES};
-use crate::scene::conclusion::health::Health;
+use crate::scene::conclusion::health::{Health, latest};
 
 /// A ring with more nodes than this, and with more idle spares, draws only the next spare.
 const NODES_MAX: u16 = 5;
@@ -251,6 +251,7 @@ fn latest_action<'a>(
 ) -> (Focus<'a>, NodeSet) {
     let mut latest = (Focus::Balance, members);
     let mut expected = initial;
+    let mut changes = 0;
     for action in moment.past_actions() {
         let before = expected;
         match action {
@@ -273,11 +274,21 @@ fn latest_action<'a>(
             }
             _ => {}
         }
+        changes += usize::from(before != expected);
         if before != expected && expected == members {
             latest = (Focus::Change, before);
         }
     }
-    latest
+    // Changes that overlap move the keys once, from the members that had them.
+    let settled = (changes > 1 && latest.1 != members).then(|| members_at_last_operation(moment)).flatten();
+    (latest.0, settled.filter(|settled| *settled != members).unwrap_or(latest.1))
+}
+
+fn members_at_last_operation(moment: &Moment<'_, Server>) -> Option<NodeSet> {
+    let recording = moment.recording?;
+    let mut earlier = recording.interventions().range(..moment.cluster.steps()).rev();
+    let (step, _) = earlier.find(|(_, action)| matches!(action, Intervention::Operation { .. }))?;
+    Some(latest(&recording.at(*step))?.ring().members().iter().copied().collect())
 }
 
 /// Each node's keys are sorted by position, so one pass finds them all.

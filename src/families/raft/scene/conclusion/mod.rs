@@ -8,7 +8,7 @@ use lamplight_protocol::{NodeId, NodeSet};
 use lamplight_scene::conclusion::{Conclusion, Move, Request, State};
 use lamplight_scene::moment::Moment;
 use lamplight_scene::{Lang, Portray, say, word};
-use lamplight_sim::Cluster;
+use lamplight_sim::{Cluster, Intervention};
 
 use super::picture::situation::Situation;
 use super::picture::{recovery, verdict};
@@ -50,6 +50,18 @@ fn is_running(cluster: &Cluster<Server>, node: &Server) -> bool {
 
 fn holds(node: &Server, index: Index, term: Term) -> bool {
     node.log().base_index() >= index || node.log().term(index) == Some(term)
+}
+
+/// The last committed entry, if no disk has it.
+fn erased_entry(cluster: &Cluster<Server>) -> Option<Index> {
+    let monitor = cluster.monitor();
+    let index = Some(monitor.committed_index()).filter(|_| !monitor.has_forks())?;
+    let (term, _) = monitor.commitment(index)?;
+    let has_it = |id| match cluster.node(id) {
+        Some(node) => holds(node, index, term),
+        None => cluster.on_disk(id).is_some_and(|node| holds(&node, index, term)),
+    };
+    (!(0..cluster.setup().nodes).map(NodeId).any(has_it)).then_some(index)
 }
 
 /// Whether a node's configuration is joint, and the set has no majority of its old voters.
@@ -110,11 +122,7 @@ impl<'a> Case<'a> {
                 )));
             }
         }
-        let monitor = cluster.monitor();
-        let index = Some(monitor.committed_index()).filter(|_| !monitor.has_forks())?;
-        let (term, _) = monitor.commitment(index)?;
-        let mut disks = self.now.moment.node_ids().filter_map(|id| self.now.moment.state(id));
-        (!disks.any(|node| holds(node, index, term))).then(|| {
+        erased_entry(cluster).filter(|_| erased_entry(self.made.before).is_none()).map(|index| {
             let outcome = say!(lang, "The committed entry {index} is lost", "已提交的条目 {index} 丢失了");
             harmed(word!(lang, "entry lost", "条目丢失"), outcome)
                 .because(say!(lang, "every server that stored it has lost its disk", "存有它的服务器都丢失了磁盘"))
@@ -128,9 +136,22 @@ impl<'a> Case<'a> {
 
     /// [`Case::harm`] has found no new loss.
     fn reassurance(&self) -> String {
-        match Server::hazard(self.now.moment.cluster, self.lang) {
-            Some(_) => String::new(),
-            None => say!(self.lang, "Nothing is lost.", "没有丢失任何数据。"),
+        let (lang, cluster) = (self.lang, self.now.moment.cluster);
+        let wiped = self.made.actions.iter().find_map(|action| match action {
+            Intervention::LoseDisk { node } => Some(self.name(*node)),
+            _ => None,
+        });
+        match (erased_entry(cluster), wiped) {
+            (Some(index), _) => {
+                say!(lang, "The committed entry {index} remains lost.", "已提交的条目 {index} 仍然丢失。")
+            }
+            _ if Server::hazard(cluster, lang).is_some() => String::new(),
+            (None, Some(id)) => say!(
+                lang,
+                "{id}'s disk is empty, but no committed entry is lost.",
+                "{id} 的磁盘已清空，但已提交的条目都还在。"
+            ),
+            (None, None) => say!(lang, "Nothing is lost.", "没有丢失任何数据。"),
         }
     }
 }

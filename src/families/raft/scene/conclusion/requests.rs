@@ -164,7 +164,7 @@ impl<'a> Case<'a> {
             key_value::unanswered(request.command, lang),
         )
         .because(cause)
-        .note(say!(lang, "Nothing is lost.", "没有丢失任何数据。"))
+        .note(self.reassurance())
         .about([client, server])
     }
 }

@@ -6,7 +6,7 @@ use lamplight_scene::say;
 use lamplight_sim::Cluster;
 
 use super::{Case, held_by_quorum, knows};
-use crate::protocol::synod::{Command, Synod};
+use crate::protocol::synod::{Command, Phase, Synod};
 use crate::scene::conclusion::{self as shared, NAMES_MAX};
 use crate::scene::picture::{cited, quorum_word};
 
@@ -77,7 +77,7 @@ impl Case<'_> {
                     "{id} happened to want the same value",
                     "{id} 碰巧也想要这个值"
                 )),
-                false => conclusion,
+                false => self.with_loser(conclusion, node, value),
             };
         };
         let tally = self.cluster.node(node).and_then(|node| node.proposer().tally.as_ref());
@@ -111,6 +111,18 @@ impl Case<'_> {
                 "A value that an acceptor reports in phase 1 may have been chosen already. So the proposer gives up its own, and proposes the reported value with the highest ballot.",
                 "接受者在第一阶段报告的值可能已经被选定。所以提议者放弃自己的值，改为提议报告中编号最大的那个值。"
             ))
+    }
+
+    /// Names a proposer that was at work on another value before the move, and that a higher ballot has stopped.
+    fn with_loser(&self, conclusion: Conclusion, winner: NodeId, value: &str) -> Conclusion {
+        let was_preempted = |(id, node): &(NodeId, &Synod)| {
+            let was_at_work = self.made.before.node(*id).is_some_and(|it| it.proposer().ballot().is_some());
+            let wants_another = node.proposer().wish.as_ref().is_some_and(|wish| **wish != *value);
+            *id != winner && was_at_work && wants_another && node.proposer().phase == Phase::BackingOff
+        };
+        let Some((loser, _)) = self.proposers().find(was_preempted) else { return conclusion };
+        let loser = self.name(loser);
+        conclusion.note(say!(self.lang, "A higher ballot preempted {loser}.", "{loser} 被更大的编号抢占了。"))
     }
 
     /// The acceptors that had announced their votes, if the value was chosen before the move.
@@ -147,8 +159,15 @@ impl Case<'_> {
                 self.deciding_votes(value).map(|by| say!(lang, "{} accepted it", "{}接受了它", voters(by))),
             ),
         };
-        Conclusion::new(State::Done, label, outcome)
-            .because(cause.unwrap_or_default())
+        let conclusion = Conclusion::new(State::Done, label, outcome).because(cause.unwrap_or_default());
+        if self.moment.options().break_rules.ignore_accepted_value {
+            return conclusion.explained(say!(
+                lang,
+                "A value is chosen once {needed} acceptors accept it in the same ballot. With this bug, a later proposer may still get another value chosen.",
+                "{needed} 个接受者在同一编号下接受了某个值，它就被选定。但有了这个错误，之后的提议者仍可能让另一个值被选定。"
+            ));
+        }
+        conclusion
             .explained(say!(
                 lang,
                 "A value is chosen once {} acceptors accept it in the same ballot. Every later proposer hears from at least one of them, and must propose the same value.",

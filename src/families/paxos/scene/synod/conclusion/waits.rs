@@ -76,7 +76,14 @@ impl Case<'_> {
                 (own.state, own.label) = (stuck.state, stuck.label);
                 own.note(self.reach_clause(proposer, &id))
             }
-            None => stuck.note(self.standing()),
+            None => {
+                match self.blocked().find(|(other, node)| *other != proposer && node.proposer().is_busy()) {
+                    Some((other, _)) if self.chosen.is_none() => {
+                        stuck.note(say!(lang, "{} is stuck too.", "{} 也卡住了。", self.name(other)))
+                    }
+                    _ => stuck.note(self.standing()),
+                }
+            }
         }
     }
 
