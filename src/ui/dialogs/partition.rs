@@ -88,7 +88,7 @@ pub(crate) fn PartitionDialog(props: &PartitionProps) -> Html {
         };
         html! {
             <li>
-                <span class="group-name"><strong>{ party.name.clone() }</strong>{ " " }if party.role != party.name { <span>{ party.role.clone() }</span> }</span>
+                <span class="group-name"><strong>{ party.name.clone() }</strong>{ " " }if matches!(party.tone, Tone::Leader | Tone::Contender) && party.role != party.name { <span>{ party.role.clone() }</span> }</span>
                 <span class="choice">{ for (0..GROUPS).map(option) }</span>
             </li>
         }

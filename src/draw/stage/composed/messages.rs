@@ -61,13 +61,7 @@ impl Composed {
         let is_drawn = |from, to| from != to && lanes.contains(&from) && lanes.contains(&to);
         let dense = traffic.tokens.len() + traffic.streams.len() > SPARSE_MAX;
         let mut placed: Vec<Placed<'_>> = Vec::new();
-        // Only a beat's caption could say what a message of an idle machine is doing in the corner.
-        let is_idle = |end| traffic.shot.is_none() && self.picture.idle.contains(&end);
-        let is_omitted =
-            |from, to| self.is_on_card(from, to) || self.is_on_card(to, from) || is_idle(from) || is_idle(to);
-        for token in
-            traffic.tokens.iter().filter(|it| !is_drawn(it.from, it.to) && !is_omitted(it.from, it.to))
-        {
+        for token in traffic.tokens.iter().filter(|it| !is_drawn(it.from, it.to)) {
             let (route, wall) = self.path(token.from, token.to, &stage.cuts);
             placed.push(Placed {
                 token,

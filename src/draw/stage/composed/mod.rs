@@ -288,15 +288,21 @@ impl Composed {
         end(from).zip(end(to))
     }
 
-    /// Whether a client's box is on a node's card, so that no message between them has a way to travel.
-    fn is_on_card(&self, client: Address, node: Address) -> bool {
-        self.place(node).is_some_and(|card| self.guests.contains(&(client, card)))
+    /// The way from a client's box to the name of the node on whose card it is, along that card's upper edge.
+    fn along_card(&self, client: Address, node: Address) -> Option<Route> {
+        let card = self.place(node).filter(|card| self.guests.contains(&(client, *card)))?;
+        let (reach, y) = ((card.half.0 - 24.0).max(0.0), (card.centre.1 - card.half.1 - 6.0).max(4.0));
+        Some(vec![(card.centre.0 + reach, y), (card.centre.0 - reach, y)])
     }
 
     /// The path of a link, unless the picture has neither of its ends, or one is idle.
     fn route(&self, from: Address, to: Address) -> Option<Route> {
         if self.picture.idle.contains(&from) || self.picture.idle.contains(&to) {
             return None;
+        }
+        let back = || Some(self.along_card(to, from)?.into_iter().rev().collect());
+        if let Some(route) = self.along_card(from, to).or_else(back) {
+            return Some(route);
         }
         if let Some((from, to)) = self.ends(from, to) {
             return Some(self.routes.between(from, to));
