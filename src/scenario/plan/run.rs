@@ -5,7 +5,6 @@ use std::cell::LazyCell;
 use super::{Action, Machine, Party, Pattern, Pending, Plan, STEPS_MAX, Statement, Treatment};
 use crate::condition::Condition;
 use crate::lang::Lang;
-use crate::protocol::ClientId;
 use crate::protocol::{NodeId, NodeSet};
 use crate::sim::{Address, Problem, limits};
 
@@ -27,8 +26,6 @@ pub struct Outcome {
     pub refusals: Vec<Refusal>,
     /// The statements with an `expect never` that is met, although this lowercase form of its condition held.
     pub near_misses: Vec<(usize, Condition)>,
-    /// Each `expect c1 was answered` that an earlier response has met, while the client still waits.
-    pub early_answers: Vec<(usize, ClientId)>,
     /// The step and the parties of each [`Statement::Stop`] that was reached.
     pub stops: Vec<(u32, Vec<Address>)>,
     /// Why the plan did not run to its end.
@@ -116,7 +113,6 @@ impl Plan {
             observations: Vec::new(),
             refusals: Vec::new(),
             near_misses: Vec::new(),
-            early_answers: Vec::new(),
             stops: Vec::new(),
         };
         let halt = runner.run(self).err().map(|cause| Halt {
@@ -129,7 +125,6 @@ impl Plan {
             observations: runner.observations,
             refusals: runner.refusals,
             near_misses: runner.near_misses,
-            early_answers: runner.early_answers,
             stops: runner.stops,
             halt,
             work: runner.work,
@@ -158,7 +153,6 @@ struct Runner<'m> {
     observations: Vec<Observation>,
     refusals: Vec<Refusal>,
     near_misses: Vec<(usize, Condition)>,
-    early_answers: Vec<(usize, ClientId)>,
     stops: Vec<(u32, Vec<Address>)>,
 }
 
@@ -252,17 +246,6 @@ impl Runner<'_> {
                 let mut look = |machine: &mut dyn Machine| {
                     is_near = is_near || lowercase.as_ref().is_some_and(|it| machine.holds(it, now_us));
                 };
-                if let Some(client) = condition.answered_client().filter(|_| is_wanted && within_us.is_some())
-                    && self.machine.holds(&condition, now_us)
-                    && let Ok(waits) = crate::condition::parse_with_labels(
-                        &format!("{client} waits"),
-                        self.machine.names(),
-                        &[],
-                    )
-                    && self.machine.holds(&waits, now_us)
-                {
-                    self.early_answers.push((self.statement, client));
-                }
                 let is_met = self.reach(&condition, within_us.map(after), &mut look)? == is_wanted;
                 self.near_misses
                     .extend(lowercase.filter(|_| is_met && is_near).map(|it| (self.statement, it)));

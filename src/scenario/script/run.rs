@@ -233,14 +233,6 @@ fn run_into<M: AsMut<dyn Machine>>(
             "第 {line} 行：该条件从未成立，但 `{condition}` 成立过。文本比较区分大小写。"
         )
     }));
-    execution.hints.extend(outcome.early_answers.iter().map(|(statement, client)| {
-        let line = origin(*statement).start.line();
-        say!(
-            lang,
-            "Line {line}: this holds because of an earlier response, and the client still waits. To wait for its latest command, write `expect not {client} waits`.",
-            "第 {line} 行：该条件因更早的响应而成立，客户端仍在等待。要等它最新的命令完成，请写 `expect not {client} waits`。"
-        )
-    }));
     if matches!(outcome.halt, Some(Halt { cause: HaltCause::Impossible(_), .. })) {
         execution.hints.extend(slips::lasting_delay(&origins));
     }
