@@ -45,8 +45,11 @@ export class OutcomeChart {
   readonly #bars = html("div", { className: "bars", role: "group" });
   readonly #title = html("p");
   readonly #element = html("div", { className: "chart" }, this.#total, this.#bars, this.#title);
-  readonly #back = html("button", { type: "button", className: "to-chart", onclick: () => this.#showRun(false) });
+  readonly #back = html("button", { type: "button", className: "to-chart", onclick: () => this.#leaveRun() });
   #lang = "en";
+  #run = { isPlaying: false, hasEnded: false };
+  /** Whether the reader has gone back to the chart. Late news of the same run must not bring that run back. */
+  #hasLeftRun = false;
   /** What is being counted. A count ends when this changes. */
   #counted: { key: string } | undefined;
 
@@ -70,7 +73,11 @@ export class OutcomeChart {
       // The run may be closed meanwhile.
       this.#count((this.#counted = { key }), outcomes, histogram.seeds).catch(() => undefined);
     }
-    if (isPlaying || shown !== null) this.#showRun(true);
+    const hasEnded = shown !== null;
+    const isRestarted = (isPlaying && !this.#run.isPlaying) || (this.#run.hasEnded && !hasEnded);
+    this.#hasLeftRun &&= !isRestarted;
+    this.#run = { isPlaying, hasEnded };
+    if ((isPlaying || hasEnded) && !this.#hasLeftRun) this.#showRun(true);
     for (const [at, bar] of [...this.#bars.children].entries()) bar.ariaPressed = String(at === shown);
   }
 
@@ -82,6 +89,11 @@ export class OutcomeChart {
 
   #say(key: keyof typeof WORDS, ...gaps: (string | number)[]): string {
     return WORDS[key][Number(this.#lang.startsWith("zh"))].replace(/\{(\d)\}/g, (_, at: string) => String(gaps[Number(at)]));
+  }
+
+  #leaveRun(): void {
+    this.#hasLeftRun = true;
+    this.#showRun(false);
   }
 
   /** The button that had the focus is hidden afterward. */
