@@ -127,7 +127,7 @@ fn an_expectation_that_an_earlier_response_meets_gets_a_warning() {
         0,
         "Line 5: this holds because of an earlier",
     );
-    assert!(!lamplight("run -", &format!("{script}expect not c1 waits"), 0).contains("earlier response"));
+    assert!(!lamplight("run -", &format!("{script}expect c1.answered = 2"), 0).contains("earlier response"));
 }
 
 #[test]

@@ -207,6 +207,7 @@ fn run_into<M: AsMut<dyn Machine>>(
     execution.hints.extend(header.format_hint(machine.format_2_defaults(), lang));
     execution.hints.extend(header.numbering_hint(machine, lang));
     execution.hints.extend(slips::trailing_marks(&plan.sequence, &origins));
+    execution.hints.extend(slips::repeated_answers(&plan.sequence, &origins));
     let mut outcome = plan.run(machine, variation.on_step, lang);
     let ending = if outcome.halt.is_none() { guide.outcomes.decide(machine, lang) } else { Ok(None) };
     if let Ok(Some((stop, highlighted))) = &ending {

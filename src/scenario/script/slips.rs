@@ -66,6 +66,30 @@ pub(super) fn trailing_marks(statements: &[Statement], origins: &[Origin<'_>]) -
     statements.iter().zip(origins).filter_map(hint).collect()
 }
 
+/// `c1 was answered` stays true after the first response, so it cannot wait for a later command.
+pub(super) fn repeated_answers(statements: &[Statement], origins: &[Origin<'_>]) -> Vec<String> {
+    let (mut answered, mut asking, mut hints) = (Vec::new(), Vec::new(), Vec::new());
+    for (statement, Origin { start, .. }) in statements.iter().zip(origins) {
+        match statement {
+            Statement::Act { action: Action::Command { client, .. }, .. } if answered.contains(client) => {
+                asking.push(*client);
+            }
+            Statement::Until { condition, .. } | Statement::Expect { condition, is_wanted: true, .. } => {
+                let Some(client) = condition.answered_client() else { continue };
+                answered.push(client);
+                let line = start.line();
+                hints.extend(asking.contains(&client).then(|| say!(
+                    start.lang,
+                    "Line {line}: this holds because of an earlier response. To wait for the next one, write `{client}.answered = N`, with the number of its commands.",
+                    "第 {line} 行：更早的响应已经让这个条件成立。要等待下一个响应，请写 `{client}.answered = N`，其中 N 是它的命令总数。"
+                )));
+            }
+            _ => {}
+        }
+    }
+    hints
+}
+
 /// Each message that a standing `delay` holds up is an intervention, and a run has a limited number of those.
 pub(super) fn lasting_delay(origins: &[Origin<'_>]) -> Option<String> {
     let at = origins.iter().map(|origin| origin.start).find(|start| {

@@ -210,7 +210,7 @@ impl<P: Portray> History<P> {
                 let text = sentence(names, &|names| self.about_message(body, *is_sent, parties, names));
                 (if *is_sent { SENT } else { RECEIVED }, text)
             }
-            Event::Write(record) => match ((P::VIEWPOINT.record)(record, names)?, is_unsynced) {
+            Event::Write(record) => match (record_text::<P>(record, names)?, is_unsynced) {
                 (record, true) => (UNSYNCED, say!(lang, "Not yet on disk: {record}", "尚未落盘：{record}")),
                 (record, false) => (WRITTEN, say!(lang, "On your disk: {record}", "已落盘：{record}")),
             },
@@ -225,7 +225,7 @@ impl<P: Portray> History<P> {
                 ),
             ),
             Event::Restart(records) => {
-                let texts = records.iter().filter_map(|record| (P::VIEWPOINT.record)(record, names));
+                let texts = records.iter().filter_map(|record| record_text::<P>(record, names));
                 (OTHER, restart_text(texts.collect(), lang))
             }
         })
@@ -289,6 +289,11 @@ impl<P: Portray> History<P> {
         tokens.truncate(TOKENS_MAX);
         tokens
     }
+}
+
+fn record_text<P: Portray>(record: &P::Record, names: &dyn Names) -> Option<String> {
+    let usual = || Some(narration::named(P::record_text(record, names.lang()), names));
+    P::VIEWPOINT.record.map_or_else(usual, |own| own(record, names))
 }
 
 fn restart_text(mut records: Vec<String>, lang: Lang) -> String {

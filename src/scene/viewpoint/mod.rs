@@ -14,27 +14,26 @@ use self::journal::History;
 use crate::broken_rules::broken_rules;
 use crate::names::{Names, RunNames};
 use crate::picture::Block;
-use crate::protocol::NodeId;
+use crate::protocol::{NodeId, Participant};
 use crate::scenario::json::value_of;
 use crate::sim::{Address, Cluster, Recording, Step, Watcher};
 use crate::{Lang, Portray};
+
+/// A record in plain words, or `None` for bookkeeping.
+type RecordText<P> = fn(&<P as Participant>::Record, &dyn Names) -> Option<String>;
 
 /// How a protocol words and draws what one node knows. None of these functions can see another node.
 pub struct Hints<P: Portray> {
     /// The parts of the node's card. Without any, the card has the node's portrait.
     pub state: fn(&P, NodeId, &P::Options, &dyn Names) -> Vec<Block>,
-    /// A record in plain words, or `None` for bookkeeping.
-    pub record: fn(&P::Record, &dyn Names) -> Option<String>,
+    /// Without it, a record has its usual text.
+    pub record: Option<RecordText<P>>,
     /// A sentence with what a message's cue omits, if its receiver decides by that.
     pub content: fn(&P::Message, &dyn Names) -> Option<String>,
 }
 
 impl<P: Portray> Hints<P> {
-    pub const NONE: Self = Hints {
-        state: |_, _, _, _| Vec::new(),
-        record: |record, names| Some(crate::narration::named(P::record_text(record, names.lang()), names)),
-        content: |_, _| None,
-    };
+    pub const NONE: Self = Hints { state: |_, _, _, _| Vec::new(), record: None, content: |_, _| None };
 }
 
 /// What a game's checks compare between its runs (`src/site/package/figures/game.mjs`).

@@ -55,7 +55,7 @@ macro_rules! shared_items {
 
         const VIEWPOINT: lamplight_scene::viewpoint::Hints<Self> = lamplight_scene::viewpoint::Hints {
             state: |node, _, _, names| picture::own::state(node.into(), names),
-            record: picture::own::record,
+            record: Some(picture::own::record),
             content: |_, _| None,
         };
         const VERBS: &'static [Verb] = facts::VERBS;

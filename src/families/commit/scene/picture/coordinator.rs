@@ -39,7 +39,7 @@ pub(super) fn card<P: Drawn>(moment: &Moment<'_, P>, focus: Option<&Focus<'_>>, 
         ),
         false if matches!(moment.cluster.node(COORDINATOR).map(P::duty), Some(Duty::Out(_))) => (
             Label::or(
-                word!(lang, "quarantined: disk lost", "已停用：磁盘丢失"),
+                word!(lang, "quarantined: log lost", "已停用：日志丢失"),
                 word!(lang, "quarantined", "已停用"),
             ),
             Tone::Bad,

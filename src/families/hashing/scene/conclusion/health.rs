@@ -69,7 +69,7 @@ pub(in crate::scene) struct Health<'a> {
 }
 
 /// The process that has heard of the most membership changes.
-pub(in crate::scene) fn latest(cluster: &Cluster<Server>) -> Option<&Server> {
+pub(super) fn latest(cluster: &Cluster<Server>) -> Option<&Server> {
     let informed = cluster.nodes().iter().flatten().filter(|node| node.knows_the_ring());
     informed.max_by_key(|node| node.membership().era())
 }

@@ -15,7 +15,7 @@ use super::assignment::{Assignment, Change, Replicas};
 use super::{bars, buckets, groups, halves, headline, inputs, ring};
 use crate::protocol::store::{Operation, Place, Server, ServerOptions};
 use crate::scene::adjusting::{self, COMPARISON, KEY, VIRTUAL_NODES};
-use crate::scene::conclusion::health::{Health, latest};
+use crate::scene::conclusion::health::Health;
 
 /// A ring with more nodes than this, and with more idle spares, draws only the next spare.
 const NODES_MAX: u16 = 5;
@@ -288,7 +288,7 @@ fn members_at_last_operation(moment: &Moment<'_, Server>) -> Option<NodeSet> {
     let recording = moment.recording?;
     let mut earlier = recording.interventions().range(..moment.cluster.steps()).rev();
     let (step, _) = earlier.find(|(_, action)| matches!(action, Intervention::Operation { .. }))?;
-    Some(latest(&recording.at(*step))?.ring().members().iter().copied().collect())
+    Some(recording.at(*step).monitor().ring().members().iter().copied().collect())
 }
 
 /// Each node's keys are sorted by position, so one pass finds them all.

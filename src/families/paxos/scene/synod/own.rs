@@ -11,7 +11,7 @@ use super::ballot_tone;
 use crate::protocol::synod::{Message, Options, Record, Synod};
 use crate::scene::picture::{ballot_name, quoted};
 
-pub(super) const HINTS: Hints<Synod> = Hints { state, record, content };
+pub(super) const HINTS: Hints<Synod> = Hints { state, record: Some(record), content };
 
 fn state(node: &Synod, id: NodeId, options: &Options, names: &dyn Names) -> Vec<Block> {
     let (lang, acceptor) = (names.lang(), node.acceptor());

@@ -16,7 +16,7 @@ use crate::scene::{entry_hint, payload_text, record_text};
 
 const ENTRIES_SHOWN: u64 = 4;
 
-pub(in crate::scene) const HINTS: Hints<Server> = Hints { state, record, content };
+pub(in crate::scene) const HINTS: Hints<Server> = Hints { state, record: Some(record), content };
 
 fn state(server: &Server, id: NodeId, _: &Options, names: &dyn Names) -> Vec<Block> {
     let (lang, log, term) = (names.lang(), server.log(), server.term());
