@@ -180,7 +180,7 @@ fn count(now: &Situation<'_>, node: &Server) -> Count {
     }
     // The acknowledgments of an entry that is long committed would suggest that the next one can commit too.
     if node.commit_index() == last && !verdict::reaches_quorum(now, node) {
-        return of("copies", word!(lang, "contacts", "能联系到"), Tone::Good, verdict::reachable(now, node));
+        return of("copies", word!(lang, "contacts", "可达节点"), Tone::Good, verdict::reachable(now, node));
     }
     // Nothing after a joint configuration can commit before it does.
     let is_changing = node.configuration().is_joint() && node.configuration_index() > node.commit_index();
