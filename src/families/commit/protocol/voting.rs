@@ -73,10 +73,11 @@ impl<V: Variant> Node<V> {
         let vote = *coordination.votes.entry(site).or_insert(vote);
         deliberate_bug!(coordination.has_yes_majority() && cx.breaks(Rule::CommitOnMajority)
             => return self.commit_on_majority(cx, transaction));
-        let have_all_voted = coordination.votes.len() >= coordination.participants.len();
+        let has_agreed = |site| matches!(coordination.votes.get(site), Some(Vote::Yes | Vote::ReadOnly));
+        let have_all_agreed = coordination.participants.iter().all(has_agreed);
         match vote {
             Vote::No(why) => self.decide_abort(cx, transaction, AbortCause::VotedNo { site, why }),
-            Vote::Yes | Vote::ReadOnly if !have_all_voted => {}
+            Vote::Yes | Vote::ReadOnly if !have_all_agreed => {}
             // Every vote is read-only, so there is no second phase.
             Vote::ReadOnly if coordination.yes_votes() == 0 => self.commit_read_only(cx, transaction),
             // 2PC now decides to commit, and 3PC sends PRE-COMMIT.

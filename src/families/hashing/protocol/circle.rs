@@ -82,20 +82,26 @@ impl Circle {
         &self.points
     }
 
-    /// The index in [`Circle::points`] of the first point at or after a position; past the last point that is
-    /// the first one, and without points zero.
+    /// The index in [`Circle::points`] of the first point at or after a position, clockwise (Dynamo §4.2). It is zero for an
+    /// empty ring.
     #[inline]
     pub fn successor_index(&self, position: u64) -> usize {
-        let start = self.starts.get((position >> self.shift) as usize).map_or(0, |start| *start as usize);
-        let rest = self.points.get(start..).unwrap_or_default();
-        match rest.iter().position(|point| point.position >= position) {
-            Some(steps) => start + steps,
+        // The skipped points all lie before the position, so skipping them only saves time.
+        let mut clockwise = self.points.iter().enumerate().skip(self.points_to_skip(position));
+        match clockwise.find(|(_, point)| point.position >= position) {
+            Some((index, _)) => index,
+            // Past the last point, the ring wraps around to the first.
             None => 0,
         }
     }
 
-    /// The first point at or after a position, clockwise. Past the last point, the ring wraps around to the first. Only an empty
-    /// ring has none (Dynamo §4.2).
+    /// How many points precede the table's slot for this position's upper bits.
+    #[inline]
+    fn points_to_skip(&self, position: u64) -> usize {
+        self.starts.get((position >> self.shift) as usize).map_or(0, |start| *start as usize)
+    }
+
+    /// The point at [`Circle::successor_index`]. Only an empty ring has none.
     #[inline]
     pub fn successor(&self, position: u64) -> Option<&RingPoint> {
         self.points.get(self.successor_index(position))
@@ -107,21 +113,28 @@ impl Circle {
         from.iter().chain(before)
     }
 
-    /// The nodes in the order in which a walk from a position first meets them.
+    /// A key's preference list: the nodes in the order in which a clockwise walk from its position meets them. The walk skips
+    /// the further points of a node that it has met, so that the first N are distinct nodes (Dynamo §4.3).
     pub fn distinct_nodes(&self, position: u64) -> impl Iterator<Item = NodeId> {
-        // One bit for each node that the walk has met.
-        let mut met: Vec<u64> = Vec::new();
-        self.walk(position).filter_map(move |point| {
-            let (word, bit) = (point.node.index() / 64, 1 << (point.node.index() % 64));
-            met.resize(met.len().max(word + 1), 0);
-            let word = met.get_mut(word).filter(|word| **word & bit == 0)?;
-            *word |= bit;
-            Some(point.node)
-        })
+        let mut met = NodesMet::default();
+        self.walk(position).map(|point| point.node).filter(move |node| met.insert(*node))
     }
 
     /// The bytes of the points and of the table over their upper bits.
     pub fn memory_bytes(&self) -> u64 {
         (size_of_val(self.points.as_slice()) + size_of_val(self.starts.as_slice())) as u64
+    }
+}
+
+/// One bit for each node that a walk has met. A ring may have more nodes than a `NodeSet` holds.
+#[derive(Default)]
+struct NodesMet(Vec<u64>);
+
+impl NodesMet {
+    /// Returns whether the node is new.
+    fn insert(&mut self, node: NodeId) -> bool {
+        let (word, bit) = (node.index() / 64, 1 << (node.index() % 64));
+        self.0.resize(self.0.len().max(word + 1), 0);
+        self.0.get_mut(word).filter(|word| **word & bit == 0).map(|word| *word |= bit).is_some()
     }
 }

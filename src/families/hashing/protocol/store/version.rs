@@ -314,19 +314,25 @@ impl Siblings {
     /// Merging is commutative and idempotent, and associative unless a clock was truncated.
     #[must_use]
     pub fn merge(&self, other: &Siblings) -> Siblings {
-        if self == other || other.is_empty() {
-            return self.clone();
+        // If the sets are equal or one is empty, there is nothing to reconcile.
+        if let Some(unchanged) = self.trivial_merge(other) {
+            return unchanged.clone();
         }
-        if self.is_empty() {
-            return other.clone();
-        }
+        // An ancestor is forgotten. Versions that are concurrent all stay.
+        let mut kept = without_ancestors(self.union(other));
+        kept.sort_by_key(|version| version.dot);
+        Siblings { versions: kept.into_iter().cloned().collect() }
+    }
+
+    fn trivial_merge<'a>(&'a self, other: &'a Siblings) -> Option<&'a Siblings> {
+        if self == other || other.is_empty() { Some(self) } else { self.is_empty().then_some(other) }
+    }
+
+    fn union<'a>(&'a self, other: &'a Siblings) -> Vec<&'a Version> {
         let mut versions: Vec<&Version> = self.versions.iter().chain(other.versions.iter()).collect();
         versions.sort_by_key(|version| version.dot);
         versions.dedup_by_key(|version| version.dot);
-        // An ancestor is forgotten. Versions that are concurrent all stay.
-        let mut kept = without_ancestors(versions);
-        kept.sort_by_key(|version| version.dot);
-        Siblings { versions: kept.into_iter().cloned().collect() }
+        versions
     }
 
     /// The last of them alone: what a store would keep that does not know siblings.

@@ -155,14 +155,18 @@ impl<O> Store<O> {
         let (have, needed) = self.write_quorum(request, cx);
         let has_quorum = have >= needed;
         deliberate_bug!(have + 1 == needed && cx.breaks(Rule::AcknowledgedByTooFew) => let has_quorum = true);
-        let Some(request) = self.requests.get_mut(&number) else { return };
         if has_quorum && !request.is_answered {
-            request.is_answered = true;
-            let client_request = request.asked;
-            let written = Answer::Written { place: request.place.clone(), dot };
-            self.answer(client_request, written, Reason::WriteAcknowledged { have, needed }, cx);
+            self.acknowledge_to_client(number, dot, Reason::WriteAcknowledged { have, needed }, cx);
         }
         self.end_write_if_complete(number, cx);
+    }
+
+    fn acknowledge_to_client(&mut self, number: RequestNumber, dot: Dot, why: Reason, cx: &mut Context) {
+        let Some(request) = self.requests.get_mut(&number) else { return };
+        request.is_answered = true;
+        let client_request = request.asked;
+        let written = Answer::Written { place: request.place.clone(), dot };
+        self.answer(client_request, written, why, cx);
     }
 
     /// An acknowledged request is kept until its late replicas have responded too.

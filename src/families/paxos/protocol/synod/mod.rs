@@ -36,6 +36,7 @@ use lamplight_protocol::{
     ClientId, Disposition, Effects, Input, Invalid, NodeId, Participant, RequestId, RuleName, Setup,
     Surroundings, deliberate_bug,
 };
+use proposer::NextStep;
 use turn::Turn;
 
 /// After how many vain questions a learner asks for a ballot that settles the matter.
@@ -103,7 +104,7 @@ impl Synod {
                 // and the acceptor of the same node is the first to know.
                 if let (true, Some(own)) = (promised && proposes, self.proposer.ballot())
                     && own < ballot
-                    && self.proposer.refused(own, ballot, turn)
+                    && self.proposer.refused(own, ballot, turn) == NextStep::NewBallotNow
                 {
                     self.begin_ballot(turn);
                 }
@@ -116,7 +117,7 @@ impl Synod {
                 self.proposer.promise(from, ballot, accepted, turn);
             }
             Message::Refused { ballot, promised } if proposes => {
-                if self.proposer.refused(ballot, promised, turn) {
+                if self.proposer.refused(ballot, promised, turn) == NextStep::NewBallotNow {
                     self.begin_ballot(turn);
                 }
             }

@@ -100,6 +100,14 @@ impl Default for Proposer {
     }
 }
 
+/// What a proposer does after a refusal.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(super) enum NextStep {
+    CarryOn,
+    NewBallotLater,
+    NewBallotNow,
+}
+
 impl Proposer {
     /// The ballot under way.
     pub fn ballot(&self) -> Option<Ballot> {
@@ -275,26 +283,32 @@ impl Proposer {
     }
 
     /// A proposer abandons its ballot when an acceptor has promised a higher one ("Paxos Made Simple" §2.2). Two proposers that
-    /// retry at once can preempt each other forever. §2.4 elects one proposer; here each waits for a random time instead, so that
-    /// one gets ahead. Returns whether it retries at once.
-    pub(super) fn refused(&mut self, ballot: Ballot, promised: Ballot, turn: &mut Turn<'_, '_>) -> bool {
+    /// retry at once can preempt each other forever. §2.4 elects one proposer; here each backs off instead, unless a scenario
+    /// turns that off to show the livelock.
+    pub(super) fn refused(&mut self, ballot: Ballot, promised: Ballot, turn: &mut Turn<'_, '_>) -> NextStep {
         self.highest = self.highest.max(Some(promised));
         let preempts_current_ballot = self.ballot() == Some(ballot) && promised > ballot;
         if !preempts_current_ballot {
             turn.effects.note(Reason::AnswerTooLate { ballot });
-            return false;
+            return NextStep::CarryOn;
         }
-        turn.effects.note(Reason::Preempted { ballot, by: promised });
-        // Without the wait, a scenario can show that livelock.
-        if !turn.setup.options.back_off {
+        let why = Reason::Preempted { ballot, by: promised };
+        turn.effects.note(why);
+        if turn.setup.options.back_off {
+            self.back_off(why, turn);
+            NextStep::NewBallotLater
+        } else {
             turn.effects.note(Reason::OutbidAtOnce { above: promised });
-            return true;
+            NextStep::NewBallotNow
         }
+    }
+
+    /// Waits for a random time, so that one proposer gets ahead.
+    fn back_off(&mut self, why: Reason, turn: &mut Turn<'_, '_>) {
         self.phase = Phase::BackingOff;
-        turn.effects.cancel_timer(Timer::Resend, Reason::Preempted { ballot, by: promised });
+        turn.effects.cancel_timer(Timer::Resend, why);
         let wait_us = self.random_wait_us(turn);
         turn.effects.set_timer(Timer::BackOff, wait_us, Reason::BackOff { wait_us });
-        false
     }
 
     /// The configured limit applies to the first wait, and doubles with each refusal.
