@@ -42,10 +42,8 @@ class CommandBox {
       this.#input.setCustomValidity("");
       if (this.#control?.live) void setText(this.#control.live.setting, false);
     };
-    // A key is typed in place of the suggestion, and not into it.
-    this.#input.onfocus = () => {
-      if (this.#control?.live) this.#input.select();
-    };
+    // The reader types in place of the suggestion, and not into it.
+    this.#input.onfocus = () => this.#input.select();
     // A press here must not start a partition line.
     this.element.onpointerdown = (event) => {
       event.stopPropagation();
@@ -59,7 +57,7 @@ class CommandBox {
       // A phone's keyboard would cover the result.
       if (matchMedia("(pointer: coarse)").matches) this.#input.blur();
       this.#isEdited = !(await (live?.is_setting ? setText(live.setting, true) : send(this.#control, command)));
-      if (!this.#isEdited) this.#input.value = this.#control.suggestion;
+      if (!this.#isEdited) this.#suggest(this.#control.suggestion);
     };
   }
 
@@ -83,7 +81,12 @@ class CommandBox {
     if (others.length === 0) this.#second.remove();
     else if (!this.#second.parentNode) this.element.append(this.#second);
     this.element.classList.toggle("is-stacked", control.is_stacked);
-    if (!this.#isEdited && this.#input.value !== suggestion) this.#input.value = suggestion;
+    if (!this.#isEdited && this.#input.value !== suggestion) this.#suggest(suggestion);
+  }
+
+  #suggest(text: string): void {
+    this.#input.value = text;
+    if (this.#input.matches(":focus")) this.#input.select();
   }
 }
 

@@ -300,7 +300,8 @@ impl<P: Portray> Moment<'_, P> {
                     format!("+{}", clients.len()),
                 ),
             };
-            let is_waiting = clients.iter().any(|client| client.outstanding.is_some());
+            let is_waiting =
+                clients.iter().any(|client| client.outstanding.is_some() || !client.waiting.is_empty());
             let lang = self.lang;
             let status = if is_waiting {
                 Label::or(word!(lang, "waiting", "等待中"), word!(lang, "waits", "等待"))

@@ -201,8 +201,11 @@ impl<P: Portray> Moment<'_, P> {
             (row.response, row.tone) = (self.response_label("→ ", answer), Tone::Member);
         }
         if row.stops_load && row.command.is_empty() {
-            row.command = word!(self.lang, "Sending ends", "发送你的命令后，").into();
-            row.response = word!(self.lang, "the workload", "随机命令将停止").into();
+            row.command = word!(self.lang, "Send stops", "发送你的命令后，").into();
+            row.response = Label::or(
+                word!(self.lang, "the random commands", "随机命令将停止"),
+                word!(self.lang, "random load", "随机命令将停止"),
+            );
             row.tone = Tone::Plain;
         }
         Some(row)

@@ -55,6 +55,9 @@ pub(super) fn CommandBox(Props { ui, control, scale, is_on_fork }: &Props) -> Ht
             if let Some(input) = input.cast::<HtmlInputElement>().filter(|_| !*is_edited.borrow()) {
                 input.set_value(suggestion);
                 input.set_custom_validity("");
+                if input.matches(":focus").unwrap_or(false) {
+                    input.select();
+                }
             }
         }
     });
@@ -92,13 +95,13 @@ pub(super) fn CommandBox(Props { ui, control, scale, is_on_fork }: &Props) -> Ht
             ui.play(Command::Act(Intervention::Command { client: control.client, command }));
         })
     };
-    // A key is typed in place of the suggestion, and not into it.
-    let onfocus = control.live.is_some().then(|| {
+    // The reader types in place of the suggestion, and not into it.
+    let onfocus = {
         let input = input.clone();
         Callback::from(move |_: FocusEvent| {
             input.cast::<HtmlInputElement>().iter().for_each(HtmlInputElement::select)
         })
-    });
+    };
     let format = control.format.as_ref();
     html! {
         <form class={classes!("command-box", control.is_stacked.then_some("is-stacked"))} ref={form} novalidate=true {onsubmit}>

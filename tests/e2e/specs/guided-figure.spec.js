@@ -193,11 +193,12 @@ test("a command ends a figure's workload, unless it is invalid, and its response
   await openMarkup(page, `${LOADER}<lamplight-cluster scenario="raft/calm" start="200" controls="faults" speed="20"></lamplight-cluster>`);
   const figure = page.locator("lamplight-cluster");
   const [box, stage] = [page.getByRole("textbox", { name: "Your command" }), figure.locator("[part=stage]")];
-  await box.fill("put");
+  await box.click();
+  await page.keyboard.type("put");
   await box.press("Enter");
   await expect(figure.locator("[part=sentence]")).toContainText("Enter one of");
   await expect(box).toHaveValue("put");
-  await expect(stage).toContainText("Sending ends");
+  await expect(stage).toContainText("Send stops");
   await box.fill("put x <b>");
   await box.press("Enter");
   await expect(stage).toContainText("→ done", { timeout: 20_000 });
