@@ -121,11 +121,12 @@ fn an_expectation_that_is_met_only_by_its_letter_case_gets_a_warning() {
 #[test]
 fn an_expectation_that_an_earlier_response_meets_gets_a_warning() {
     let script = "protocol raft\nc1 put x 1\nexpect c1 was answered\nc1 put x 2\n";
+    prints("run -", &format!("{script}expect c1 was answered"), 0, "Line 5: an earlier response is enough");
     prints(
         "run -",
-        &format!("{script}expect c1 was answered"),
+        "protocol raft\nc1 put x 1\nc1 put x 2\nexpect c1 was answered",
         0,
-        "Line 5: this holds because of an earlier",
+        "Line 4: an earlier response",
     );
     assert!(!lamplight("run -", &format!("{script}expect c1.answered = 2"), 0).contains("earlier response"));
 }

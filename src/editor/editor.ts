@@ -30,6 +30,7 @@ export class Editor {
   #review: { startedMs: number; done: Promise<void> } | undefined;
   /** Whether the notes are complete, and nothing has been edited since. */
   #isReviewed = false;
+  #isReader = false;
   #drawn = Promise.resolve();
 
   constructor(script: string, onEdit: (script: string) => void) {
@@ -50,7 +51,10 @@ export class Editor {
 
   get moment(): Moment {
     const unsaid = say("*There is no stop here yet.* Time stands still until the script waits for something.", "*此处还没有讲解点。*脚本不等待，时间就不会前进。");
-    return momentAt(this.field.value, this.field.cursorLine, this.picture.stop, unsaid);
+    const { value, cursorLine } = this.field;
+    const moment = momentAt(value, cursorLine, this.picture.stop, unsaid);
+    const written = this.#isReader && moment.sayLine === undefined ? stopLines(value).at(Math.max(moment.stop - 1, 0)) : undefined;
+    return written === undefined ? moment : momentAt(value, written, this.picture.stop, unsaid);
   }
 
   /** On a statement, the stop goes right below it. */
@@ -59,10 +63,28 @@ export class Editor {
     this.field.addStop(isStatement(value, cursorLine) ? cursorLine : this.moment.endLine, say("Say what happens here.", "说明这里发生了什么。"));
   }
 
-  #write(actions: KnownIntervention[], stage: Stage): boolean {
+  /** A reader sees only the stops that the author has written. */
+  showAsReader(isReader: boolean): void {
+    this.#isReader = isReader;
+    this.picture.showAsReader(isReader);
+    this.#update();
+  }
+
+  async #write(actions: KnownIntervention[], stage: Stage): Promise<boolean> {
     const lines = actions.flatMap((action) => statementOf(action, stage, this.picture.names) ?? []);
+    // Only a command is typed, so only a command can be mistyped.
+    if (actions.some((action) => action !== "heal" && "command" in action)) await this.#check(lines);
     if (lines.length) this.field.addActions(this.moment.endLine, lines.join("\n"));
     return lines.length > 0;
+  }
+
+  /** Throws the error that these lines would have below the present moment. */
+  async #check(lines: string[]): Promise<void> {
+    const above = this.field.value.split("\n").slice(0, this.moment.endLine + 1);
+    const script = [...above, ...lines].join("\n");
+    const notes = await runNotes(this.#engines.of(script), script);
+    const error = notes.find(({ kind, line }) => kind === "error" && line > above.length);
+    if (error) throw new Error(error.text);
   }
 
   #update(): void {

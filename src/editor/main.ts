@@ -60,12 +60,14 @@ function showSwitches(): void {
   frame.classList.toggle("is-phone", switchOf("phone").checked);
   frame.dataset.theme = switchOf("dark").checked ? "dark" : "light";
   byId("figure", HTMLElement).setAttribute("theme", frame.dataset.theme);
-  editor.picture.showAsReader(switchOf("reader").checked);
 }
 
 switchOf("dark").checked = (document.documentElement.dataset.theme ?? (matchMedia("(prefers-color-scheme: dark)").matches ? "dark" : "light")) === "dark";
-for (const name of ["phone", "dark", "reader"]) switchOf(name).onchange = showSwitches;
+for (const name of ["phone", "dark"]) switchOf(name).onchange = showSwitches;
 showSwitches();
+switchOf("reader").onchange = () => editor.showAsReader(switchOf("reader").checked);
+// A browser may restore the switch after a reload.
+if (switchOf("reader").checked) editor.showAsReader(true);
 offerScripts(byId("open", HTMLSelectElement), open);
 byId("add-stop", HTMLButtonElement).onclick = () => editor.addStop();
 new ExportMenu(byId("export", HTMLElement), () => {

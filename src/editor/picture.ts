@@ -12,8 +12,8 @@ import type { Names } from "./statements.ts";
 interface Author {
   /** The stop at which a script opens. */
   stop: number;
-  /** Takes the moves that the figure would otherwise play. */
-  write?: (interventions: KnownIntervention[], stage: Stage) => boolean;
+  /** Takes the moves that the figure would otherwise play. The figure shows the message of a rejection. */
+  write?: (interventions: KnownIntervention[], stage: Stage) => Promise<boolean>;
 }
 
 interface Listener {

@@ -496,8 +496,8 @@ export class Figure {
 
   /** @internal Makes a move of the reader, and plays it to its verdict. Resolves to whether it was accepted. */
   async move(interventions) {
-    if (this.#author?.write) return this.#author.write(interventions(), this.cluster.state().stage);
     try {
+      if (this.#author?.write) return await this.#author.write(interventions(), this.cluster.state().stage);
       await this.#guide.act(() => ({ act: interventions() }));
     } catch (error) {
       this.#parts.sentence.replaceChildren(error.message);

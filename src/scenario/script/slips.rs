@@ -68,20 +68,20 @@ pub(super) fn trailing_marks(statements: &[Statement], origins: &[Origin<'_>]) -
 
 /// `c1 was answered` stays true after the first response, so it cannot wait for a later command.
 pub(super) fn repeated_answers(statements: &[Statement], origins: &[Origin<'_>]) -> Vec<String> {
-    let (mut answered, mut asking, mut hints) = (Vec::new(), Vec::new(), Vec::new());
+    let (mut asked, mut asked_again, mut hints) = (Vec::new(), Vec::new(), Vec::new());
     for (statement, Origin { start, .. }) in statements.iter().zip(origins) {
         match statement {
-            Statement::Act { action: Action::Command { client, .. }, .. } if answered.contains(client) => {
-                asking.push(*client);
+            Statement::Act { action: Action::Command { client, .. }, .. } => {
+                if asked.contains(client) { &mut asked_again } else { &mut asked }.push(*client);
             }
             Statement::Until { condition, .. } | Statement::Expect { condition, is_wanted: true, .. } => {
                 let Some(client) = condition.answered_client() else { continue };
-                answered.push(client);
+                asked.push(client);
                 let line = start.line();
-                hints.extend(asking.contains(&client).then(|| say!(
+                hints.extend(asked_again.contains(&client).then(|| say!(
                     start.lang,
-                    "Line {line}: this holds because of an earlier response. To wait for the next one, write `{client}.answered = N`, with the number of its commands.",
-                    "第 {line} 行：更早的响应已经让这个条件成立。要等待下一个响应，请写 `{client}.answered = N`，其中 N 是它的命令总数。"
+                    "Line {line}: an earlier response is enough for this condition. To wait for the next one, write `{client}.answered = N`, with the number of its commands.",
+                    "第 {line} 行：更早的响应就足以让这个条件成立。要等待下一个响应，请写 `{client}.answered = N`，其中 N 是它的命令总数。"
                 )));
             }
             _ => {}

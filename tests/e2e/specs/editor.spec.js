@@ -99,6 +99,10 @@ test("acting on the figure writes the script, and a new stop gets true claims", 
   await page.locator("#figure").getByRole("button", { name: /east/ }).first().click();
   await page.getByRole("menuitem", { name: "Crash east" }).click();
   await expect(caption).toContainText("no stop here yet");
+  await page.locator("#figure .command-box input").fill("put y");
+  await page.keyboard.press("Enter");
+  await expect(page.locator("#figure [part=sentence]")).toContainText("put KEY VALUE");
+  await expect(line("c1 put y")).toHaveCount(0);
   await page.locator("#figure .command-box input").fill("put y 2");
   await page.keyboard.press("Enter");
   await expect(line("c1 put y 2")).toBeVisible();
@@ -116,7 +120,11 @@ test("acting on the figure writes the script, and a new stop gets true claims", 
   await page.keyboard.insertText('\nword follower "peer"');
   await expect(button("Why?")).toBeHidden();
 
+  await page.keyboard.press("ControlOrMeta+End");
+  await page.keyboard.insertText("\nrestart east");
+  await expect(caption).toContainText("no stop here yet");
   await page.getByLabel("Reader's view").check();
+  await expect(caption).toHaveText("Another leader answers.");
   await expect(page.locator("#figure .command-box")).toHaveCount(0);
 });
 
