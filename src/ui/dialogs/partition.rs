@@ -70,6 +70,9 @@ pub(crate) fn PartitionDialog(props: &PartitionProps) -> Html {
     };
     let line = |at: usize, party: &Party| {
         let own = groups.get(at).copied().unwrap_or(0);
+        // Other roles may be about an earlier request, such as a bank's "aborted".
+        let stands_out = !party.up || party.paused || matches!(party.tone, Tone::Leader | Tone::Contender);
+        let shows_role = stands_out && party.role != party.name;
         let option = |group: u8| {
             let groups = groups.clone();
             let onclick = Callback::from(move |_: MouseEvent| {
@@ -88,7 +91,7 @@ pub(crate) fn PartitionDialog(props: &PartitionProps) -> Html {
         };
         html! {
             <li>
-                <span class="group-name"><strong>{ party.name.clone() }</strong>{ " " }if matches!(party.tone, Tone::Leader | Tone::Contender) && party.role != party.name { <span>{ party.role.clone() }</span> }</span>
+                <span class="group-name"><strong>{ party.name.clone() }</strong>{ " " }if shows_role { <span>{ party.role.clone() }</span> }</span>
                 <span class="choice">{ for (0..GROUPS).map(option) }</span>
             </li>
         }

@@ -281,7 +281,7 @@ test.describe("on a phone", () => {
 
 test("in a scenario with a workload, the reader's command ends that, and its response stays", async ({ page }) => {
   await openPage(page, "./#raft/calm?step=200");
-  await expect(stage(page)).toContainText("Sending ends");
+  await expect(stage(page)).toContainText("Send stops");
   await send(page, "put x hello");
   await expect(page.locator(".caption")).toContainText("Your write is committed");
   await page.locator(".headline").click();
@@ -289,6 +289,39 @@ test("in a scenario with a workload, the reader's command ends that, and its res
   await settled(page);
   await expect(stage(page)).toContainText("→ done");
   await expect(page.locator(".command-box input")).toHaveValue("get x");
+});
+
+for (const tour of ["raft", "paxos", "two-phase-commit", "consistent-hashing"]) {
+  test(`the stage of the ${tour} tour keeps its height at the reader's first move`, async ({ page }) => {
+    await openPage(page, `./?tour=${tour}`);
+    const height = async () => (await stage(page).boundingBox()).height;
+    const before = await height();
+    await button(page, "Partition").click();
+    await button(page, "Apply partition").click();
+    await expect(button(page, "Back to the tour")).toBeVisible();
+    expect(Math.abs((await height()) - before)).toBeLessThan(2);
+  });
+}
+
+test("typing replaces a box's suggestion, also the one after a command", async ({ page }) => {
+  await openPage(page, "./#raft/calm?step=200");
+  const box = page.locator(".command-box input");
+  await box.click();
+  await page.keyboard.type("put y 1");
+  await expect(box).toHaveValue("put y 1");
+  await send(page);
+  await expect(box).toHaveValue("get y");
+  await page.keyboard.type("put z 2");
+  await expect(box).toHaveValue("put z 2");
+});
+
+test("the partition dialog says which node has crashed", async ({ page }) => {
+  await openPage(page, "./?tour=raft");
+  await stage(page).getByRole("button", { name: /^n2/ }).first().click();
+  await page.getByRole("menuitem", { name: /^Crash/ }).first().click();
+  await expect(button(page, "Back to the tour")).toBeVisible();
+  await button(page, "Partition").click();
+  await expect(page.getByRole("dialog").getByRole("listitem").nth(1)).toContainText(/crashed|down/);
 });
 
 test("a reload keeps a fork that is still playing", async ({ page }) => {

@@ -23,7 +23,18 @@ pub(super) fn draw(sheet: &mut Sheet<'_>, regions: &[Region]) {
         drawn.iter().map(|(_, runs)| runs.iter().map(|run| run.bottom()).fold(0.0, f64::max)).collect();
     let mut labels: Vec<Rect> = Vec::new();
     for (at, (region, runs)) in drawn.iter().enumerate() {
-        let is_left = (at == 0) == is_first_left;
+        let is_shared = |run: &Rect, x: f64| {
+            let mut others =
+                drawn.iter().enumerate().filter(|(other, _)| *other != at).flat_map(|(_, it)| &it.1);
+            others.any(|other| other.area(0.0).gap(Area::circle((x, run.center().1), 1.0)) < 0.0)
+        };
+        // Below a shared member, a label would read as the other region's.
+        let is_left = match runs.as_slice() {
+            [run] if is_shared(run, run.x + 4.0) != is_shared(run, run.right() - 4.0) => {
+                is_shared(run, run.right() - 4.0)
+            }
+            _ => (at == 0) == is_first_left,
+        };
         // The second one is larger, so that both outlines show.
         let across = if sheet.is_wide { 8.0 + 5.0 * at as f64 } else { 2.0 };
         let down = if sheet.is_wide { 7.0 } else { 4.0 } + 2.0 * at as f64;
@@ -93,7 +104,12 @@ fn label(
     is_left: bool,
     other: Option<Rect>,
 ) -> Option<Rect> {
-    let free = match other.filter(|other| (other.y - room.y).abs() < LABEL_HEIGHT) {
+    let is_in_room = |other: &Rect| {
+        (other.y - room.y).abs() < LABEL_HEIGHT
+            && other.x < room.right() + 6.0
+            && room.x < other.right() + 6.0
+    };
+    let free = match other.filter(is_in_room) {
         Some(other) if is_left => other.x - 6.0 - room.x,
         Some(other) => room.right() - other.right() - 6.0,
         None => room.width,

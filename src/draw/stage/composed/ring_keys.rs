@@ -15,6 +15,7 @@ use crate::{Selection, turn};
 
 const NAME_WIDTH_MAX: f64 = 96.0;
 const NAME_HEIGHT: f64 = 13.0;
+const NAME_GAP: f64 = 0.5;
 /// How far a name is tried to each side of its key, in units along the ring.
 const SHIFTS: [f64; 9] = [0.0, -4.0, 4.0, -8.0, 8.0, -12.0, 12.0, -17.0, 17.0];
 /// The width of a pile in the density band.
@@ -83,36 +84,71 @@ fn beads(sheet: &mut Sheet<'_>, ring: &KeyRing, geometry: Geometry, taken: &mut 
     // The keys that have moved get their names first.
     let mut keys = Vec::from_iter(&ring.keys);
     keys.compact_sort_by_key(|key| key.state == KeyState::Kept);
-    for key in keys {
+    let font_of = |key: &RingKey| if key.state == KeyState::Kept { TEXT } else { BOLD };
+    let name_of = |key: &RingKey| font_of(key).fit(&key.name, NAME_WIDTH_MAX);
+    // The stage has a margin above the ring, but may end right below it.
+    let room = Rect { height: geometry.bounds.height + 8.0, ..geometry.bounds.inset(-8.0, -6.0) };
+    let spots_of = |key: &&RingKey| {
+        let is_followed = ring.walk.as_ref().is_some_and(|walk| walk.name == key.name);
+        let size = (font_of(key).width(&name_of(key)), NAME_HEIGHT);
+        let spots = SHIFTS.map(|shift| beside(geometry, key.position, shift, size));
+        let is_free =
+            |spot: &Rect| room.contains(*spot) && taken.iter().all(|it| it.gap(spot.area(0.0)) >= NAME_GAP);
+        Vec::from_iter(spots.into_iter().filter(|spot| !is_followed && is_free(spot)))
+    };
+    let places = place_names(&Vec::from_iter(keys.iter().map(spots_of)));
+    for (key, place) in keys.into_iter().zip(places) {
         let (center, paint) = (bead(key), color(sheet, key.owner));
         let pin = Item::line(geometry.at(key.position, geometry.radius + geometry.band / 2.0), center);
         sheet.zones.push(pin.stroke(paint, 1.0).opacity(0.6));
         let circle = Item::circle(center, size).tooltip(&key.name);
-        let (circle, font, ink) = match key.state {
-            KeyState::Kept => (circle.fill(paint), TEXT, Paint::Muted),
-            KeyState::Moved => (circle.fill(paint).stroke(Paint::Amber, 3.5), BOLD, Paint::Ink),
+        let (circle, ink) = match key.state {
+            KeyState::Kept => (circle.fill(paint), Paint::Muted),
+            KeyState::Moved => (circle.fill(paint).stroke(Paint::Amber, 3.5), Paint::Ink),
             KeyState::Unavailable => {
-                (Item::path(Path::cross(center, size)).stroke(Paint::Bad, 2.0), BOLD, Paint::Bad)
+                (Item::path(Path::cross(center, size)).stroke(Paint::Bad, 2.0), Paint::Bad)
             }
         };
         let mut items = vec![circle];
         let mark = || Item::circle(center, size + 5.0).class("evidence").stroke(Paint::AmberText, 2.0);
         items.extend(key.is_evidence.then(mark));
-        let text = font.fit(&key.name, NAME_WIDTH_MAX);
-        let is_followed = ring.walk.as_ref().is_some_and(|walk| walk.name == key.name);
-        let spots =
-            SHIFTS.map(|shift| beside(geometry, key.position, shift, (font.width(&text), NAME_HEIGHT)));
-        // The stage has a margin above the ring, but may end right below it.
-        let room = Rect { height: geometry.bounds.height + 8.0, ..geometry.bounds.inset(-8.0, -6.0) };
-        let is_free =
-            |spot: &Rect| room.contains(*spot) && taken.iter().all(|it| it.gap(spot.area(0.0)) >= 0.5);
-        if let Some(spot) = spots.into_iter().find(is_free).filter(|_| !is_followed) {
-            items.push(line(spot.center(), text, font, Anchor::Middle).class("value").fill(ink));
+        if let Some(spot) = place {
+            items.push(
+                line(spot.center(), name_of(key), font_of(key), Anchor::Middle).class("value").fill(ink),
+            );
             taken.push(spot.area(0.0));
             sheet.ledger.add(&Subject::Key(key.name.clone()));
         }
         sheet.push(Item::group(items).key(format!("key {}", key.name)).class("ring-key"));
     }
+}
+
+/// Gives each name the first of its spots that is free. If none is, one earlier name may move to make room.
+fn place_names(spots: &[Vec<Rect>]) -> Vec<Option<Rect>> {
+    let clash = |one: Rect, other: Rect| one.area(0.0).gap(other.area(0.0)) < NAME_GAP;
+    let mut places: Vec<Option<Rect>> = Vec::new();
+    for own in spots {
+        let blockers = |spot: Rect| {
+            let clashing = places.iter().enumerate().filter(|(_, it)| it.is_some_and(|it| clash(it, spot)));
+            Vec::from_iter(clashing.map(|(name, _)| name))
+        };
+        if let Some(free) = own.iter().copied().find(|spot| blockers(*spot).is_empty()) {
+            places.push(Some(free));
+            continue;
+        }
+        let rearranged = own.iter().copied().find_map(|spot| {
+            let [blocker] = blockers(spot)[..] else { return None };
+            let is_free = |to: &Rect| !clash(*to, spot) && blockers(*to).iter().all(|name| *name == blocker);
+            Some((spot, blocker, spots.get(blocker)?.iter().copied().find(is_free)?))
+        });
+        if let Some((_, blocker, to)) = rearranged
+            && let Some(place) = places.get_mut(blocker)
+        {
+            *place = Some(to);
+        }
+        places.push(rearranged.map(|(spot, ..)| spot));
+    }
+    places
 }
 
 /// One pile for each narrow sector. Its height is its number of keys, and its first key gives it its color.
@@ -212,4 +248,19 @@ pub(super) fn cursor(
     }
     taken.push(Area::circle(bead, 5.0));
     Item::group(items).key("cursor").class("cursor")
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_name_moves_only_if_that_makes_room_for_another() {
+        let at = |x| Rect::new(x, 0.0, 20.0, NAME_HEIGHT);
+        let placed =
+            |spots: &[Vec<Rect>]| Vec::from_iter(place_names(spots).iter().map(|it| Some(it.as_ref()?.x)));
+        assert_eq!(placed(&[vec![at(10.0), at(0.0)], vec![at(25.0)]]), [Some(0.0), Some(25.0)]);
+        assert_eq!(placed(&[vec![at(10.0), at(0.0)], vec![at(25.0), at(35.0)]]), [Some(10.0), Some(35.0)]);
+        assert_eq!(placed(&[vec![at(10.0), at(0.0)], vec![at(15.0)]]), [Some(10.0), None]);
+    }
 }
