@@ -15,10 +15,15 @@ use crate::protocol::{Answer, Command, Message, Operation, Outcome, Reason, Tran
 
 const FIRST: TransactionId = TransactionId { incarnation: 1, number: 1 };
 
-/// Numbering starts again when the coordinator restarts, and for each client of Paxos Commit. Only the first
-/// series has plain numbers.
-fn number(t: TransactionId) -> String {
-    if t.incarnation == 1 { t.number.to_string() } else { format!("{}.{}", t.incarnation, t.number) }
+/// Numbering starts again when the coordinator restarts, and for each client of Paxos Commit. The second series counts from
+/// 201, and the third from 301, because `2.1` reads as a part of transaction 2. A number that would reach into the next
+/// series has to take that form.
+pub(super) fn number(t: TransactionId) -> String {
+    match (t.incarnation, t.number) {
+        (1, number @ ..200) => number.to_string(),
+        (series @ 2.., number @ ..100) => format!("{series}{number:02}"),
+        (series, number) => format!("{series}.{number}"),
+    }
 }
 
 /// `transaction 2`, for text that `sentence` or `phrase` writes.
@@ -305,4 +310,18 @@ pub(super) fn outcome(why: &Reason, who: &Parties, lang: Lang) -> Option<String>
         }
         _ => return None,
     })
+}
+
+#[cfg(test)]
+mod tests {
+    use std::collections::BTreeSet;
+
+    use super::*;
+
+    #[test]
+    fn no_two_transactions_have_the_same_number() {
+        let series =
+            |incarnation| (1..=1_200).map(move |at| number(TransactionId { incarnation, number: at }));
+        assert_eq!(BTreeSet::from_iter((1..=12).flat_map(series)).len(), 12 * 1_200);
+    }
 }

@@ -134,7 +134,11 @@ fn has_balances(seen: &mut Seen, texts: &[&str]) -> bool {
 
 /// `transaction 2` as `t1.2`.
 fn id(number: &str) -> String {
-    if number.contains('.') { format!("t{number}") } else { format!("t1.{number}") }
+    match number.parse::<u32>() {
+        Ok(plain @ ..200) => format!("t1.{plain}"),
+        Ok(later) => format!("t{}.{}", later / 100, later % 100),
+        Err(_) => format!("t{number}"),
+    }
 }
 
 /// Whether a node has decided to `commit` or to `abort` a transaction.
@@ -306,14 +310,15 @@ const CLAIMS: &[Claim] = &[
     ("the coordinator reaches no bank", |seen, _| {
         let cuts = seen.now.stage(Lang::En).cuts;
         (1..seen.now.nodes()).all(|bank| {
-            cuts.iter().any(|cut| {
-                [cut.from, cut.to]
-                    .iter()
-                    .filter_map(|end| end.node())
-                    .filter(|it| it.0 == 0 || it.0 == bank)
-                    .count()
-                    == 2
-            })
+            seen.holds(&format!("{0} is down or {0} is paused", NodeId(bank)))
+                || cuts.iter().any(|cut| {
+                    [cut.from, cut.to]
+                        .iter()
+                        .filter_map(|end| end.node())
+                        .filter(|it| it.0 == 0 || it.0 == bank)
+                        .count()
+                        == 2
+                })
         })
     }),
     ("Transactions can commit", are_all_running),

@@ -41,6 +41,14 @@ fn assert_shows(player: &Player, present: &[&str], absent: &[&str]) {
 }
 
 #[test]
+fn a_bank_stays_blocked_when_the_other_one_crashes_in_doubt() {
+    let mut player = paying_until("2 nodes are in doubt");
+    make(&mut player, crash(1));
+    make(&mut player, crash(2));
+    assert_shows(&player, &["Transaction 1 is blocked"], &[]);
+}
+
+#[test]
 fn a_second_payment_is_queued_and_the_restart_accounts_for_both() {
     let mut player = paying_until("2 nodes are in doubt");
     make(&mut player, crash(1));
@@ -53,7 +61,7 @@ fn a_second_payment_is_queued_and_the_restart_accounts_for_both() {
         make(&mut player, restart(1)).text(),
         "Transaction 1 had no commit record and aborted. Your retried payment of 42 committed. Your payment of 7 committed, because every bank voted yes. It leaves Alice with 51 and Bob with 149."
     );
-    assert_shows(&player, &["Transaction 2.2 has committed", "counts from 2.1 after its restart"], &[]);
+    assert_shows(&player, &["Transaction 202 has committed", "counts from 201 after its restart"], &[]);
     player.set_beats(Some(Lang::Zh));
     let chinese = player.commentary(Lang::Zh).unwrap().text();
     assert!(

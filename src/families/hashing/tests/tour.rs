@@ -263,6 +263,19 @@ fn the_first_page_answers_a_key_of_the_readers_own() {
 }
 
 #[test]
+fn a_removed_server_returns_its_keys_before_every_key_is_called_readable() {
+    let mut player = TOUR.player_at(FIRST_READ + 2);
+    for action in
+        [operate(2, "leave"), crash(2), send("get melon"), operate(2, "join"), operate(0, "remove n2")]
+    {
+        make(&mut player, action);
+    }
+    let verdict = make(&mut player, restart(2)).text();
+    assert!(verdict.starts_with("Every key can be read"), "{verdict}");
+    assert!(make(&mut player, send("get lemon")).text().starts_with("Your read returns"));
+}
+
+#[test]
 fn each_goal_can_be_reached() {
     TOUR.check_goals([
         vec![operate(4, "join"), operate(5, "join")],

@@ -56,6 +56,14 @@ fn available(seen: &Seen, name: &str) -> Vec<String> {
     role(seen, name).into_iter().filter(is_available).collect()
 }
 
+/// The proposer had a ballot before the move, and a node has promised a higher one.
+fn was_preempted(seen: &mut Seen, texts: &[&str]) -> bool {
+    let proposer = address(seen, texts[0]);
+    let (_, facts) = seen.before.facts().into_iter().find(|(it, _)| it.to_string() == proposer).unwrap();
+    let ballot = facts.iter().find(|fact| fact.key == "ballot").unwrap().value.to_string();
+    seen.holds(&format!("any node.promised > {ballot}"))
+}
+
 /// The acceptors that a node reaches.
 fn reached(seen: &Seen, node: &str) -> Vec<String> {
     let (own, cuts) = (address(seen, node), seen.now.stage(Lang::En).cuts);
@@ -283,7 +291,7 @@ const PAXOS: &[Claim] = &[
         seen.holds("any client waits") && (seen.has_timed_actions() || !seen.comes_true("no client waits"))
     }),
     ("{} is stuck too", is_stuck),
-    ("A higher ballot preempted {}", |seen, texts| seen.holds(&format!("{}.role = backing-off", texts[0]))),
+    ("A higher ballot preempted {}", was_preempted),
     ("{} happened to want the same value", |seen, texts| {
         seen.holds(&format!("{0}.wish = {0}.chosen", texts[0]))
     }),

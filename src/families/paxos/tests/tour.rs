@@ -147,7 +147,19 @@ fn the_verdict_and_the_card_name_the_livelock() {
         "Nothing is chosen, because Pat and Quinn keep preempting each other. This duel is a livelock."
     );
     assert!(picture(&player).contains("waiting: livelock"));
+    assert!(
+        picture(&player).contains("slow disk") && !picture(&TOUR.player_at(DUEL_OVER)).contains("slow disk")
+    );
     assert_eq!(said(&player).offers[0].label, "Make Cal's disk normal");
+}
+
+#[test]
+fn the_verdict_names_a_rival_that_has_lost_without_backing_off() {
+    let text = "scenario paxos/duel-back-off\nformat 2\nset script = []\npartition n1\nn1 proposes tea\n\
+                wait 5ms\nsay \"Go.\"";
+    let mut player = Script { text, ..TOUR }.player_at(0);
+    let verdict = make(&mut player, propose(QUINN, "cocoa")).text();
+    assert!(verdict.ends_with("A higher ballot preempted n1."), "{verdict}");
 }
 
 #[test]

@@ -70,6 +70,12 @@ fn has_few_running(seen: &mut Seen, texts: &[&str]) -> bool {
 }
 
 /// The checker compares the clients' history with a register, so a lost write would be a violation.
+fn reaches_few_intact(seen: &mut Seen, texts: &[&str]) -> bool {
+    is(running_voters(seen, texts[0], true), texts[1])
+        && texts[1] < texts[2]
+        && seen.holds("any node.kept_out")
+}
+
 fn loses_nothing(seen: &mut Seen, _: &[&str]) -> bool {
     let is_intact = !seen.now.json().contains("break_rules\": {\n");
     !is_intact || seen.now.verdicts(seen.now.cursor(), Lang::En).is_empty()
@@ -175,6 +181,8 @@ const CLAIMS: &[Claim] = &[
             && is_majority(texts[2], texts[3])
             && texts[1] < texts[3]
     }),
+    ("{} reaches only {} servers with intact data, and needs {}", reaches_few_intact),
+    ("{} reaches only {} server with intact data, and needs {}", reaches_few_intact),
     ("{} reaches only {} of {} old voters, and needs {}", lacks_joint_majority),
     ("{} reaches only {} of {} new voters, and needs {}", lacks_joint_majority),
     ("no server reaches {} of the {}, which an election needs", |seen, texts| {

@@ -339,6 +339,23 @@ fn a_replaced_run_is_named_and_survives_a_reload() {
 }
 
 #[test]
+fn a_leader_among_quarantined_servers_counts_only_those_with_data() {
+    let mut player = player_at(place(&player_at(0)).stops - 1);
+    let is_leader = |node: &u16| {
+        player.frame(Layouts::Picture, Lang::En).stage.parties[usize::from(*node)].role.starts_with("leader")
+    };
+    let followers = Vec::from_iter((0..5).filter(|node| !is_leader(node)).take(3).map(NodeId));
+    let mut verdict = String::new();
+    for node in followers {
+        make(&mut player, Intervention::LoseDisk { node });
+        verdict = make(&mut player, Intervention::Restart { node }).text();
+    }
+    assert!(verdict.contains("reaches only 2 servers with intact data, and needs 3"), "{verdict}");
+    press(&mut player, Press::Why(true));
+    assert!(format!("{:?}", player.commentary(Lang::En)).contains("Only a forced recovery"));
+}
+
+#[test]
 fn a_lost_entry_is_the_verdict_of_one_move_only() {
     let mut player = player_at(place(&player_at(0)).stops - 1);
     let wipe = |node| Intervention::LoseDisk { node: NodeId(node) };

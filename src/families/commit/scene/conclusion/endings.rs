@@ -222,9 +222,11 @@ impl<P: Drawn> Case<'_, P> {
         let banks = focus.iter().flat_map(|focus| &focus.account.participants);
         let obstacles = Vec::from_iter(banks.filter_map(|bank| self.now.obstacle(COORDINATOR, *bank)));
         let obstacle = obstacles.iter().copied().min_by_key(|it| it.fault != Fault::DiskLost);
+        let has = |fault: Fault| obstacles.iter().any(|it| it.fault == fault);
         let is_isolated = obstacles.len() > 1
-            && obstacles.iter().filter(|it| it.fault == Fault::Unreachable).count()
-                == self.now.banks().count();
+            && obstacles.len() == self.now.banks().count()
+            && has(Fault::Unreachable)
+            && !has(Fault::DiskLost);
         if obstacle.is_some_and(|it| it.fault != Fault::DiskLost) {
             (aborted.state, aborted.label) = (State::Stuck, say!(lang, "timed out", "已超时"));
         }

@@ -10,8 +10,8 @@ use lamplight_sim::Address;
 use super::evidence::Evidence;
 use super::focus::Focus;
 use super::{log, parts};
-use crate::protocol::{AbortCause, COORDINATOR, Duty, Ended, Outcome, Phase, Vote};
-use crate::scene::beats::transaction_tag;
+use crate::protocol::{AbortCause, COORDINATOR, Duty, Ended, Outcome, Phase, TransactionId, Vote};
+use crate::scene::beats::{number, transaction_tag};
 use crate::scene::phase_text;
 use crate::scene::view::Drawn;
 
@@ -69,18 +69,19 @@ fn has_forgotten_commit<P: Drawn>(moment: &Moment<'_, P>, focus: &Focus<'_>) -> 
         && P::settings(moment.options()).break_rules.tell_commit_before_durable
 }
 
-/// Explains a number such as 2.1 at the node that chose it, where there is room.
+/// Explains a number such as 201 at the node that chose it, where there is room.
 fn with_numbering<P: Drawn>(moment: &Moment<'_, P>, focus: Option<&Focus<'_>>, status: String) -> Label {
     let Some(start) = focus.map(|focus| focus.t.incarnation).filter(|start| *start > 1) else {
         return status.into();
     };
+    let first = number(TransactionId { incarnation: start, number: 1 });
     Label::of_forms(vec![
         say!(
             moment.lang,
-            "{status} · counts from {start}.1 after its restart",
-            "{status} · 重启后从 {start}.1 开始编号"
+            "{status} · counts from {first} after its restart",
+            "{status} · 重启后从 {first} 开始编号"
         ),
-        say!(moment.lang, "{status} · restarted at {start}.1", "{status} · 重启后从 {start}.1 编号"),
+        say!(moment.lang, "{status} · restarted at {first}", "{status} · 重启后从 {first} 编号"),
         status,
     ])
 }

@@ -201,7 +201,16 @@ fn stuck<P: Drawn>(cluster: &Cluster<P>, focus: &Focus<'_>, names: &dyn Names) -
 
 fn blocked<P: Drawn>(cluster: &Cluster<P>, focus: &Focus<'_>, names: &dyn Names) -> Option<Verdict> {
     let (lang, t) = (names.lang(), focus.t);
-    let all_in_doubt = focus.account.participants.iter().all(|site| focus.in_doubt.contains(*site));
+    // A bank that has crashed after its yes vote is in doubt again when it restarts.
+    let crashed_in_doubt = |site: NodeId| {
+        cluster.node(site).is_none() && focus.agreed(site) == Some(true) && !focus.committed.contains(site)
+    };
+    let all_in_doubt = !focus.in_doubt.is_empty()
+        && focus
+            .account
+            .participants
+            .iter()
+            .all(|site| focus.in_doubt.contains(*site) || crashed_in_doubt(*site));
     let has_backup = P::settings(&cluster.setup().options).asks_outcomes;
     let (t, coordinator) = (transaction_name(t, lang), roles::coordinator(names));
     let is_announced = cluster.queue().iter().any(|entry| {

@@ -45,9 +45,20 @@ impl Case<'_> {
                 }
                 Progress::Blocked(stuck.note(self.loss_note()))
             }
-            None if !changes.is_empty() => Progress::Running,
+            None if !changes.is_empty() || running().any(|node| self.is_returning_keys(node)) => {
+                Progress::Running
+            }
             None => Progress::Settled,
         }
+    }
+
+    /// A server that was removed while it was down hands its keys to the members once it reaches them.
+    fn is_returning_keys(&self, node: &Server) -> bool {
+        let Some(ring) = latest(self.moment.cluster).map(Server::ring) else { return false };
+        let reached = self.health.reached_by(node.id());
+        node.data().len() > 0
+            && !ring.members().contains(&node.id())
+            && ring.members().iter().all(|member| reached.contains(*member))
     }
 
     fn cannot_finish(&self, node: NodeId, status: Status, is_refilling: bool) -> Conclusion {

@@ -116,6 +116,8 @@ fn crashed_member(spread: &Spread<'_>) -> Option<String> {
                 "{id} 恢复或被移除后，{node} 才能离开。"
             ))
         }
+        // A live copy across a partition may be of no use.
+        (true, None) if spread.is_split => None,
         (true, None) => Some(say!(
             lang,
             "{id} is down, but its keys have live copies.",

@@ -1,7 +1,8 @@
 //! The verdict on a move that leaves no leader that can commit.
 
-use lamplight_protocol::NodeSet;
+use lamplight_protocol::{NodeId, NodeSet};
 use lamplight_scene::conclusion::{Conclusion, State};
+use lamplight_scene::lang::plural;
 use lamplight_scene::{key_value, say, word};
 
 use super::{Case, lacks_old_voters};
@@ -35,6 +36,15 @@ impl Case<'_> {
         let (are, run) = if up == 1 { ("is", "runs") } else { ("are", "run") };
         let has_lost_disks = moment.cluster.nodes().iter().flatten().any(Server::is_out);
         let cause = match stale {
+            Some(leader) if has_lost_disks && !leader.configuration().is_joint() => {
+                let (id, (count, _, needed)) = (self.name(leader.id()), self.count(leader, reach(leader)));
+                let s = plural(count);
+                say!(
+                    lang,
+                    "{id} reaches only {count} server{s} with intact data, and needs {needed}",
+                    "{id} 只能联系到 {count} 台数据完好的服务器，而它需要 {needed} 台"
+                )
+            }
             Some(leader) => {
                 let (id, (count, voters, needed)) =
                     (self.name(leader.id()), self.count(leader, reach(leader)));
@@ -78,15 +88,26 @@ impl Case<'_> {
         } else {
             word!(lang, "no leader", "没有领导者")
         };
+        let has_data = |id: &NodeId| moment.state(*id).is_some_and(|node| !node.is_out() && !node.is_blank());
+        let is_for_good =
+            has_lost_disks && !member.configuration().is_quorum(moment.node_ids().filter(has_data).collect());
+        let explanation = match is_for_good {
+            true => say!(
+                lang,
+                "A server that lost its disk counts toward no majority until a majority readmits it, and too few are left for that. Only a forced recovery on a survivor helps, and that may lose writes.",
+                "丢失磁盘的服务器要由多数派重新接纳后才能计入多数派，而剩下的服务器已经不够了。只能在幸存的服务器上强制恢复，这可能丢失写入。"
+            ),
+            false => say!(
+                lang,
+                "Electing a leader and committing a write both take a majority. If a minority were enough, two sides of a partition could accept different writes. So Raft waits.",
+                "选出领导者和提交写入都需要多数派。如果少数派就够，分区的两侧就可能各自接受不同的写入。所以 Raft 宁可等待。"
+            ),
+        };
         Conclusion::new(State::Stuck, label, outcome)
             .because(cause)
             .note(self.reassurance())
             .about(stale.map(Server::id))
-            .explained(say!(
-                lang,
-                "Electing a leader and committing a write both take a majority. If a minority were enough, two sides of a partition could accept different writes. So Raft waits.",
-                "选出领导者和提交写入都需要多数派。如果少数派就够，分区的两侧就可能各自接受不同的写入。所以 Raft 宁可等待。"
-            ))
+            .explained(explanation)
     }
 
     /// A majority can communicate, so this is only a verdict once several timeouts have passed without any leader.

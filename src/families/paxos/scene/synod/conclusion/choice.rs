@@ -115,12 +115,14 @@ impl Case<'_> {
 
     /// Names a proposer that was at work on another value before the move, and that a higher ballot has stopped.
     fn with_loser(&self, conclusion: Conclusion, winner: NodeId, value: &str) -> Conclusion {
+        let winning = self.chosen.filter(|_| self.earlier_choice(value).is_none()).map(|it| it.ballot);
         let was_preempted = |(id, node): &(NodeId, &Synod)| {
-            let was_at_work = self.made.before.node(*id).is_some_and(|it| it.proposer().ballot().is_some());
-            let wants_another = node.proposer().wish.as_ref().is_some_and(|wish| **wish != *value);
-            *id != winner && was_at_work && wants_another && node.proposer().phase == Phase::BackingOff
+            let Some(earlier) = self.made.before.node(*id).map(Synod::proposer) else { return false };
+            let wanted_another = earlier.wish.as_ref().is_some_and(|wish| **wish != *value);
+            let has_lost = |ballot| Some(ballot) < winning || node.proposer().phase == Phase::BackingOff;
+            *id != winner && wanted_another && earlier.ballot().is_some_and(has_lost)
         };
-        let Some((loser, _)) = self.proposers().find(was_preempted) else { return conclusion };
+        let Some((loser, _)) = shared::running(self.cluster).find(was_preempted) else { return conclusion };
         let loser = self.name(loser);
         conclusion.note(say!(self.lang, "A higher ballot preempted {loser}.", "{loser} 被更大的编号抢占了。"))
     }

@@ -37,6 +37,9 @@ pub(super) fn card(decree: &Decree, id: NodeId, form: Form) -> Block {
         let (status, tone) =
             moment.cluster.node(id).map_or((Label::default(), Tone::Plain), |node| status(decree, id, node));
         card = card.status(status, tone);
+    } else if has_slow_disk(decree, id) {
+        card = card
+            .status(Label::or(word!(lang, "slow disk", "磁盘很慢"), word!(lang, "slow", "慢")), Tone::Plain);
     }
     if decree.acceptors.contains(id) {
         let slot = |part, tile, header: Label| {
@@ -67,6 +70,13 @@ pub(super) fn card(decree: &Decree, id: NodeId, form: Form) -> Block {
         _ => card.body.extend(command_box.into_iter().chain(tallies)),
     }
     card.block()
+}
+
+fn has_slow_disk(decree: &Decree, id: NodeId) -> bool {
+    let cluster = decree.moment.cluster;
+    let usual_us = cluster.setup().disk.sync_us_max;
+    cluster.node(id).is_some()
+        && cluster.host(id).is_some_and(|host| host.disk.options().sync_us_min > usual_us)
 }
 
 /// A node with its promise and its accepted value.
