@@ -101,7 +101,7 @@ test("acting on the figure writes the script, and a new stop gets true claims", 
   await expect(caption).toContainText("no stop here yet");
   await page.locator("#figure .command-box input").fill("put y");
   await page.keyboard.press("Enter");
-  await expect(page.locator("#figure [part=sentence]")).toContainText("put KEY VALUE");
+  await expect(page.locator("#figure [part=sentence]")).toContainText("Invalid command `put y`");
   await expect(line("c1 put y")).toHaveCount(0);
   await page.locator("#figure .command-box input").fill("put y 2");
   await page.keyboard.press("Enter");

@@ -317,8 +317,8 @@ test("typing replaces a box's suggestion, also the one after a command", async (
 
 test("the partition dialog says which node has crashed", async ({ page }) => {
   await openPage(page, "./?tour=raft");
-  await stage(page).getByRole("button", { name: /^n2/ }).first().click();
-  await page.getByRole("menuitem", { name: /^Crash/ }).first().click();
+  await page.locator(".stage [data-key=n2]").first().click();
+  await chooseItem(page, "Crash");
   await expect(button(page, "Back to the tour")).toBeVisible();
   await button(page, "Partition").click();
   await expect(page.getByRole("dialog").getByRole("listitem").nth(1)).toContainText(/crashed|down/);
