@@ -42,8 +42,10 @@ class CommandBox {
       this.#input.setCustomValidity("");
       if (this.#control?.live) void setText(this.#control.live.setting, false);
     };
-    // The reader types in place of the suggestion, and not into it.
-    this.#input.onfocus = () => this.#input.select();
+    // The reader types in place of a suggestion or a key, but may return to their own command to correct it.
+    this.#input.onfocus = () => {
+      if (this.#control?.live || this.#input.value === this.#control?.suggestion) this.#input.select();
+    };
     // A press here must not start a partition line.
     this.element.onpointerdown = (event) => {
       event.stopPropagation();

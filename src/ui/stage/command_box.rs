@@ -95,11 +95,14 @@ pub(super) fn CommandBox(Props { ui, control, scale, is_on_fork }: &Props) -> Ht
             ui.play(Command::Act(Intervention::Command { client: control.client, command }));
         })
     };
-    // The reader types in place of the suggestion, and not into it.
+    // The reader types in place of a suggestion or a key, but may return to their own command to correct it.
     let onfocus = {
-        let input = input.clone();
+        let (input, control) = (input.clone(), control.clone());
         Callback::from(move |_: FocusEvent| {
-            input.cast::<HtmlInputElement>().iter().for_each(HtmlInputElement::select)
+            let Some(input) = input.cast::<HtmlInputElement>() else { return };
+            if control.live.is_some() || input.value() == control.suggestion {
+                input.select();
+            }
         })
     };
     let format = control.format.as_ref();

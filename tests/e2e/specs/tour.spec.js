@@ -153,7 +153,7 @@ test("the track and the command box work in Firefox", async ({ firefox, site }) 
   await page.mouse.move(x + width / 2, y + height / 2, { steps: 12 });
   await page.mouse.up();
   await expect.poll(() => text(".tour-place")).toBe("10 of 26");
-  await page.$eval(".command-box input", (input) => (input.focus(), input.select()));
+  await page.click(".command-box input");
   await page.keyboard.type("put x tea\n");
   await expect.poll(() => text(".stage")).toContain("x=tea");
   await expect.poll(() => text(".tour-bar")).toContain("Back to the tour");
@@ -307,8 +307,11 @@ test("typing replaces a box's suggestion, also the one after a command", async (
   await openPage(page, "./#raft/calm?step=200");
   const box = page.locator(".command-box input");
   await box.click();
-  await page.keyboard.type("put y 1");
-  await expect(box).toHaveValue("put y 1");
+  await page.keyboard.type("put y");
+  await box.blur();
+  await box.click();
+  await page.keyboard.type(" 1");
+  await expect(box, "the reader's own text stays").toHaveValue("put y 1");
   await send(page);
   await expect(box).toHaveValue("get y");
   await page.keyboard.type("put z 2");

@@ -69,13 +69,13 @@ fn has_few_running(seen: &mut Seen, texts: &[&str]) -> bool {
     running.iter().any(|count| is(*count, texts[0])) && is_majority(texts[1], texts[2]) && texts[0] < texts[2]
 }
 
-/// The checker compares the clients' history with a register, so a lost write would be a violation.
 fn reaches_few_intact(seen: &mut Seen, texts: &[&str]) -> bool {
     is(running_voters(seen, texts[0], true), texts[1])
         && texts[1] < texts[2]
         && seen.holds("any node.kept_out")
 }
 
+/// The checker compares the clients' history with a register, so a lost write would be a violation.
 fn loses_nothing(seen: &mut Seen, _: &[&str]) -> bool {
     let is_intact = !seen.now.json().contains("break_rules\": {\n");
     !is_intact || seen.now.verdicts(seen.now.cursor(), Lang::En).is_empty()
