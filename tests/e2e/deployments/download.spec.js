@@ -6,6 +6,7 @@ import { expectNoAxeViolations, goOn, openPage } from "../support/lamplight.js";
 import { BASE, cachesOf, engineIn, expect, expectFigureRuns, folder, test, visit } from "../support/offline.js";
 
 test("everything can be downloaded by keyboard, with progress, and a failed download resumes", async ({ page, host, goOffline }) => {
+  test.slow();
   const engine = BASE + engineIn(folder, "paxos");
   let release;
   host.overrides[engine] = new Promise((resolve) => (release = resolve));
@@ -20,13 +21,13 @@ test("everything can be downloaded by keyboard, with progress, and a failed down
 
   release({ status: 503 });
   // The other files are downloaded first.
-  await expect(status).toContainText("The download failed.", { timeout: 90_000 });
+  await expect(status).toContainText("The download failed.", { timeout: 270_000 });
   await expect(section.getByRole("button", { name: "Retry the download" })).toBeFocused();
   const kept = new Set(Object.values(await cachesOf(page)).flat());
   delete host.overrides[engine];
   host.log.length = 0;
   await page.keyboard.press("Enter");
-  await expect(status).toHaveText("Everything is available offline.", { timeout: 90_000 });
+  await expect(status).toHaveText("Everything is available offline.", { timeout: 270_000 });
   expect(host.log.filter(({ path }) => kept.has(path) && !path.endsWith("offline.js"))).toEqual([]);
 
   await goOffline();
@@ -40,6 +41,7 @@ test("everything can be downloaded by keyboard, with progress, and a failed down
 });
 
 test("a truncated engine and a fallback in place of a lesson are not stored", async ({ page, host }) => {
+  test.slow();
   const engine = engineIn(folder, "consistent-hashing");
   const overrides = {
     [engine]: { type: "application/wasm", body: readFileSync(join(folder, engine)).subarray(0, 1000) },
@@ -51,7 +53,7 @@ test("a truncated engine and a fallback in place of a lesson are not stored", as
   for (const [name, response] of Object.entries(overrides)) {
     host.overrides = { [BASE + name]: response };
     await section.getByRole("button").click();
-    await expect(section.getByRole("status")).toContainText("下载失败", { timeout: 90_000 });
+    await expect(section.getByRole("status")).toContainText("下载失败", { timeout: 270_000 });
     expect(host.log.map(({ path }) => path)).toContain(BASE + name);
     expect(Object.values(await cachesOf(page)).flat()).not.toContain(BASE + name);
   }

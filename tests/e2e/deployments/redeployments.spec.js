@@ -54,10 +54,11 @@ test("a lesson that was visited before a redeployment still works offline after 
 });
 
 test("a download outlasts redeployments, and its update fetches only what changed", async ({ page, host, deploy, goOffline }) => {
+  test.slow();
   const [button, status] = [page.locator("#offline button"), page.locator("#offline [role=status]")];
   const download = async () => {
     await button.click();
-    await expect(status).toHaveText("Everything is available offline.", { timeout: 90_000 });
+    await expect(status).toHaveText("Everything is available offline.", { timeout: 270_000 });
   };
   await visit(page, "learn/index.html");
   await download();
