@@ -3,6 +3,7 @@
 import { button } from "../analysis/controls.ts";
 import { ModuleError, Stopped } from "../analysis/module.ts";
 import { say } from "../analysis/page.ts";
+import { nameOf } from "../embed/actions.js";
 import type { LamplightCluster } from "../embed/element.ts";
 import type { KnownIntervention, Stage } from "../embed/lamplight.d.ts";
 import { offerClaims } from "./claims.ts";
@@ -13,7 +14,7 @@ import { type Moment, isStatement, momentAt, stopLines } from "./outline.ts";
 import { byId } from "./parts.ts";
 import { Picture } from "./picture.ts";
 import { pictureNotes, runNotes } from "./review.ts";
-import { statementOf } from "./statements.ts";
+import { statementOf, wordFor } from "./statements.ts";
 
 /** Notes wait this long after a key, in ms, so that a line is not corrected while it is being typed. */
 const PAUSE_MS = 350;
@@ -32,6 +33,8 @@ export class Editor {
   #isReviewed = false;
   #isReader = false;
   #drawn = Promise.resolve();
+  /** The script after the author has sent a command from the figure, and the client's name in it. */
+  #sent: { script: string; client: string } | undefined;
 
   constructor(script: string, onEdit: (script: string) => void) {
     const update = () => queueMicrotask(() => this.#update());
@@ -72,9 +75,11 @@ export class Editor {
 
   async #write(actions: KnownIntervention[], stage: Stage): Promise<boolean> {
     const lines = actions.flatMap((action) => statementOf(action, stage, this.picture.names) ?? []);
+    const client = actions.flatMap((action) => (action !== "heal" && "command" in action ? [action.command.client] : [])).at(0);
     // Only a command is typed, so only a command can be mistyped.
-    if (actions.some((action) => action !== "heal" && "command" in action)) await this.#check(lines);
+    if (client !== undefined) await this.#check(lines);
     if (lines.length) this.field.addActions(this.moment.endLine, lines.join("\n"));
+    if (client !== undefined) this.#sent = { script: this.field.value, client: wordFor(nameOf({ client }), this.picture.names) };
     return lines.length > 0;
   }
 
@@ -126,6 +131,11 @@ export class Editor {
       throw error;
     });
     if (!isCurrent()) return;
+    // Whoever sends a command wants to see its response, and time stands still until the script waits for that.
+    const sender = this.#sent?.script === script ? this.#sent.client : undefined;
+    const response = sender && claims.later.find((claim) => claim === `${sender} was answered` || claim.startsWith(`${sender}.answered `));
+    this.#sent = undefined;
+    if (response) return this.field.addActions(moment.endLine, `expect ${response}`);
     // A `when …: say` does its own waiting, so a claim can only follow it.
     const isPlain = moment.sayLine !== undefined && /^\s*say\b/i.test(script.split("\n")[moment.sayLine]);
     showClaims(isPlain || moment.sayLine === undefined ? claims : { ...claims, later: [] }, (line) => {

@@ -106,13 +106,14 @@ test("acting on the figure writes the script, and a new stop gets true claims", 
   await page.locator("#figure .command-box input").fill("put y 2");
   await page.keyboard.press("Enter");
   await expect(line("c1 put y 2")).toBeVisible();
-  await offer("Wait until", "c1.answered = 2");
+  await expect(line("expect c1.answered = 2")).toBeVisible();
+  await offer("Wait until", "west.commit_index = 4");
   await button("Add a stop").click();
   await page.keyboard.type("Another leader answers.");
   await expect(caption).toHaveText("Another leader answers.");
   await offer("True here", "east is down");
-  await expect(summary).toHaveText("3 stops · claims that hold: 4 of 4");
-  expect(await draftOf(page)).toBe(`${STORY}\ncrash east\nc1 put y 2\nexpect c1.answered = 2\nexpect now east is down\nsay "Another leader answers."`);
+  await expect(summary).toHaveText("3 stops · claims that hold: 5 of 5");
+  expect(await draftOf(page)).toBe(`${STORY}\ncrash east\nc1 put y 2\nexpect c1.answered = 2\nexpect west.commit_index = 4\nexpect now east is down\nsay "Another leader answers."`);
 
   // Lamplight's own explanation would be in terms that the author has replaced.
   await expect(button("Why?")).toBeVisible();
