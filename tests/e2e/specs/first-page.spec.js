@@ -218,3 +218,17 @@ test("a tour's link steps while the workbench loads, which then opens at that st
   await expect(page.locator(".tour-place")).toContainText("3 of");
   await expect(page.locator(".tour-next")).toBeFocused();
 });
+
+for (const viewport of [{ width: 1366, height: 650 }, { width: 375, height: 667 }]) {
+  test(`a tour's box stays in its place when the workbench replaces the recording at ${viewport.width} px`, async ({ page, context }) => {
+    let release;
+    const released = new Promise((resolve) => (release = resolve));
+    await context.route(/\.wasm/, (route) => released.then(() => route.continue()));
+    await page.setViewportSize(viewport);
+    await page.goto("./?tour=two-phase-commit", { waitUntil: "commit" });
+    const recorded = await page.locator(".preview input").boundingBox();
+    release();
+    const live = await page.locator(".watch-stage input").boundingBox();
+    expect(Math.hypot(live.x - recorded.x, live.y - recorded.y)).toBeLessThan(5);
+  });
+}
