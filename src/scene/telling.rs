@@ -249,13 +249,13 @@ fn plain_act<P: Portray>(act: &InterventionOf<P>, names: &dyn Names) -> String {
     let name = |node: &NodeId| names.of(*node);
     let party = |address: &Address| names.party(*address);
     match act {
-        I::Crash { node, unsent: unsent @ 1.., .. } => {
+        // The number is only an upper bound, because a message that has arrived cannot be taken back.
+        I::Crash { node, unsent: 1.., .. } => {
             let node = machine(*node, names);
-            let s = plural(*unsent);
             say!(
                 lang,
-                "{node} crashes partway through its last step, leaving {unsent} message{s} unsent.",
-                "{node} 在最后一步执行到一半时崩溃，该步有 {unsent} 条消息未能发出。"
+                "{node} crashes partway through its last step, before it has sent every message.",
+                "{node} 在最后一步执行到一半时崩溃，该步的消息还没有发完。"
             )
         }
         I::Crash { node, unsynced, .. } => {
