@@ -121,14 +121,14 @@ impl Composed {
         if sheet.frame.stage.messages.iter().any(|message| message.fate == Fate::Held) {
             entries.push(Entry::new("held", glyphs::pause(), SYMBOL, word!(lang, "held", "已扣留")));
         }
-        entries.extend(
-            sheet
-                .frame
-                .annotations
-                .traffic
-                .shows_loss()
-                .then(|| key::lost(sheet.own_word(word!(lang, "lost", "丢失")))),
-        );
+        let lost = match sheet.own_word(word!(lang, "lost", "丢失")) {
+            // A ring marks its unavailable keys with the same cross.
+            ours if ours == word!(lang, "lost", "丢失") && !self.ring_keys.is_empty() => {
+                word!(lang, "lost message", "消息丢失")
+            }
+            other => other,
+        };
+        entries.extend(sheet.frame.annotations.traffic.shows_loss().then(|| key::lost(lost)));
         entries
     }
 }

@@ -37,9 +37,10 @@ pub(super) fn card(decree: &Decree, id: NodeId, form: Form) -> Block {
         let (status, tone) =
             moment.cluster.node(id).map_or((Label::default(), Tone::Plain), |node| status(decree, id, node));
         card = card.status(status, tone);
-    } else if has_slow_disk(decree, id) {
-        card = card
-            .status(Label::or(word!(lang, "slow disk", "磁盘很慢"), word!(lang, "slow", "慢")), Tone::Plain);
+    } else if decree.acceptors.iter().any(|other| has_slow_disk(decree, other)) {
+        // The other cards keep the line for a status, so that their tiles stay level.
+        let slow = Label::or(word!(lang, "slow disk", "磁盘很慢"), word!(lang, "slow", "慢"));
+        card = card.status(if has_slow_disk(decree, id) { slow } else { Label::default() }, Tone::Plain);
     }
     if decree.acceptors.contains(id) {
         let slot = |part, tile, header: Label| {
