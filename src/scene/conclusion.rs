@@ -5,7 +5,10 @@ pub use lamplight_draw::kit::commentary::State;
 use crate::names::{Names, as_name};
 use crate::protocol::{ClientId, NodeId};
 use crate::sim::{Address, Cluster, Intervention, InterventionOf};
-use crate::{Lang, Portray, telling, word};
+use crate::{Lang, Portray, narration, say, telling, word};
+
+/// A note cuts a longer command or response.
+const QUOTED_CHARS_MAX: usize = 28;
 
 /// What the reader has done.
 #[non_exhaustive]
@@ -16,6 +19,8 @@ pub struct Move<'a, P: Portray> {
     pub actions: &'a [InterventionOf<P>],
     /// The command that it sends, or else an earlier one of the reader that had no response yet.
     pub request: Option<Request<'a, P>>,
+    /// The reader's commands that were queued ahead of that one, with their responses.
+    pub(crate) earlier: Vec<(&'a P::Command, &'a P::Answer)>,
     /// Whether an invariant was violated before it. The engine then says so in place of the note.
     pub follows_violation: bool,
     /// The names for the conclusion. The engine gives them capitals and spaces afterward.
@@ -49,6 +54,25 @@ impl<P: Portray> Move<'_, P> {
     /// The names of some nodes: `n1, n2 and n3`.
     pub fn listed(&self, nodes: impl IntoIterator<Item = NodeId>) -> String {
         joined(nodes.into_iter().map(|node| self.names.of(node)).collect(), self.names.lang())
+    }
+
+    /// Replaces the note with the responses to the reader's queued commands, because the client's card keeps only the last.
+    pub fn with_earlier_responses(&self, conclusion: Conclusion) -> Conclusion {
+        if self.earlier.is_empty() || conclusion.state == State::Harmed {
+            return conclusion;
+        }
+        let lang = self.names.lang();
+        let quoted = |text: String| match text.char_indices().nth(QUOTED_CHARS_MAX) {
+            Some((end, _)) => format!("“{}…”", text.get(..end).unwrap_or_default()),
+            None => format!("“{text}”"),
+        };
+        let clauses = Vec::from_iter(self.earlier.iter().map(|(command, response)| {
+            let command = quoted(P::command_text(command));
+            let response = quoted(narration::answer::<P>(response, &lang));
+            say!(lang, "{command} got {response}", "{command}得到{response}")
+        }));
+        let clauses = clauses.join(word!(lang, ", ", "，"));
+        conclusion.note(say!(lang, "Before it, {clauses}.", "在它之前，{clauses}。"))
     }
 
     /// The nodes that it restarts or resumes.

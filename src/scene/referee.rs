@@ -33,6 +33,8 @@ pub struct Verdict {
     pub waiting: Option<ClientId>,
     /// Whether a workload or a timed action keeps the run going.
     pub goes_on: bool,
+    /// The first fault or repair that the scenario itself has made since the move. It is usually empty.
+    pub scripted: String,
 }
 
 /// Something that would undo a fault.

@@ -125,6 +125,13 @@ impl Seen {
         })
     }
 
+    /// How many responses it has received since the move.
+    fn responses(&mut self) -> usize {
+        let client = self.client().unwrap();
+        let answered: usize = self.fact(&client, "answered").parse().unwrap();
+        (1..=answered).rev().take_while(|count| self.held(&format!("{client}.answered < {count}"))).count()
+    }
+
     /// Whether the scenario itself acts after the verdict, so that the verdict promises nothing about the future.
     pub fn has_timed_actions(&self) -> bool {
         let file: serde_json::Value = serde_json::from_str(&self.now.json()).unwrap();
@@ -350,6 +357,7 @@ impl Monkey {
             let is_true = match own.or(generic) {
                 Some((texts, check)) => check(seen, &texts),
                 None if clause.starts_with("An earlier violation") => was_violated,
+                None if clause.starts_with("Before it, ") => seen.responses() > 1,
                 // These two are the step's own narration.
                 None if clause.contains(" is violated") => is_violated,
                 None if is_refusal => true,

@@ -12,7 +12,7 @@ use crate::names::{Names, RunNames, WithArticles, as_name, phrase, sentence};
 use crate::recovered::RecoveryCache;
 use crate::referee::Verdict;
 use crate::refusal::named_refusal;
-use crate::sim::{Cluster, InterventionOf, Recording};
+use crate::sim::{Cluster, Doer, Happening, Intervention, InterventionOf, Recording};
 use crate::{Lang, Portray, narration, say, telling, word};
 
 /// How much further the engine looks each time that a family is still undecided.
@@ -104,12 +104,13 @@ impl<P: Portray> Judge<'_, P> {
         let previews = Default::default();
         let now = Moment::new(cluster, Some(&self.ahead.trial), &self.recovered, &previews, self.names);
         phrase(&WithArticles(&self.names.for_picture()), &|names| {
-            let request = self.ahead.awaited.as_ref().map(|awaited| awaited.at(step));
+            let awaited = self.ahead.awaited.as_ref();
             found.set(P::conclusion(
                 &Move {
                     before: &self.before,
                     actions: &self.actions,
-                    request,
+                    request: awaited.map(|awaited| awaited.at(step)),
+                    earlier: awaited.map(|awaited| awaited.earlier_responses(step)).unwrap_or_default(),
                     follows_violation: self.ahead.was_violated,
                     names,
                 },
@@ -244,7 +245,30 @@ impl<P: Portray> Judge<'_, P> {
             parties,
             waiting: request.filter(|request| request.is_waiting).map(|request| request.client),
             goes_on: self.goes_on(step),
+            scripted: self.scripted_before(step).unwrap_or_default(),
         }
+    }
+
+    /// A move drops a script's later actions, but not the timed ones, which are part of the setup.
+    fn scripted_before(&self, step: u32) -> Option<String> {
+        self.ahead.timed.iter().filter(|index| **index < step).find_map(|index| {
+            let Happening::Intervention { act, by: Doer::Script } =
+                Detail::of(&self.ahead.trial, *index)?.happening
+            else {
+                return None;
+            };
+            let is_fault_or_repair = matches!(
+                act,
+                Intervention::Crash { .. }
+                    | Intervention::Restart { .. }
+                    | Intervention::Pause { .. }
+                    | Intervention::Resume { .. }
+                    | Intervention::Partition { .. }
+                    | Intervention::Heal
+            );
+            is_fault_or_repair
+                .then(|| telling::named_act::<P>(&act, &WithArticles(&self.names.for_picture())))
+        })
     }
 }
 

@@ -18,6 +18,8 @@ const BUSY_QUIET_STEPS: u32 = 1_000;
 const REACTION_US: u64 = 1_000_000;
 /// The most timed actions before which a verdict is tried.
 const TIMED_MAX: usize = 8;
+/// The most commands ahead of the awaited one whose responses a verdict tells.
+const EARLIER_MAX: usize = 3;
 
 /// The command whose fate a verdict tells.
 pub(super) struct Awaited<P: Portray> {
@@ -27,6 +29,8 @@ pub(super) struct Awaited<P: Portray> {
     number: u64,
     /// The cursor position at which it is done, and the response.
     done: Option<(u32, Option<P::Answer>)>,
+    /// The reader's commands that are ahead of it in the client's queue, oldest first.
+    earlier: Vec<Awaited<P>>,
 }
 
 impl<P: Portray> Awaited<P> {
@@ -42,13 +46,43 @@ impl<P: Portray> Awaited<P> {
         });
         let client = sender.or_else(|| reader::waiting_client(trial, before))?;
         let client = trial.head().clients().get(client.index())?;
-        let command = client.waiting.back().or(client.outstanding.as_ref().map(|it| &it.command))?.clone();
-        Some(Awaited {
+        let queue = client.outstanding.iter().map(|it| &it.command).chain(client.waiting.iter());
+        let first = client.issued + u64::from(client.outstanding.is_none());
+        let queue = Vec::from_iter((first..).zip(queue));
+        let (last, ahead) = queue.split_last()?;
+        let awaited = |&(number, command): &(u64, &P::Command)| Awaited {
             client: client.id,
-            command,
-            number: client.issued + client.waiting.len() as u64,
+            command: command.clone(),
+            number,
             done: None,
-        })
+            earlier: Vec::new(),
+        };
+        // A scenario or a workload can use the same client.
+        let is_typed = |(_, sent): &&(u64, &P::Command)| {
+            trial.interventions().iter().any(
+                |(_, action)| matches!(action, Intervention::Command { command, .. } if command == *sent),
+            )
+        };
+        let earlier = ahead.iter().skip(ahead.len().saturating_sub(EARLIER_MAX)).filter(is_typed);
+        Some(Awaited { earlier: earlier.map(awaited).collect(), ..awaited(last) })
+    }
+
+    /// Returns whether the step that `head` has just taken ends it.
+    fn observe(&mut self, head: &Cluster<P>, is_response: bool) -> bool {
+        let is_done = head.clients().get(self.client.index()).is_some_and(|it| it.done >= self.number);
+        let ends = is_done && self.done.is_none();
+        if ends {
+            self.done = Some((head.steps(), head.result(self.client).filter(|_| is_response).cloned()));
+        }
+        for earlier in &mut self.earlier {
+            earlier.observe(head, is_response);
+        }
+        ends
+    }
+
+    /// The earlier commands that have a response at a cursor position.
+    pub(super) fn earlier_responses(&self, cursor: u32) -> Vec<(&P::Command, &P::Answer)> {
+        self.earlier.iter().filter_map(|it| Some((&it.command, it.at(cursor).response?))).collect()
     }
 
     /// How it stands at a cursor position.
@@ -150,12 +184,8 @@ impl<P: Portray> LookAhead<P> {
         if info.time_us <= self.start_us + REACTION_US && self.seen_kinds.insert(info.kind) {
             self.reactions.push(index + 1);
         }
-        let head = self.trial.head();
-        if let Some(awaited) = self.awaited.as_mut().filter(|awaited| awaited.done.is_none())
-            && head.clients().get(awaited.client.index()).is_some_and(|client| client.done >= awaited.number)
-        {
-            let response = head.result(awaited.client).filter(|_| info.kind == kind_code::ANSWER);
-            awaited.done = Some((index + 1, response.cloned()));
+        let (head, is_response) = (self.trial.head(), info.kind == kind_code::ANSWER);
+        if self.awaited.as_mut().is_some_and(|awaited| awaited.observe(head, is_response)) {
             self.news.push(index + 1);
         }
     }

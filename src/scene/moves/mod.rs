@@ -98,6 +98,12 @@ impl<P: Portray> Referee for OpenRun<P> {
                 return false;
             }
         }
+        // Another repair can lead to good news of its own, while the machine that the verdict blames stays down.
+        if let [Address::Node(blamed)] = judged.verdict.parties[..]
+            && trial.head().node(blamed).is_none()
+        {
+            return false;
+        }
         let verdict = judge::verdict(trial, from, &self.names(Lang::En));
         matches!(verdict.state, State::Done | State::Refused) && verdict.waiting.is_none()
     }

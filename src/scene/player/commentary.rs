@@ -144,6 +144,9 @@ impl Player {
         let origin = self.tour.as_ref().and_then(|tour| tour.guide().stops.get(own.origin));
         let is_first = own.tour.index() == 1 && own.opening.is_none();
         let lead = match offers.len() {
+            0 if !verdict.scripted.is_empty() => {
+                say!(lang, "Meanwhile, as scripted: {}", "其间按预设发生：{}", verdict.scripted)
+            }
             0 if is_first && origin.is_some_and(|stop| stop.has_standing_rules) => {
                 say!(
                     lang,

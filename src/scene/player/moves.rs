@@ -249,6 +249,7 @@ impl Player {
             parties: Vec::new(),
             waiting: None,
             goes_on: false,
+            scripted: String::new(),
         };
         let label = say!(lang, "your setup", "你的设置");
         let opening =

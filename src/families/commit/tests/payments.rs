@@ -158,3 +158,26 @@ fn a_crash_that_loses_a_commit_record_says_so() {
         "Transaction 1 committed, but bank B must apply it again, because the crash lost its unsynced commit record. No money is lost."
     );
 }
+
+#[test]
+fn a_crashed_coordinator_is_the_headline_and_the_repair_after_earlier_payments() {
+    let mut player = paying_until("2 nodes committed and c1 was answered");
+    make(&mut player, Action::Crash { node: BANK_B, unsynced: Unsynced::Lost, unsent: 0 });
+    pay(&mut player, 7);
+    let stuck = make(&mut player, crash(1));
+    assert!(stuck.text().starts_with("No transaction can start"), "{}", stuck.text());
+    assert!(stuck.offers[0].label.starts_with("Restart the coordinator"), "{:?}", stuck.offers);
+    assert_shows(&player, &["commit T1"], &[]);
+    make(&mut player, restart(3));
+    pay(&mut player, 10);
+    assert_shows(&player, &["The coordinator is down, so no transaction can start."], &[]);
+}
+
+#[test]
+fn an_isolated_coordinator_reaches_no_bank_even_if_one_has_crashed() {
+    let mut player = paying_until("c1 was answered and n1.phase = none");
+    make(&mut player, crash(3));
+    make(&mut player, Action::Partition { groups: vec![vec![NodeId(0)]] });
+    let verdict = pay(&mut player, 7);
+    assert!(verdict.contains("the coordinator reaches no bank"), "{verdict}");
+}

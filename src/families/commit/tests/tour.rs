@@ -85,6 +85,16 @@ fn the_banks_stay_blocked_on_the_readers_run_until_the_reader_restarts_the_coord
 }
 
 #[test]
+fn a_payment_on_the_fork_tells_the_scripted_restart() {
+    let mut player = TOUR.player_in_cell(TOUR.results()[2].1);
+    play_out(&mut player);
+    assert!(said(&player).text().ends_with("Play restarts it."), "{}", said(&player).text());
+    let verdict = make(&mut player, Action::Command { client: ClientId(0), command: payment(5) });
+    assert!(verdict.text().starts_with("Your payment of 30 committed."), "{}", verdict.text());
+    assert!(verdict.lead.starts_with("Meanwhile, as scripted: The coordinator restarts"), "{}", verdict.lead);
+}
+
+#[test]
 fn every_invitation_can_be_obeyed_with_any_amount() {
     let others = |_: &str| Vec::from([1, 45, 70, 100, 101, 500, 0, -5, i64::MAX].map(payment));
     assert_eq!(TOUR.check_invitations(&others), 2);

@@ -171,5 +171,8 @@ fn a_waiting_read_is_stale_if_its_keys_only_server_is_removed() {
     make(&mut player, crash(4));
     make(&mut player, send("get 苹果"));
     let verdict = make(&mut player, operate(0, "remove n4")).text();
-    assert!(verdict.contains("” is stale") && verdict.contains("That is only on n"), "{verdict}");
+    assert!(
+        verdict.contains("” is stale") && verdict.ends_with("That is only on n4, which is down."),
+        "{verdict}"
+    );
 }

@@ -224,6 +224,12 @@ const CLAIMS: &[Claim] = &[
             || was_wiped(seen)
             || seen.now.json().contains("remove")
     }),
+    ("That has reached {} since", |seen, texts| {
+        nodes(texts[0]).iter().all(|node| seen.fact(&node.to_string(), "keys") != "0")
+    }),
+    ("That is only on {}, which {} down", |seen, texts| {
+        nodes(texts[0]).iter().all(|node| seen.holds(&format!("{node} is down")))
+    }),
     ("That is only on {}", |seen, texts| !nodes(texts[0]).is_empty() && !keys(seen.now.as_ref()).is_empty()),
     ("“{}” belongs to {}, which has none", belongs),
     ("“{}” belongs to {}, which have none", belongs),

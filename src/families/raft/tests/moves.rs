@@ -75,6 +75,10 @@ fn reaches_few_intact(seen: &mut Seen, texts: &[&str]) -> bool {
         && seen.holds("any node.kept_out")
 }
 
+fn are_erased(seen: &mut Seen, texts: &[&str]) -> bool {
+    seen.now.json().contains("lose_disk") && !seen.holds(&format!("any node.commit_index >= {}", texts[0]))
+}
+
 /// The checker compares the clients' history with a register, so a lost write would be a violation.
 fn loses_nothing(seen: &mut Seen, _: &[&str]) -> bool {
     let is_intact = !seen.now.json().contains("break_rules\": {\n");
@@ -145,7 +149,9 @@ const CLAIMS: &[Claim] = &[
     ("The members have changed (voters: {}; learners: {})", |seen, _| {
         !seen.fact(&seen.fact("cluster", "leader"), "learners").is_empty()
     }),
-    ("the new configuration is committed", |seen, _| matches!(seen.actions[..], [Action::Operation { .. }])),
+    ("the new configuration is committed", |seen, _| {
+        seen.now.json().contains("\"operation\"") && seen.holds("not leader.joint")
+    }),
     ("The change of voters waits, because {}", |seen, _| seen.count("{} leads") > 0),
     ("The cluster has no leader", |seen, _| {
         seen.count("{0} leads and not {0} is paused".replace("{0}", "{}").as_str()) == 0
@@ -211,6 +217,9 @@ const CLAIMS: &[Claim] = &[
         seen.held(&format!("any node.commit_index >= {}", texts[0]))
             && !seen.holds(&format!("any node.commit_index >= {}", texts[0]))
     }),
+    ("The committed entries {} to {} remain lost", are_erased),
+    ("The committed entries {} to {} are lost", are_erased),
+    ("every server that stored them has lost its disk", |seen, _| seen.now.json().contains("lose_disk")),
     ("The committed entry {} is lost", |seen, _| {
         seen.holds("violated") || seen.now.json().contains("lose_disk")
     }),

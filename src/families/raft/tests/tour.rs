@@ -363,7 +363,50 @@ fn a_lost_entry_is_the_verdict_of_one_move_only() {
     let verdicts = Vec::from_iter((1..5).map(|node| make(&mut player, wipe(node)).text()));
     assert_eq!(verdicts.iter().filter(|text| text.contains("has lost its disk")).count(), 1, "{verdicts:#?}");
     let later = make(&mut player, Intervention::Restart { node: NodeId(0) }).text();
-    assert!(later.contains("remains lost") && !later.starts_with("The committed entry"), "{later}");
+    assert!(verdicts[3].starts_with("The committed entries 1 to "), "{verdicts:#?}");
+    assert!(later.contains("remain lost") && !later.starts_with("The committed"), "{later}");
+}
+
+/// Five servers that n1 leads, after these lines.
+fn led_by_n1(lines: &str) -> Player {
+    let text = format!(
+        "protocol raft\nformat 2\nnodes 5\nfire election timer of n1\nexpect every node.commit_index = 1\n{lines}\nsay \"Go.\""
+    );
+    Script { text: text.leak(), ..TOUR }.player_at(0)
+}
+
+#[test]
+fn a_leader_stays_replaced_when_its_successor_crashes() {
+    let mut player = led_by_n1(
+        "partition n1 n2\nc1 put x 1\nexpect n2.last_log_index = 2\nfire election timer of n3\nwait 200ms\n\
+         fire election timer of n3\nexpect 3 nodes.commit_index >= 2\ncrash leader",
+    );
+    player.press(Press::Stop(0), Lang::En).unwrap();
+    let picture = format!("{:?}", player.frame(Layouts::Picture, Lang::En).annotations.picture);
+    for text in ["n1 was replaced, but still acts as leader.", "old leader", "\"1!\""] {
+        assert!(picture.contains(text), "{text}: {picture}");
+    }
+}
+
+#[test]
+fn the_verdict_tells_the_responses_to_queued_commands() {
+    let mut player = led_by_n1("crash n1\ncrash n2\ncrash n3");
+    for command in ["put color teal", "get color", "cas color red blue"] {
+        make(&mut player, Intervention::Command { client: ClientId(0), command: command.to_owned() });
+    }
+    let verdict = make(&mut player, Intervention::Restart { node: NodeId(0) }).text();
+    let earlier = "Before it, “put color teal” got “done”, “get color” got “teal”.";
+    assert!(verdict.starts_with("Your compare-and-set") && verdict.ends_with(earlier), "{verdict}");
+}
+
+#[test]
+fn a_repair_that_finishes_a_change_of_voters_says_so() {
+    let mut player = led_by_n1("partition n4 n5");
+    let operation = "voters n2 n3 n4 n5".to_owned();
+    let waiting = make(&mut player, Intervention::Operation { node: NodeId(0), operation }).text();
+    assert!(waiting.starts_with("The change of voters waits"), "{waiting}");
+    let verdict = make(&mut player, Intervention::Heal).text();
+    assert!(verdict.starts_with("The voters are now n2, n3, n4 and n5"), "{verdict}");
 }
 
 #[test]

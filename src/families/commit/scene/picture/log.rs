@@ -59,9 +59,11 @@ pub(super) fn tail<P: Drawn>(
     let focus = focus.map(|focus| focus.t);
     // An earlier commit record beside an abort would read as that transaction's outcome.
     let oldest = focus.filter(|_| !moment.is_chosen("earlier-records"));
-    let in_doubt = || moment.state(id).and_then(P::site).into_iter().flat_map(Site::in_doubt);
-    let is_current = |t| Some(t) >= oldest || in_doubt().any(|(other, _)| other == t);
     let is_down = moment.cluster.node(id).is_none();
+    // A crashed coordinator's log has the decision that a bank in doubt waits for.
+    let is_concerned = |node: &NodeId| *node == id || (id == COORDINATOR && is_down);
+    let sites = || moment.node_ids().filter(is_concerned).filter_map(|node| moment.state(node)?.site());
+    let is_current = |t| Some(t) >= oldest || sites().flat_map(Site::in_doubt).any(|(other, _)| other == t);
     // A commit record can survive a killed process without an fsync. The monitor counts it only after one.
     let is_unsynced = |record: &Record| {
         let Record::Commit { transaction, .. } = record else { return false };

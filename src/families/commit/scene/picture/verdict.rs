@@ -9,7 +9,7 @@ use lamplight_scene::{Lang, say, word};
 use lamplight_sim::Cluster;
 use lamplight_sim::step::{Body, Envelope, Event};
 
-use super::focus::{Focus, latest_aborts};
+use super::focus::{Focus, is_open, latest_aborts};
 use crate::protocol::deadlock::WaitForGraph;
 use crate::protocol::{AbortCause, COORDINATOR, Duty, Message, Phase, TransactionId};
 use crate::scenario::{ACCOUNT, BANK, MONEY};
@@ -80,6 +80,15 @@ impl Verdict {
 pub(super) fn of<P: Drawn>(cluster: &Cluster<P>, focus: &Focus<'_>, names: &dyn Names) -> Verdict {
     let (lang, t) = (names.lang(), focus.t);
     match (focus.committed.is_empty(), focus.aborted.is_empty()) {
+        (true, false) | (false, true) if holds_up_next_request(cluster, t) => {
+            let coordinator = roles::coordinator(names);
+            let text = say!(
+                lang,
+                "{coordinator} is down, so no transaction can start.",
+                "{coordinator}不可用，任何事务都无法开始。"
+            );
+            Verdict::new(text, Tone::Plain)
+        }
         (false, false) => {
             let detail =
                 focus.aborting_backup(cluster).map(|backup| termination(cluster, focus, backup, names));
@@ -116,6 +125,16 @@ pub(super) fn of<P: Drawn>(cluster: &Cluster<P>, focus: &Focus<'_>, names: &dyn 
 
 fn is_coordinating<P: Drawn>(cluster: &Cluster<P>) -> bool {
     cluster.node(COORDINATOR).is_some_and(|node| node.duty() == Duty::TakesPart)
+}
+
+/// Whether a request waits for the crashed coordinator, after each earlier one has been answered and `t` is over.
+fn holds_up_next_request<P: Drawn>(cluster: &Cluster<P>, t: TransactionId) -> bool {
+    let clients = cluster.clients().iter();
+    let started = cluster.monitor().accounts().len() as u64;
+    cluster.node(COORDINATOR).is_none()
+        && !is_open(cluster, t)
+        && clients.clone().any(|client| client.outstanding.is_some())
+        && clients.map(|client| client.done).sum::<u64>() >= started
 }
 
 /// Why the backup coordinator of 3PC aborted a transaction that others committed.

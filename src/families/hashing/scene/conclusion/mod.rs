@@ -33,7 +33,7 @@ pub(super) fn of<'a>(made: &'a Move<'a, Server>, moment: &'a Moment<'a, Server>)
         return harm;
     }
     if let Some((request, response)) = made.request.as_ref().and_then(|it| Some((it, it.response?))) {
-        return case.answered(request, response);
+        return made.with_earlier_responses(case.answered(request, response));
     }
     match (case.progress(), &made.request) {
         (Progress::Running, _) => Conclusion::undecided(),

@@ -6,7 +6,7 @@ use lamplight_scene::key_value::is_quotable;
 use lamplight_scene::{Lang, say, word};
 
 use super::Case;
-use super::health::{Shortfall, latest};
+use super::health::{Obstacle, Shortfall, latest};
 use crate::protocol::store::{Answer, Command, Place, Server, Siblings};
 use crate::scene::circle::has_ranges;
 
@@ -81,14 +81,33 @@ impl Case<'_> {
                 .is_some_and(|node| missed.iter().any(|dot| node.siblings_of(place).include(dot)))
         };
         let keepers: NodeSet = self.moment.node_ids().filter(has_write).collect();
+        // A handoff can bring the write to a replica just after that has answered without it.
+        let lacked_write = |id: &NodeId| {
+            let earlier = self.made.before.node(*id).map(|node| node.siblings_of(place));
+            earlier.is_some_and(|siblings| !missed.iter().any(|dot| siblings.include(dot)))
+        };
+        let latecomers: NodeSet = keepers.iter().filter(lacked_write).collect();
         match !keepers.is_empty() {
             // An earlier request may have begun before another client's writes.
             true if self.made.sends_command() || self.moment.cluster.clients().len() == 1 => {
-                let (key, keepers) = (quoted(&place.key, lang), self.made.listed(keepers.iter()));
+                let (key, listed) = (quoted(&place.key, lang), self.made.listed(keepers.iter()));
+                let note = if !latecomers.is_empty() {
+                    let listed = self.made.listed(latecomers.iter());
+                    say!(lang, "That has reached {listed} since.", "它随后才到达 {listed}。")
+                } else if keepers.iter().all(|id| self.moment.cluster.node(id).is_none()) {
+                    let state = Obstacle::Down.text(keepers.len(), lang);
+                    say!(
+                        lang,
+                        "That is only on {listed}, which {state}.",
+                        "它只存放在{state}的 {listed} 上。"
+                    )
+                } else {
+                    say!(lang, "That is only on {listed}.", "它只存放在 {listed} 上。")
+                };
                 let outcome = say!(lang, "Your read of {key} is stale", "你读到的{key}是过期的结果");
                 Conclusion::new(State::Harmed, word!(lang, "stale read", "陈旧读"), outcome)
                     .because(say!(lang, "the servers that answered lack an acknowledged write", "作出响应的服务器缺少一次已确认的写入"))
-                    .note(say!(lang, "That is only on {keepers}.", "它只存放在 {keepers} 上。"))
+                    .note(note)
                     .explained(say!(
                         lang,
                         "A read is sure to see a write only if the two wait for a common server. That fails if the read and write quorums are too small to overlap, or if the write went to a fallback server or to one that has since been removed.",

@@ -31,7 +31,7 @@ pub(super) fn of<'a>(made: &'a Move<'a, MultiPaxos>, moment: &'a Moment<'a, Mult
     let case = Case { made, moment, cluster, lang: moment.lang, acceptors, quorums };
     case.harm().unwrap_or_else(|| match (&made.request, case.leader()) {
         (Some(request @ Request { response: Some(Answer::Done(outcome)), .. }), _) => {
-            case.served(request, outcome)
+            made.with_earlier_responses(case.served(request, outcome))
         }
         (_, None) => case.without_leader(),
         (Some(request), Some(leader)) if request.is_waiting => case.unserved(request, leader.ballot.node),

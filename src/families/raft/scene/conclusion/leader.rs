@@ -95,9 +95,15 @@ impl<'a> Case<'a> {
                     "它的磁盘上存着投过的票和确认过的条目。丢了这些，它就可能重复投票，或帮助缺少已提交写入的服务器当选。可以在它的菜单中重新接纳它。"
                 ));
         }
-        if former.is_some_and(|former| former.configuration() != configuration)
-            && self.made.operation().is_some()
-        {
+        // A repair can finish a change that was waiting.
+        let was_changing = |former: &Server| {
+            let joint = Some(former.configuration()).filter(|it| it.is_joint());
+            former.requested_configuration().or(joint).is_some_and(|it| it.voters == configuration.voters)
+        };
+        if former.is_some_and(|former| {
+            former.configuration() != configuration
+                && (self.made.operation().is_some() || was_changing(former))
+        }) {
             let voters = self.made.listed(configuration.voters.iter());
             let outcome = match configuration.learners.is_empty() {
                 true => say!(lang, "The voters are now {voters}", "现在的投票成员是 {voters}"),
@@ -133,7 +139,8 @@ impl<'a> Case<'a> {
         }
         if former.is_none_or(|former| former.id() != leader.id()) {
             let nodes = self.now.moment.cluster.nodes().iter().flatten();
-            let deposed = Vec::from_iter(nodes.filter(|node| self.now.is_deposed(node)).map(Server::id));
+            let is_deposed = |node: &&Server| node.term() < leader.term() && self.now.is_deposed(node);
+            let deposed = Vec::from_iter(nodes.filter(is_deposed).map(Server::id));
             let (old, acts) =
                 (self.made.listed(deposed.iter().copied()), if deposed.len() == 1 { "acts" } else { "act" });
             let note = (!deposed.is_empty()).then(|| {

@@ -36,7 +36,7 @@ pub(super) fn of<'a>(made: &'a Move<'a, Server>, moment: &'a Moment<'a, Server>)
     }
     match (&made.request, leader) {
         (Some(request @ Request { response: Some(Answer::Done(outcome)), .. }), _) => {
-            case.served(request, outcome)
+            made.with_earlier_responses(case.served(request, outcome))
         }
         (_, None) => case.without_leader(),
         (Some(request), Some(leader)) if request.is_waiting => case.unserved(request, leader),
@@ -52,16 +52,24 @@ fn holds(node: &Server, index: Index, term: Term) -> bool {
     node.log().base_index() >= index || node.log().term(index) == Some(term)
 }
 
-/// The last committed entry, if no disk has it.
-fn erased_entry(cluster: &Cluster<Server>) -> Option<Index> {
+/// The first and the last of the committed entries that no disk has.
+fn erased_entries(cluster: &Cluster<Server>) -> Option<(Index, Index)> {
     let monitor = cluster.monitor();
-    let index = Some(monitor.committed_index()).filter(|_| !monitor.has_forks())?;
-    let (term, _) = monitor.commitment(index)?;
-    let has_it = |id| match cluster.node(id) {
-        Some(node) => holds(node, index, term),
-        None => cluster.on_disk(id).is_some_and(|node| holds(&node, index, term)),
+    let last = Some(monitor.committed_index()).filter(|_| !monitor.has_forks())?;
+    let kept_by = |node: &Server| {
+        let is_kept =
+            |index: &Index| monitor.commitment(*index).is_none_or(|(term, _)| holds(node, *index, term));
+        (1..=last.min(node.log().last_index())).rev().find(is_kept).unwrap_or(0)
     };
-    (!(0..cluster.setup().nodes).map(NodeId).any(has_it)).then_some(index)
+    let mut kept = 0;
+    for id in (0..cluster.setup().nodes).map(NodeId) {
+        let own = cluster.node(id).map(kept_by).or_else(|| cluster.on_disk(id).map(|node| kept_by(&node)));
+        kept = kept.max(own.unwrap_or(0));
+        if kept == last {
+            return None;
+        }
+    }
+    Some((kept + 1, last))
 }
 
 /// Whether a node's configuration is joint, and the set has no majority of its old voters.
@@ -122,10 +130,19 @@ impl<'a> Case<'a> {
                 )));
             }
         }
-        erased_entry(cluster).filter(|_| erased_entry(self.made.before).is_none()).map(|index| {
-            let outcome = say!(lang, "The committed entry {index} is lost", "已提交的条目 {index} 丢失了");
+        let is_new = |(first, _): &(Index, Index)| {
+            erased_entries(self.made.before).is_none_or(|(earlier, _)| *first < earlier)
+        };
+        erased_entries(cluster).filter(is_new).map(|(first, last)| {
+            let (outcome, it) = match first == last {
+                true => (say!(lang, "The committed entry {last} is lost", "已提交的条目 {last} 丢失了"), word!(lang, "it", "它")),
+                false => (
+                    say!(lang, "The committed entries {first} to {last} are lost", "已提交的条目 {first} 至 {last} 丢失了"),
+                    word!(lang, "them", "它们"),
+                ),
+            };
             harmed(word!(lang, "entry lost", "条目丢失"), outcome)
-                .because(say!(lang, "every server that stored it has lost its disk", "存有它的服务器都丢失了磁盘"))
+                .because(say!(lang, "every server that stored {it} has lost its disk", "存有{it}的服务器都丢失了磁盘"))
                 .explained(say!(
                     lang,
                     "A committed entry is on a majority of the disks. It survives any crash, but not the loss of all those disks.",
@@ -141,10 +158,15 @@ impl<'a> Case<'a> {
             Intervention::LoseDisk { node } => Some(self.name(*node)),
             _ => None,
         });
-        match (erased_entry(cluster), wiped) {
-            (Some(index), _) => {
-                say!(lang, "The committed entry {index} remains lost.", "已提交的条目 {index} 仍然丢失。")
+        match (erased_entries(cluster), wiped) {
+            (Some((first, last)), _) if first == last => {
+                say!(lang, "The committed entry {last} remains lost.", "已提交的条目 {last} 仍然丢失。")
             }
+            (Some((first, last)), _) => say!(
+                lang,
+                "The committed entries {first} to {last} remain lost.",
+                "已提交的条目 {first} 至 {last} 仍然丢失。"
+            ),
             _ if Server::hazard(cluster, lang).is_some() => String::new(),
             (None, Some(id)) => say!(
                 lang,

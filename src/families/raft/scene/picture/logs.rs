@@ -241,11 +241,14 @@ fn lines(now: &Situation<'_>, window: &Window) -> Vec<Pointer> {
     lines
 }
 
-/// Whether a follower's entry is one that the leader's log cannot have at this index.
+/// Whether an entry is one that the leader's log cannot have at this index. If the leader is a replaced one, what its
+/// successors have committed counts.
 fn conflicts(now: &Situation<'_>, node: &Server, index: Index, term: Term) -> bool {
-    now.leader().filter(|leader| leader.cluster() == node.cluster()).is_some_and(|leader| {
-        term < leader.term() && index >= leader.log().base_index() && leader.log().term(index) != Some(term)
-    })
+    let Some(leader) = now.leader().filter(|leader| leader.cluster() == node.cluster()) else { return false };
+    if now.is_deposed(leader) {
+        return now.commitment(node, index).is_some_and(|(committed, _)| committed != term);
+    }
+    term < leader.term() && index >= leader.log().base_index() && leader.log().term(index) != Some(term)
 }
 
 /// A restarted node counts nothing as durable until its first fsync, even if its whole log is.

@@ -85,12 +85,11 @@ impl<'a> Situation<'a> {
         cluster.node(node).is_none() && cluster.host(node).is_some_and(|host| host.life > 0)
     }
 
-    /// Whether this node acts as leader although a later term has one.
+    /// Whether this node acts as leader although a later term has one. The entries of a successor outlast its crash.
     pub(in crate::scene) fn is_deposed(&self, node: &Server) -> bool {
+        let mut others = self.moment.node_ids().filter_map(|id| self.moment.state(id));
         node.is_leader()
-            && self
-                .leader()
-                .is_some_and(|leader| leader.cluster() == node.cluster() && leader.term() > node.term())
+            && others.any(|other| other.cluster() == node.cluster() && other.log().last_term() > node.term())
     }
 
     /// The color of a replaced leader and its leftover entries. Raft repairs them, so they are red only if a rule is broken.

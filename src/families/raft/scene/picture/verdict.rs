@@ -278,7 +278,14 @@ fn no_quorum(now: &Situation<'_>, leader: &Server) -> Option<Verdict> {
         return None;
     }
     let id = now.name(leader.id());
-    let text = say!(now.lang, "{id} leads, but cannot reach a majority.", "领导者 {id} 联系不上多数派。");
+    let text = match now.is_deposed(leader) {
+        true => say!(
+            now.lang,
+            "{id} was replaced, but still acts as leader.",
+            "{id} 已被取代，却仍自认为是领导者。"
+        ),
+        false => say!(now.lang, "{id} leads, but cannot reach a majority.", "领导者 {id} 联系不上多数派。"),
+    };
     Some((text, Tone::Bad))
 }
 
