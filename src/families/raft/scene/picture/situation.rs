@@ -85,11 +85,12 @@ impl<'a> Situation<'a> {
         cluster.node(node).is_none() && cluster.host(node).is_some_and(|host| host.life > 0)
     }
 
-    /// Whether this node acts as leader although a later term has one. The entries of a successor outlast its crash.
+    /// Whether this node acts as leader although a later term has one, or has committed something.
     pub(in crate::scene) fn is_deposed(&self, node: &Server) -> bool {
-        let mut others = self.moment.node_ids().filter_map(|id| self.moment.state(id));
-        node.is_leader()
-            && others.any(|other| other.cluster() == node.cluster() && other.log().last_term() > node.term())
+        let leader = self.leader().filter(|leader| leader.cluster() == node.cluster());
+        let monitor = self.moment.cluster.monitor().of_cluster(node.cluster());
+        let committed_in = monitor.and_then(|it| it.commitment(it.committed_index())).map(|(_, term)| term);
+        node.is_leader() && leader.map(Server::term).max(committed_in) > Some(node.term())
     }
 
     /// The color of a replaced leader and its leftover entries. Raft repairs them, so they are red only if a rule is broken.
