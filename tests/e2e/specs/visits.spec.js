@@ -69,8 +69,12 @@ test("Back leads to the run before, also from one that takes a while to open", a
   const far = { format: 1, protocol: "raft", seed: 3, cursor: 400_000, setup: { nodes: 5 } };
   await page.getByRole("button", { name: "Share run", exact: true }).click();
   const file = { name: "far.json", mimeType: "application/json", buffer: Buffer.from(JSON.stringify(far)) };
+  const entries = () => page.evaluate(() => history.length);
+  const before = await entries();
   await page.locator("input[type=file]").setInputFiles(file);
   await expect.poll(() => stepNow(page)).toBe(400_000);
+  // The engine makes the link for the new entry just after the last step is drawn.
+  await expect.poll(entries).toBe(before + 1);
   await page.goBack();
   await expect.poll(() => stepNow(page)).toBe(40);
   await expect(page.locator(".scenario select")).toHaveValue("raft/leader-crash");
