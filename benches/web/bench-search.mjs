@@ -13,6 +13,7 @@ import { pathToFileURL } from "node:url";
 
 const SLICE_STEPS = 10_000;
 const TARGET = { seconds: 10, share: 0.9, passages: 8, messages: 25 };
+const GIVE_UP_SECONDS = 3 * TARGET.seconds;
 const [folder = "dist", ...chosen] = process.argv.slice(2);
 const built = readdirSync(folder).flatMap((file) => /^checker-(.*)-[0-9a-f]{16}\.js$/.exec(file)?.[1] ?? []);
 const protocols = chosen.length > 0 ? chosen : built;
@@ -40,7 +41,7 @@ function finish(checker) {
     const seconds = (performance.now() - started) / 1000;
     if (best) found = Math.min(found, seconds);
     if (phase === "done") return { found, total: seconds, result };
-    if (phase === "searching" && seconds > 3 * TARGET.seconds) checker.stop();
+    if (phase === "searching" && seconds > GIVE_UP_SECONDS) checker.stop();
   }
 }
 
@@ -95,7 +96,7 @@ function save(name, engine, result) {
   writeFileSync(join(stories, `${name}.svg`), engine.story("svg", undefined, false, "en") ?? "");
 }
 
-/** @type {{ found: number, isExact: boolean, failsIntact?: boolean, story?: ReturnType<typeof measure> }[]} */
+/** @type {{ found: number, total: number, isExact: boolean, failsIntact?: boolean, story?: ReturnType<typeof measure> }[]} */
 const rows = [];
 console.log("| protocol | broken rule | found, s | in all, s | interventions | steps | passages | messages | harm | property |");
 console.log("|---|---|--:|--:|--:|--:|--:|--:|---|---|");
@@ -110,7 +111,7 @@ for (const protocol of protocols) {
     checker.startSearch(JSON.stringify({ rules: [name], story: true }), "en");
     const { found, total, result } = finish(checker);
     if (!result) {
-      rows.push({ found, isExact: true });
+      rows.push({ found, total, isExact: true });
       console.log(`| ${protocol} | ${name} | not in ${total.toFixed(1)} | | | | | | | |`);
       continue;
     }
@@ -118,7 +119,7 @@ for (const protocol of protocols) {
     const isExact = isReplayed && story !== undefined;
     save(`${protocol}.${name}`, engine, result);
     const failsIntact = story && fails(engine, story.restored);
-    rows.push({ found, isExact, failsIntact, story });
+    rows.push({ found, total, isExact, failsIntact, story });
     const notes = `${result.randomFaults ? " (random faults remain)" : ""}${failsIntact ? " (fails with the rule restored)" : ""}${isExact ? "" : " (DOES NOT REPLAY)"}`;
     const sizes = [result.after.interventions, result.after.steps, story?.passages, story?.messages, story?.isHarm ? "yes" : "no"];
     console.log(`| ${[protocol, name, found.toFixed(2), total.toFixed(2), ...sizes, result.property + notes].join(" | ")} |`);
@@ -130,9 +131,13 @@ const quick = rows.filter((row) => row.found <= TARGET.seconds).length;
 const short = stories.filter(({ passages, messages }) => passages <= TARGET.passages && messages <= TARGET.messages).length;
 const inexact = rows.filter((row) => !row.isExact).length;
 const outOf = `of ${rows.length} (target: ${Math.ceil(TARGET.share * rows.length)})`;
-console.log(`\nfound within ${TARGET.seconds} s: ${quick} ${outOf}`);
+const waits = rows.flatMap((row) => (row.story ? [row.total] : [])).sort((a, b) => a - b);
+const percentiles = [0.5, 0.9, 1].map((share) => waits[Math.ceil(share * waits.length) - 1]?.toFixed(1));
+console.log(`\nfound within ${GIVE_UP_SECONDS} s: ${rows.filter((row) => row.found <= GIVE_UP_SECONDS).length} of ${rows.length}`);
+console.log(`found within ${TARGET.seconds} s: ${quick} ${outOf}`);
 console.log(`told in at most ${TARGET.passages} passages and ${TARGET.messages} messages: ${short} ${outOf}`);
 console.log(`ending in harm: ${stories.filter((story) => story.isHarm).length} of ${stories.length}`);
 console.log(`failing with the rule restored: ${rows.filter((row) => row.failsIntact).length}`);
 console.log(`links or scripts that do not replay: ${inexact}`);
+console.log(`seconds until the story is ready (median, 90th percentile, worst): ${percentiles.join(", ")}`);
 process.exitCode = inexact > 0 ? 1 : 0;
