@@ -2,7 +2,7 @@
 // Measures the lab engine of the built site in Node: steps per second, seeks, and the time that each lab's checks take.
 
 import { labIds, readLab } from "../../src/site/labs/content.mjs";
-import { edited, firstFailure, interpreter, sample } from "../../tests/labs/support.mjs";
+import { firstFailure, interpreter, programOf, sample } from "../../tests/labs/support.mjs";
 
 const STEPS = 20_000;
 const SEEKS = 200;
@@ -44,6 +44,6 @@ console.log("| lab | reference passes, s (target: 30) | slowest first failure, s
 for (const lab of labIds().map(readLab).filter(({ reference }) => reference)) {
   const { default: wrong } = await import(`../../tests/labs/wrong/${lab.id}.mjs`);
   let slowest = 0;
-  for (const { edits } of wrong) slowest = Math.max(slowest, await seconds(() => firstFailure(lab, edited(lab.reference, edits))));
+  for (const solution of wrong) slowest = Math.max(slowest, await seconds(() => firstFailure(lab, programOf(lab, solution))));
   console.log(`| ${lab.id} | ${(await seconds(() => firstFailure(lab, lab.reference))).toFixed(1)} | ${slowest.toFixed(1)} |`);
 }

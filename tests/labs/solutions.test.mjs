@@ -3,17 +3,16 @@
 // LAB=echo selects one lab. SOAK=1 runs ten times the seeds of the page, and also searches the other designs.
 
 import assert from "node:assert/strict";
-import { existsSync, readFileSync } from "node:fs";
+import { existsSync } from "node:fs";
 import { test } from "node:test";
 import { labIds, readLab } from "../../src/site/labs/content.mjs";
-import { edited, firstFailure, open } from "./support.mjs";
+import { firstFailure, open, programOf } from "./support.mjs";
 
 const { LAB, SOAK } = process.env;
 const SILENT = `
   node.show(() => ({ role: "follower", term: 0, log: [], commit: 0, snapshot: 0 }));
   for (const type of "echo generate broadcast read add insert remove transfer snapshot write cas txn cancel status propose increment order".split(" ")) node.on(type, () => {});`;
 const withoutComments = (source) => source.replace(/\/\/.*/g, "").replace(/\s+/g, " ");
-const programOf = (lab, { file, edits = [] }) => edited(file ? readFileSync(file, "utf8") : lab.reference, edits);
 const more = (check) => ({ ...check, steps: check.steps && 10 * check.steps, seeds: Array.from({ length: 10 * check.seeds.length }, (_, index) => index + 1) });
 
 async function assertPasses(lab, program, checks) {

@@ -32,6 +32,9 @@ export function edited(source, edits) {
   }, source);
 }
 
+/** A solution in `wrong/` or `correct/` edits either a file of its own or the reference. */
+export const programOf = (lab, { file, edits = [] }) => edited(file ? readFileSync(file, "utf8") : lab.reference, edits);
+
 export function open(source) {
   const run = new engine.Engine();
   run.open(source);
