@@ -14,14 +14,14 @@ const KEYS = 15;
 const examples = [...readFileSync("docs/reference/SCRIPT_SUMMARY.md", "utf8").matchAll(/### (.*)\n\n```lamp\n([^]*?)```/g)].map(([, name, script]) => [name, script]);
 examples.push(["TiDB's zones", readFileSync("tests/field/figures/tidb-zones.lamp", "utf8")]);
 
-/** Resolves to the time from the next key to the first frame whose caption has `text`. */
+/** Resolves to the time from the next key to the first frame whose caption ends with `text`. */
 const untilShown = (/** @type {string} */ text) =>
   new Promise((resolve) => {
     const root = /** @type {ShadowRoot} */ (document.getElementById("figure")?.shadowRoot);
     let pressed = 0;
     addEventListener("keydown", ({ timeStamp }) => (pressed = timeStamp), { capture: true, once: true });
     const observer = new MutationObserver(() => {
-      if (!root.querySelector(".captions > :last-child")?.textContent?.includes(text)) return;
+      if (!root.querySelector(".captions > :last-child")?.textContent?.endsWith(text)) return;
       observer.disconnect();
       requestAnimationFrame(() => resolve(performance.now() - pressed));
     });
