@@ -24,7 +24,7 @@ jobs:
         include:
           - { name: lint, target: lint }
           - { name: test, target: test }
-          - { name: rest-native, target: test-rest, stages: scripts rust-api native }
+          - { name: rest-native, target: test-rest, stages: scripts rustdoc native }
           - { name: rest-site, target: test-rest, stages: page engines site package labs sdk compat hosts sizes browser e2e }
     runs-on: ubuntu-latest
     # scripts/setup-tests installs Debian's Chromium, the matching driver and Firefox ESR.

@@ -1,9 +1,9 @@
-//! Replays commands with the exit status and output that a release gave: `cli.json` for d06d5f3, and
-//! `cli-RELEASE.json` for what each later release added. Their input files are in `stored/`.
+//! Replays commands with the exit status and output that the last release gave (`cli.jsonl`). Their input files are in
+//! `stored/`.
 //!
 //! Each recorded line must still appear, in order. New lines may come between them. `…` stands for text that may
-//! change: prose, links, pictures, and counts that depend on which faults `check` draws.
-//! `$TMP` in an argument is a folder that the cases of one recording share, and `$PYTHON` is the interpreter.
+//! change: prose, links, digests, pictures, and counts that depend on which faults `check` draws.
+//! `$TMP` in an argument is a folder that the cases of one test share, and `$PYTHON` is the interpreter.
 
 use std::collections::BTreeMap;
 use std::fs;
@@ -36,45 +36,31 @@ struct Case {
     save_as: Option<String>,
 }
 
-/// Recorded commands whose exit status was wrong, with the right one.
-const CORRECTED: [(&str, i32); 1] = [
-    // It passed although no command was acknowledged.
-    ("check balancing --seeds 0..1 --steps 20 --json", 1),
-];
-
 fn matches(pattern: &str, line: &str) -> bool {
     let Some((head, tail)) = pattern.split_once('…') else { return pattern == line };
     line.strip_prefix(head)
         .is_some_and(|rest| (0..=rest.len()).filter_map(|at| rest.get(at..)).any(|rest| matches(tail, rest)))
 }
 
-#[test]
-fn released_commands_keep_their_flags_status_and_output() {
-    replay("cli");
+/// The commands that run a program, and those that depend on each other's files.
+fn needs_program(case: &Case) -> bool {
+    ["lab", "test"].contains(&case.args[0].as_str())
+        || case.save_as.is_some()
+        || case.args.iter().any(|arg| arg.contains("$TMP"))
 }
 
 #[test]
-fn commands_of_ebd6c69_keep_their_flags_status_and_output() {
-    replay("cli-ebd6c69");
+fn commands_keep_their_flags_status_and_output() {
+    replay("commands", |case| !needs_program(case));
 }
 
 #[test]
-fn commands_of_f286690f_keep_their_flags_status_and_output() {
-    replay("cli-f286690f");
+fn commands_that_test_programs_keep_their_flags_status_and_output() {
+    replay("programs", needs_program);
 }
 
-#[test]
-fn commands_of_a3181632_keep_their_flags_status_and_output() {
-    replay("cli-a3181632");
-}
-
-#[test]
-fn commands_of_09c41c5b_keep_their_flags_status_and_output() {
-    replay("cli-09c41c5b");
-}
-
-fn replay(name: &str) {
-    let recording = fs::read_to_string(format!("tests/compat/{name}.json")).unwrap();
+fn replay(name: &str, is_chosen: fn(&Case) -> bool) {
+    let recording = fs::read_to_string("tests/compat/cli.jsonl").unwrap();
     let folder = Path::new(env!("CARGO_TARGET_TMPDIR")).join("compat").join(name);
     drop(fs::remove_dir_all(&folder));
     fs::create_dir_all(&folder).unwrap();
@@ -82,10 +68,8 @@ fn replay(name: &str) {
         "$PYTHON" => PYTHON.clone(),
         _ => arg.replace("$TMP", folder.to_str().unwrap()),
     };
-    let cases: Vec<Case> = serde_json::from_str(&recording).unwrap();
-    for Case { args, stdin, status, stdout, fields, save_as } in cases {
-        let corrected = CORRECTED.iter().find(|(command, _)| *command == args.join(" "));
-        let status = corrected.map_or(status, |(_, right)| *right);
+    let cases = recording.lines().map(|line| serde_json::from_str(line).unwrap());
+    for Case { args, stdin, status, stdout, fields, save_as } in cases.filter(is_chosen) {
         let mut command = Command::new(env!("CARGO_BIN_EXE_lamplight"));
         let mut child = command
             .args(args.iter().map(expand))

@@ -1,55 +1,65 @@
-// Uses every type that release 0.1.0 declared. js-api.test.mjs compiles this file and never runs it.
+// Uses the declared types as a project does. js-api.test.mjs compiles this file and never runs it.
 
-import { Cluster, EngineFault, protocols } from "lamplight";
+import { Cluster, LamplightCluster } from "lamplight";
 import type * as L from "lamplight";
 
-const names: L.Protocol[] = ["raft", "paxos", "multi-paxos", "two-phase-commit", "three-phase-commit", "consistent-hashing", ...protocols()];
-const source: L.Source = { protocol: names[0], scenario: "", link: "", file: {}, seed: 7n, settings: { nodes: 3 }, lang: "zh", carrier: "thread" };
-const tones: L.Tone[] = ["plain", "member", "contender", "leader", "good", "bad", "absent", { era: 1 }, { owner: 0 }];
-const [from, to]: L.Address[] = [{ node: 0 }, { client: 0 }];
-const interventions: L.Intervention[] = [
-  { crash: { node: 0 } }, { restart: { node: 0 } }, { pause: { node: 0 } }, { resume: { node: 0 } }, { partition: { groups: [[0], [1]] } },
-  { cut: { from, to, both_ways: true } }, "heal", { any_other: {} },
+const names: L.Protocol[] = ["paxos-commit", "zab", "locks", "swim", "queue", "hdfs", "gluster", "balancing", "cache", "monitoring"];
+const id: L.ScenarioId = "locks/expiry";
+const settings: L.Settings = { nodes: 3, "options.pre_vote": false, "network.jitter": "uniform" };
+const file: L.ScenarioFile = { format: 1, protocol: "raft", seed: 7, setup: { nodes: 3 }, interventions: [{ step: 1, act: "heal" }] };
+const source: L.CheckedSource<"raft/calm", { nodes: 3 }, unknown> = { scenario: "raft/calm", settings: { nodes: 3 } };
+const checkedFile: L.CheckedFile<{ format: 1; protocol: "raft" }> = { format: 1, protocol: "raft" };
+const checkedIntervention: L.CheckedIntervention<L.KnownIntervention> = "heal";
+
+const [node, client, event]: [L.NodeId, L.ClientId, L.EventId] = [0, 0, 1];
+const unsynced: L.Unsynced = "lost";
+const jitter: L.Jitter = "uniform";
+const link: L.LinkOptions = { jitter, latency_us_min: 1 };
+const disk: L.DiskOptions = { sync_us_max: 1 };
+const chaos: L.Chaos = { crash: 1 };
+const workload: L.Workload = { keys: 2 };
+const interventions: L.KnownIntervention[] = [
+  { crash: { node, unsynced } }, { restart: { node } }, { pause: { node } }, { resume: { node } }, { partition: { groups: [[0], [1]] } },
+  { cut: { from: { node }, to: { client }, both_ways: true } }, "heal", { command: { client, command: "put a 1" } },
 ];
 
-const cluster: Cluster = await Cluster.open(source);
-const element: L.LamplightCluster = document.createElement("lamplight-cluster");
-const state: L.State = element.state() ?? cluster.state();
-const place: L.Place = state.place;
-const stage: L.Stage = state.stage;
-const party: L.Party = stage.parties[0];
-const message: L.Message = stage.messages[0];
-const tape: L.Tape = await cluster.tape();
-const mark: L.Mark = tape.marks[0];
-const [table]: L.Table[] = await cluster.tables();
-const cell: L.Cell = party.badge ?? table.rows[0].cells[0] ?? { text: "", tone: tones[0], settled: true, changed: false, hint: "" };
-const sentence: L.Sentence = state.sentence ?? { step: 0, time_us: 0, address: null, text: "", source: null, intervention: false };
-const inspection: L.Inspection = (await cluster.node(0)) ?? { title: "", fields: [{ key: "", name: "", value: "", before: null, hint: "" }] };
+const cluster = await Cluster.open({ protocol: names[0], scenario: id, settings });
+const element: LamplightCluster = new LamplightCluster();
+await Promise.all([cluster.load(source), cluster.load({ file }), element.load(checkedFile)]);
+await Promise.all([cluster.intervene(checkedIntervention), cluster.intervene(interventions[0])]);
+const facts: L.Facts = await cluster.facts();
+const report: L.ScriptReport = await cluster.runScript("protocol raft");
+const [expectation] = report.expectations;
+const { stage } = cluster.state();
+const [row]: L.Row[] = (await cluster.tables())[0].rows;
 
-export const protocol: L.Protocol = place.protocol;
-export const fact: L.Fact = (await cluster.facts()).n1.up;
-export const reached: L.ChallengeReached = { condition: element.challenge ?? "", step: 1 };
-export const fault: Error = new EngineFault();
-export const timer: { set_us: number; due_us: number } | null = party.timer;
-export const addresses: (L.Address | null)[] = [party.address, message.from, message.to, mark.address, sentence.address, stage.quorums[0].asked_by];
-export const unsubscribe: () => void = cluster.subscribe((next: L.State) => next.place.step);
+const attributes: L.LamplightAttributes = {
+  protocol: "raft", scenario: id, seed: 7n, nodes: 3, settings, link: "", start: 1, end: "n1 leads", until: null, speed: 2, autoplay: true, loop: "",
+  controls: "faults", views: ["stage"], theme: "dark", lang: "zh", loading: "manual", poster: "", caption: "", point: ["n1"], site: "", challenge: "",
+};
+element.seed = attributes.seed;
+element.settings = attributes.settings;
+element.views = attributes.views;
+element.link = await element.link();
+element.scenarioFile = null;
+element.addEventListener("ready", ({ detail }) => detail.stage.headline + detail.step);
+element.addEventListener("mark", ({ detail }) => detail.kind + detail.time_us);
+element.addEventListener("challenge", ({ detail }) => detail.condition);
+element.removeEventListener("error", ({ detail }) => detail.message);
+
+export const options = [link, disk, chaos, workload, event];
+export const events: (keyof L.LamplightEventMap)[] = ["ready", "play", "pause", "step", "mark", "violation", "intervention", "challenge", "error"];
+export const fields: L.Field[] | undefined = (await cluster.node("n1"))?.fields;
+export const parts: [L.Cut, L.Quorum, L.TimerArc | null, L.Outline, L.Fate] = [
+  stage.cuts[0], stage.quorums[0], stage.parties[0].timer, stage.parties[0].outline, stage.messages[0].fate,
+];
+export const tape: [L.MarkKind, L.Span] = [(await cluster.tape()).marks[0].kind, (await cluster.tape()).eras[0]];
 export const numbers: number[] = [
-  place.nodes, place.clients, place.step, place.recorded, place.now_us, place.recorded_us, party.x, party.y, message.id, message.sent_us,
-  message.due_us, stage.now_us, mark.step, mark.time_us, sentence.time_us, tape.eras.length, tape.leaders.length,
-  await cluster.step(), await cluster.back(2), await cluster.seek(3), await cluster.intervene(interventions[0]),
-  (await cluster.milestone(false)) ?? (await cluster.until("n1 leads", 10)) ?? (await element.comesTrue("n1 leads", 10)) ?? 0,
-  await element.step(), await element.back(), await element.seek("n1 leads"), await element.reset(), await element.intervene("heal"),
+  facts.n1.term, facts.n1.commit_index, facts.n1.applied, facts.n1.keys, facts.n1.votes.length, facts.c1.answered, facts.cluster.running,
+  facts.cluster.lost, report.steps, expectation.line, expectation.step, report.error?.column ?? 0, row.key ?? 0,
 ];
-export const strings: string[] = [
-  place.scenario, place.seed, stage.headline, party.name, party.role, party.figure, party.description, party.tail[0].text, message.kind,
-  message.letter, message.description, cell.hint, table.title, table.note, table.columns[0], inspection.fields[0].key, cluster.lang,
-  await cluster.circle(), await cluster.link(), await cluster.file(), await cluster.digest(), await cluster.exportSvg(),
-  await cluster.exportDiagram(0, 1), await cluster.exportText("mermaid", { from: 1, to: 2 }), await element.link(), await element.exportSvg(),
+export const strings: (string | null | undefined)[] = [
+  ...(await cluster.notices()), await cluster.address(), facts.n1.role, facts.n1.voted_for, facts.cluster.leader, report.link, report.protocol,
+  expectation.text, expectation.message, report.error?.suggestion, report.error?.text, element.scenario, element.seed, element.theme,
 ];
-export const booleans: boolean[] = [
-  party.up, party.paused, party.is_locked, party.unsynced, party.outline === "card", message.answer, message.fate === "lost", mark.kind === "violation",
-  stage.cuts[0].both_ways, stage.quorums[0].is_complete, table.rows[0].faint, cluster.carrier === "worker", await cluster.holds("n1 leads"),
-];
-element.scenarioFile = {};
-await Promise.all([cluster.load(source), cluster.reset(), cluster.speak("en"), element.ready(), element.play(), element.pause(), element.load({})]);
-cluster.close();
+export const booleans: boolean[] = [facts.n1.up, facts.c1.waiting, facts.cluster.split, facts.cluster.hazard, expectation.holds, element.autoplay];

@@ -1,4 +1,5 @@
-// Lab programs, lab links and tapes of releases f286690f and a3181632, in the package. npx.test.mjs grades them.
+// Lab programs, lab links and tapes of releases f286690f and a3181632, in the package. stored.test.mjs compares their pins, and npx.test.mjs
+// grades them.
 
 import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
@@ -10,11 +11,11 @@ const { Cluster } = await import(pathToFileURL(resolve(process.env.PACKAGE ?? "t
 const read = (release, path) => readFileSync(`tests/compat/stored/${release}/${path}`, "utf8");
 
 /** `violated` is the name of a property, if the run violates one. `end` is the last step of a tape that opens earlier. */
-async function assertOpens(name, source, { step, digest, violated, end }) {
+async function assertOpens(name, source, { step, violated, end }) {
   const cluster = await Cluster.open(source);
   try {
-    assert.deepEqual([name, cluster.state().place.step, await cluster.digest(), await cluster.notices()], [name, Number(step), digest, []]);
-    if (end) assert.deepEqual({ step: await cluster.seek(end.step), digest: await cluster.digest() }, end, name);
+    assert.deepEqual([name, cluster.state().place.step, await cluster.notices()], [name, Number(step), []]);
+    if (end) await cluster.seek(end.step);
     const properties = (await cluster.verdicts()).verdicts.map(({ property }) => property);
     assert.ok(violated ? properties.includes(violated) : properties.length === 0, `${name} violates [${properties}]`);
   } finally {
@@ -23,7 +24,7 @@ async function assertOpens(name, source, { step, digest, violated, end }) {
 }
 
 for (const [release, counts] of [["f286690f", { links: 4, solutions: 11, tapes: 3 }], ["a3181632", { links: 3, solutions: 3, challenges: 16, tapes: 3 }]]) {
-  test(`the lab links of ${release} open at their step, with their digest and violation`, async () => {
+  test(`the lab links of ${release} open at their step, with their violation`, async () => {
     const links = JSON.parse(read(release, "labs/links.expected.json"));
     assert.equal(links.length, counts.links);
     for (const { file, violation, ...expected } of links) {
@@ -33,14 +34,14 @@ for (const [release, counts] of [["f286690f", { links: 4, solutions: 11, tapes: 
   });
 
   for (const table of ["solutions", "challenges"].filter((name) => counts[name])) {
-    test(`the programs in ${table}.tsv of ${release} take the same steps`, async () => {
+    test(`the programs in ${table}.tsv of ${release} get the same verdicts`, async () => {
       const rows = read(release, `labs/${table}.tsv`).trim().split("\n").map((line) => line.split("\t"));
       assert.equal(rows.length, counts[table]);
-      for (const [name, link, step, digest, violated] of rows) await assertOpens(name, { link }, { step, digest, violated });
+      for (const [name, link, step, violated] of rows) await assertOpens(name, { link }, { step, violated });
     });
   }
 
-  test(`the tapes of ${release} open at their step, with their digest and violation`, async () => {
+  test(`the tapes of ${release} open at their step, with their violation`, async () => {
     const tapes = JSON.parse(read(release, "tapes/expected.json"));
     assert.equal(tapes.length, counts.tapes);
     for (const { file, ...expected } of tapes) await assertOpens(file, { file: read(release, `tapes/${file}`) }, expected);

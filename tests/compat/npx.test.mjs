@@ -1,4 +1,5 @@
-// The commands, flags, exit statuses and output of `npx lamplight` in releases f286690f, a3181632 and 09c41c5b. PACKAGE names another build to test.
+// The commands, flags, exit statuses and output of `npx lamplight` that the manual shows, also on the data of earlier releases.
+// PACKAGE names another build to test.
 // Compiling an engine takes minutes, so tests/installs.mjs and tests/sdk/ cover `build` and `--engine` beyond their arguments.
 
 import assert from "node:assert/strict";

@@ -12,14 +12,14 @@ const skip = !node && "set NODE_20_9 to the executable of Node 20.9";
 
 const run = (executable, cwd, ...args) => execFileSync(executable, args, { cwd, encoding: "utf8", timeout: 120_000 });
 
-test("the JavaScript of d06d5f3's EMBEDDING.md runs on Node 20.9", { skip }, (context) => {
+test("the JavaScript of EMBEDDING.md runs on Node 20.9", { skip }, (context) => {
   const folder = createProject(context, []);
   assert.equal(run(node, folder, "--version").trim(), "v20.9.0");
-  const examples = [...readFileSync("tests/compat/embedding-d06d5f3.txt", "utf8").matchAll(/```js\n([^]*?)```/g)];
+  const examples = [...readFileSync("docs/guides/EMBEDDING.md", "utf8").matchAll(/```js\n(import \{ Cluster \}[^]*?)```/g)];
   assert.equal(examples.length, 1);
   writeFileSync(join(folder, "example.js"), examples[0][1]);
   const output = run(node, folder, "example.js");
-  assert.match(output, /role: 'leader'[^]*\nrun=\d+\.[\w-]+\n\d+ .+\n\d+ .+\n$/);
+  assert.match(output, /role: 'leader'[^]*\nrun=\d+\.[\w-]+\n$/);
   assert.equal(output, run(process.execPath, folder, "example.js"));
 });
 

@@ -1,4 +1,4 @@
-// The package keeps every path of releases f286690f and 09c41c5b that users import, copy or link, and stores each large file once.
+// The package keeps every path of the last release that users import, copy or link, and stores each large file once.
 // Names with a content hash change in every build, so they are not released paths.
 
 import assert from "node:assert/strict";
@@ -19,9 +19,8 @@ const TOP_LEVEL = `
   lamplight.d.ts facts.d.ts jsx.d.ts literals.d.ts properties.d.ts scenarios.d.ts
 `.trim().split(/\s+/);
 
-/** The engines, single files and posters. A later record has only what its release added. */
-const EXPORTED = ["ebd6c69", "f286690f", "09c41c5b"]
-  .flatMap((release) => [...readFileSync(`tests/compat/js-api-${release}.txt`, "utf8").matchAll(/^files (\S+): (.+)$/gm)])
+/** The engines, single files and posters. */
+const EXPORTED = [...readFileSync("tests/compat/js-api.txt", "utf8").matchAll(/^files (\S+): (.+)$/gm)]
   .flatMap(([, stem, endings]) => endings.split(" ").map((ending) => stem + ending));
 
 const read = (path) => readFileSync(join(PACKAGE, path));
@@ -29,7 +28,7 @@ const load = (path) => import(pathToFileURL(join(PACKAGE, path)));
 const isFile = (path) => lstatSync(join(PACKAGE, path), { throwIfNoEntry: false })?.isFile();
 
 test("every released path is a regular file, because npm does not pack links", () => {
-  assert.equal(EXPORTED.length, 1914 + 60);
+  assert.equal(EXPORTED.length, 2010);
   assert.deepEqual([...TOP_LEVEL, ...EXPORTED].filter((path) => !isFile(path)), []);
 });
 

@@ -18,9 +18,11 @@ const list = (release, path) => (existsSync(pathOf(release, path)) ? JSON.parse(
 /** Each stored run of a release, with the step at which it is pinned. A script is pinned at the end of its first run. */
 export function storedRuns(release) {
   const linked = ([name, link, step]) => ({ name, source: { link }, step: Number(step) });
+  const filesOf = ([stem, , step]) =>
+    [`${stem}.json`, `${stem}.lamp`].filter((name) => existsSync(pathOf(release, name))).map((name) => ({ name, source: { file: read(release, name) }, step: Number(step) }));
   const scripts = readdirSync(pathOf(release, ""), { recursive: true }).filter((path) => /^(scripts|guided|inputs)\/.+\.lamp$/.test(path));
   return [
-    ...rows(release, "links.tsv").map(linked),
+    ...rows(release, "links.tsv").flatMap((row) => [linked(row), ...filesOf(row)]),
     ...scripts.sort().map((name) => ({ name, script: read(release, name) })),
     ...["labs/solutions.tsv", "labs/challenges.tsv"].flatMap((table) => rows(release, table).map(([name, ...rest]) => linked([`labs/${name}`, ...rest]))),
     ...list(release, "labs/links.expected.json").map(({ file, step }) => linked([`labs/${file}`, read(release, `labs/${file}`), step])),

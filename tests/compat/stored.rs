@@ -1,4 +1,4 @@
-//! Runs saved by a release. `links.tsv` has a name, a link, a step count, and the digest that the release printed.
+//! What links of particular versions must do. `pins.rs` replays all stored runs.
 
 use std::fs;
 
@@ -8,79 +8,27 @@ use lamplight::scene::{Workbench, open};
 use lamplight_scenario::attachment::Attachment;
 use serde_json::Value;
 
-/// The folders of `stored/`. `link-3` has the first links of version 3, which freeze its dictionary and fingerprint.
-pub(super) const RELEASES: [&str; 7] =
-    ["5588e95", "d06d5f3", "link-3", "ebd6c69", "f286690f", "a3181632", "09c41c5b"];
+/// The folders of `stored/`.
+pub(super) const RELEASES: [&str; 8] =
+    ["5588e95", "d06d5f3", "link-3", "ebd6c69", "f286690f", "a3181632", "09c41c5b", "e7be67d1"];
 
-/// The runs of d06d5f3 that contained a wrong result, and so take other steps today: a name and the reason.
-const CORRECTED: &str = include_str!("stored/d06d5f3/corrected.tsv");
+/// A line of `links.tsv`.
+pub(super) struct Row {
+    pub name: String,
+    pub link: String,
+    pub step: u32,
+}
 
-pub(super) fn rows(release: &str) -> Vec<[String; 4]> {
+pub(super) fn rows(release: &str) -> Vec<Row> {
     let table = fs::read_to_string(format!("tests/compat/stored/{release}/links.tsv")).unwrap();
-    table
-        .lines()
-        .map(|line| line.split('\t').map(str::to_owned).collect::<Vec<_>>().try_into().unwrap())
-        .collect()
+    let row = |line: &str| {
+        let [name, link, step] = line.split('\t').collect::<Vec<_>>()[..] else { panic!("{line}") };
+        Row { name: name.to_owned(), link: link.to_owned(), step: step.parse().unwrap() }
+    };
+    table.lines().map(row).collect()
 }
 
-#[test]
-fn links_and_files_of_d06d5f3_replay_to_their_digests() {
-    let mut replayed = 0;
-    for [name, link, steps, digest] in rows("d06d5f3") {
-        let file = fs::read_to_string(format!("tests/compat/stored/d06d5f3/{name}.json")).ok();
-        for source in file.into_iter().chain([link]) {
-            let mut run = open(&source).unwrap_or_else(|error| panic!("{name}: {}", error.cause));
-            assert_eq!(run.notices(Lang::En), [""; 0], "{name}");
-            run.seek(steps.parse().unwrap());
-            let is_corrected = CORRECTED.lines().any(|line| line.starts_with(&format!("{name}\t")));
-            assert_eq!(format!("{:016x}", run.digest()) != digest, is_corrected, "{name}");
-            replayed += 1;
-        }
-    }
-    assert_eq!(replayed, 85 + 22);
-}
-
-#[test]
-fn links_files_and_scripts_of_ebd6c69_replay_to_their_digests() {
-    assert_eq!(replay("ebd6c69"), 202 + 35 + 35);
-}
-
-#[test]
-fn links_and_files_of_f286690f_replay_to_their_digests() {
-    assert_eq!(replay("f286690f"), 36 + 11);
-}
-
-#[test]
-fn links_and_files_of_a3181632_replay_to_their_digests() {
-    assert_eq!(replay("a3181632"), 117 + 8);
-}
-
-#[test]
-fn links_and_files_of_09c41c5b_replay_to_their_digests() {
-    assert_eq!(replay("09c41c5b"), 77 + 4);
-}
-
-/// Replays the runs of a release that saved fingerprints, and returns their number.
-fn replay(release: &str) -> usize {
-    let corrected = fs::read_to_string(format!("tests/compat/stored/{release}/corrected.tsv")).unwrap();
-    let mut replayed = 0;
-    for [name, link, steps, digest] in rows(release) {
-        let is_corrected = corrected.lines().any(|line| line.starts_with(&format!("{name}\t")));
-        let files = ["json", "lamp"]
-            .map(|extension| fs::read_to_string(format!("tests/compat/stored/{release}/{name}.{extension}")));
-        for source in files.into_iter().flatten().chain([link]) {
-            let mut run = opened(&name, &source);
-            run.seek(steps.parse().unwrap());
-            assert_eq!(format!("{:016x}", run.digest()) != digest, is_corrected, "{name}");
-            let notices = run.notices(Lang::En);
-            assert!(is_corrected || notices.is_empty(), "{name}: {notices:?}");
-            replayed += 1;
-        }
-    }
-    replayed
-}
-
-fn opened(name: &str, source: &str) -> Box<dyn Workbench> {
+pub(super) fn opened(name: &str, source: &str) -> Box<dyn Workbench> {
     open(source).unwrap_or_else(|error| panic!("{name}: {}", error.cause))
 }
 
@@ -92,7 +40,7 @@ fn interventions(file: &str) -> Vec<Value> {
 /// Each run of 5588e95 from its link and, where there is one, from its file.
 fn runs_of_5588e95() -> Vec<(String, Box<dyn Workbench>)> {
     let mut runs = Vec::new();
-    for [name, link, ..] in rows("5588e95") {
+    for Row { name, link, .. } in rows("5588e95") {
         let file = fs::read_to_string(format!("tests/compat/stored/5588e95/{name}.json")).ok();
         runs.extend(file.into_iter().chain([link]).map(|source| (name.clone(), opened(&name, &source))));
     }
@@ -100,13 +48,12 @@ fn runs_of_5588e95() -> Vec<(String, Box<dyn Workbench>)> {
     runs
 }
 
-/// The protocols changed between the two releases, so the digests are not compared.
 #[test]
 fn runs_of_5588e95_open_with_a_notice_and_keep_every_intervention() {
     let links = rows("5588e95");
     for (name, mut run) in runs_of_5588e95() {
         assert!(run.notices(Lang::En)[0].contains("earlier version"), "{name}");
-        let link = &links.iter().find(|row| row[0] == name).unwrap()[1];
+        let link = &links.iter().find(|row| row.name == name).unwrap().link;
         let unpacked = link::unpack(link).unwrap();
         // The preset, the seed and the cursor come first.
         let saved = unpacked
@@ -147,9 +94,9 @@ fn interventions_of_5588e95_act_on_the_same_message_or_on_none() {
 
 #[test]
 fn links_of_version_3_match_their_fingerprints() {
-    for [name, link, steps, _] in rows("link-3") {
+    for Row { name, link, step } in rows("link-3") {
         let run = opened(&name, &link);
-        assert_eq!((run.cursor().to_string(), run.notices(Lang::En)), (steps, vec![]), "{name}");
+        assert_eq!((run.cursor(), run.notices(Lang::En)), (step, vec![]), "{name}");
         assert!(run.json().contains("fingerprint"), "{name}");
     }
 }

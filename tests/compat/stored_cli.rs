@@ -19,7 +19,7 @@ fn lamplight(args: &[&str], stdin: &str) -> (i32, String, String) {
 }
 
 fn link(release: &str, name: &str) -> String {
-    rows(release).into_iter().find(|row| row[0] == name).unwrap()[1].clone()
+    rows(release).into_iter().find(|row| row.name == name).unwrap().link
 }
 
 #[test]
@@ -55,7 +55,7 @@ fn grade_gives_every_entry_a_line() {
 
 #[test]
 fn a_book_with_every_saved_link_builds() {
-    let links = RELEASES.iter().flat_map(|release| rows(release)).map(|[_, link, ..]| link);
+    let links = RELEASES.iter().flat_map(|release| rows(release)).map(|row| row.link);
     let figures: Vec<String> =
         links.map(|link| format!("<lamplight-cluster link=\"{link}\"></lamplight-cluster>\n\n")).collect();
     let script = json!({"preprocessor": {"lamplight": {"script": "https://docs.example/lamplight.js"}}});

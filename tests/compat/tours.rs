@@ -1,7 +1,4 @@
 //! A released tour's URLs name its stops and its strip's cells by number, so a tour whose places change needs a revision.
-//!
-//! `tours.tsv` has each tour's name, its revision, the number of its strip's cells, the run and step of each stop, and the
-//! digest of each run at its last stop.
 
 use std::fs;
 
@@ -23,7 +20,7 @@ struct Change {
 struct Places {
     cells: usize,
     stops: Vec<String>,
-    digests: Vec<String>,
+    fingerprints: Vec<String>,
 }
 
 fn read(name: &str, extension: &str) -> Option<String> {
@@ -36,28 +33,31 @@ fn places_today(name: &str) -> Places {
     let report = run_script(PROTOCOLS, &script, None, Lang::En);
     let tour = report.tour.unwrap();
     let stops = &tour.guide().stops;
-    let digests = report.run.into_iter().chain(report.later_runs).enumerate().map(|(index, mut run)| {
+    let fingerprints = report.run.into_iter().chain(report.later_runs).enumerate().map(|(index, mut run)| {
         run.seek(stops.iter().rfind(|stop| stop.run == index).map_or(0, |stop| stop.step));
-        format!("{:016x}", run.digest())
+        run.json().parse::<serde_json::Value>().unwrap()["fingerprint"]["hash"].to_string()
     });
     Places {
         cells: tour.view(0, Lang::En).strip.map_or(0, |strip| strip.cells.len()),
         stops: stops.iter().map(|stop| format!("{}:{}", stop.run, stop.step)).collect(),
-        digests: digests.collect(),
+        fingerprints: fingerprints.collect(),
     }
 }
 
 #[test]
-fn a_tour_keeps_the_places_of_09c41c5b_or_maps_each_to_a_new_one() {
-    let table = include_str!("stored/09c41c5b/tours.tsv");
-    assert_eq!(table.lines().count(), 53);
-    for line in table.lines() {
-        let [name, revision, cells, stops, digests] = line.split('\t').collect::<Vec<_>>()[..] else {
+fn a_tour_keeps_the_places_of_each_release_or_maps_each_to_a_new_one() {
+    let tables = [include_str!("stored/09c41c5b/tours.tsv"), include_str!("stored/e7be67d1/tours.tsv")];
+    assert_eq!(tables.map(|table| table.lines().count()), [53, 59]);
+    for line in tables.into_iter().flat_map(str::lines) {
+        let [name, revision, cells, stops, ref fingerprints @ ..] = line.split('\t').collect::<Vec<_>>()[..]
+        else {
             panic!("{line}")
         };
         let words = |text: &str| text.split(' ').map(str::to_owned).collect();
-        let released = Places { cells: cells.parse().unwrap(), stops: words(stops), digests: words(digests) };
         let today = places_today(name);
+        // The table of 0.5.0 has the fingerprints of the tours that it left unchanged.
+        let fingerprints = fingerprints.first().map_or_else(|| today.fingerprints.clone(), |all| words(all));
+        let released = Places { cells: cells.parse().unwrap(), stops: words(stops), fingerprints };
         let changes: Vec<Change> =
             read(name, "revisions.json").map(|text| serde_json::from_str(&text).unwrap()).unwrap_or_default();
         let changes = &changes[revision.parse::<usize>().unwrap() - 1..];

@@ -110,7 +110,7 @@ test("real facts and files have the declared types, also with exactOptionalPrope
   for (const stored of ["d06d5f3", "ebd6c69", "f286690f", "a3181632", "09c41c5b"].map((release) => `tests/compat/stored/${release}`)) {
     for (const name of readdirSync(stored).filter((name) => name.endsWith(".json"))) lines.push(`await Cluster.open({ file: ${read(join(stored, name))} });`);
   }
-  for (const [, id] of read("tests/compat/js-api.txt").matchAll(/^package file: posters\/([\w-]+\/[\w-]+)\.en\.svg$/gm)) lines.push(`await Cluster.open({ scenario: "${id}" });`);
+  for (const [, id] of read("tests/compat/js-api.txt").matchAll(/^files posters\/([\w-]+\/[\w-]+): /gm)) lines.push(`await Cluster.open({ scenario: "${id}" });`);
   assert.ok(lines.some((line) => line.includes('scenario: "raft/calm"')));
   const folder = createProject(context, ["tests/compat/types/released.ts"]);
   writeFileSync(join(folder, "real.ts"), lines.join("\n"));

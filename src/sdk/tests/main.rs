@@ -3,6 +3,5 @@
 #![cfg(test)]
 
 mod counter;
-#[path = "../../../tests/compat/sdk_macros.rs"]
-mod released_macros;
+mod macros;
 mod rumor;

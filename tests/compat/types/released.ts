@@ -1,4 +1,4 @@
-// Correct code that compiles with the declarations of release d06d5f3. It passes values whose types are wide.
+// Correct code that passes values whose types are wide.
 
 import { Cluster, type Fact, type Intervention, type Protocol, type Source } from "lamplight";
 import type { State } from "lamplight/element";

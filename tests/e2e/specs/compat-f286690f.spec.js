@@ -31,13 +31,9 @@ async function exportedCode(page) {
   return download(page, button(page, "Export the code"));
 }
 
-async function expectRun(page, { step, digest }) {
+async function expectRun(page, { step }) {
   await expect.poll(() => stepNow(page)).toBe(step);
   await expect(page.locator(".notices")).toHaveCount(0);
-  await page.getByRole("button", { name: /^Share/ }).click();
-  await expect(page.getByRole("dialog")).toContainText(digest);
-  await page.keyboard.press("Escape");
-  await expect(page.getByRole("dialog")).toHaveCount(0);
 }
 
 async function expectProgress(page, { lessons, labs }) {

@@ -1,5 +1,4 @@
-//! The SDK's macros as release f286690f offered them. rustdoc's record has their names, but not what they accept or
-//! generate. The SDK's tests include this file. It runs no check, because that would compile the simulator again.
+//! What the SDK's macros accept and generate. This runs no check, because that would compile the simulator again.
 
 use std::collections::{BTreeMap, BTreeSet, VecDeque};
 
