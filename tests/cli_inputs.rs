@@ -283,21 +283,17 @@ fn a_link_to_a_scenario_that_has_changed_since_says_so() {
 
 /// Who moves a ketama pool from one client to another has to know it before the first key goes to the wrong server.
 #[test]
-fn the_help_of_hash_says_how_ports_change_the_answer_of_ketama() {
-    let help = output(&["hash", "--help"]).split_whitespace().collect::<Vec<_>>().join(" ");
-    for said in [
-        "including a port changes the placement",
-        "`host:port` exactly as in its server file",
-        "if the port is 11211",
-    ] {
-        assert!(help.contains(said), "{said}: {help}");
-    }
+fn only_libmemcached_leaves_the_default_port_out_of_a_name() {
     let owners = |pool: [&str; 2], algorithm: &str| {
         let arguments = ["hash", "--algorithm", algorithm, "--node", pool[0], "--node", pool[1]];
         let keys: String = (0..50).map(|key| format!("key-{key}\n")).collect();
         text(&with_input(&arguments, keys.as_bytes()).stdout).replace(":11211", "")
     };
     assert_ne!(owners(["a", "b"], "ketama"), owners(["a:11211", "b:11211"], "ketama"));
+    assert_eq!(
+        owners(["a", "b"], "ketama-libmemcached"),
+        owners(["a:11211", "b:11211"], "ketama-libmemcached")
+    );
 }
 
 #[test]

@@ -180,13 +180,13 @@ fn warn_about_flags(args: &HashArgs) {
             ));
         }
     }
-    if let Some(doubt) = args.nodes.iter().find_map(|node| doubt_about_name(&node.name, args.algorithm)) {
+    if let Some(doubt) = args.nodes.iter().find_map(|node| doubt_about_name(&node.name)) {
         warn(doubt);
     }
 }
 
 /// What a node's name was probably meant as, if not as a name.
-fn doubt_about_name(name: &str, algorithm: Algorithm) -> Option<String> {
+fn doubt_about_name(name: &str) -> Option<String> {
     let advice = if let Some((address, weight)) = weighted_server(name) {
         format!("to give a weight, write --node {address}={weight}")
     } else if name.contains([',', ';', '\n']) {
@@ -195,8 +195,6 @@ fn doubt_about_name(name: &str, algorithm: Algorithm) -> Option<String> {
         "give each --node one bare name, as NAME or NAME=WEIGHT".to_owned()
     } else if name.contains("://") {
         "clients usually hash only host:port".to_owned()
-    } else if algorithm == Algorithm::KetamaLibmemcached {
-        format!("libmemcached leaves out its default port, so write --node {}", name.strip_suffix(":11211")?)
     } else {
         return None;
     };

@@ -15,8 +15,8 @@
 //! The share depends on the whole pool, so with unequal weights a join changes the number of points of the
 //! others as well, and a few keys move between them. That is what the deployed clients do.
 //!
-//! A name is the string that the client hashes. For libketama that is `host:port` as the server file has it;
-//! libmemcached leaves out the port if it is 11211.
+//! libketama hashes a server's `host:port` as the server file has it. libmemcached leaves out the port if it is 11211,
+//! memcached's default (`update_continuum`).
 
 use lamplight_protocol::NodeId;
 use md5::{Digest, Md5};
@@ -97,9 +97,13 @@ pub fn digests_of_share(share: KetamaShare, weight: u32, total_weight: u64, serv
 }
 
 /// The points of a server: four for each digest.
-fn points_of(node: &Node, digests: u32) -> impl Iterator<Item = RingPoint> + '_ {
+fn points_of(library: KetamaShare, node: &Node, digests: u32) -> impl Iterator<Item = RingPoint> + '_ {
+    let name = match library {
+        KetamaShare::Libketama => &node.name,
+        KetamaShare::Libmemcached => node.name.strip_suffix(":11211").unwrap_or(&node.name),
+    };
     (0..digests).flat_map(move |number| {
-        let digest = <[u8; 16]>::from(Md5::digest(format!("{}-{number}", node.name)));
+        let digest = <[u8; 16]>::from(Md5::digest(format!("{name}-{number}")));
         let words = u128::from_le_bytes(digest);
         (0..POINTS_PER_DIGEST).map(move |word| {
             let point = (words >> (32 * word)) as u32;
@@ -124,7 +128,11 @@ impl Placement for Ketama {
         let (total, servers) = (roster.total_weight(), roster.len());
         let mut points = Vec::new();
         for node in roster.iter() {
-            points.extend(points_of(node, digests_of_share(self.share, node.weight, total, servers)));
+            points.extend(points_of(
+                self.share,
+                node,
+                digests_of_share(self.share, node.weight, total, servers),
+            ));
         }
         self.circle = Circle::new(points);
         self.roster = roster;

@@ -73,7 +73,10 @@ fn points(members: NodeSet, nodes: u16, options: &ServerOptions) -> BTreeMap<Nod
     let servers = f32::from(members.len());
     let of_node = |(index, node): (usize, NodeId)| {
         let weight = options.weight(node);
-        let name = options.topology.name(node);
+        let mut name = options.topology.name(node);
+        if options.algorithm == Algorithm::KetamaLibmemcached && name.ends_with(":11211") {
+            name.truncate(name.len() - ":11211".len());
+        }
         let tokens = options.topology.tokens.iter().skip(node.index()).step_by(nodes.max(1).into());
         let virtual_nodes = |default| {
             let each = if options.virtual_nodes == 0 { default } else { options.virtual_nodes };
