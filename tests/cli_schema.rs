@@ -9,6 +9,7 @@ use lamplight::protocol::paxos::multi::MultiPaxos;
 use lamplight::protocol::paxos::synod::Synod;
 use lamplight::protocol::raft::Raft;
 use lamplight::scenario::json;
+use lamplight::scene::registry::{PROTOCOLS, run_script};
 use lamplight::scene::{catalogue, open};
 use lamplight_testkit::schema::{Verdict, agrees_on_mutations, verdict_of};
 use lamplight_testkit::validator::Validator;
@@ -353,4 +354,64 @@ fn the_schema_allows_exactly_what_is_read() {
     let (allowed, refused) = agrees_on_mutations(&VALIDATOR, &files, verdict, count);
     println!("{allowed} allowed, {refused} refused");
     assert!(u64::from(allowed.min(refused)) > count * 16 / 100, "{allowed} allowed, {refused} refused");
+}
+
+/// The paths of a protocol's options that take a list or an object.
+fn structured_options(schema: &Value, definition: &Value, path: &str, found: &mut Vec<(String, bool)>) {
+    let resolved = |value: &Value| match value["$ref"].as_str() {
+        Some(reference) => schema.pointer(&reference[1..]).unwrap().clone(),
+        None => value.clone(),
+    };
+    for (name, field) in resolved(definition)["properties"].as_object().into_iter().flatten() {
+        let field = resolved(field);
+        let path = format!("{path}.{name}");
+        let is_list = std::iter::once(&field)
+            .chain(field["anyOf"].as_array().into_iter().flatten())
+            .any(|it| resolved(it).get("items").is_some());
+        if is_list || field.get("properties").is_some() {
+            structured_options(schema, &field, &path, found);
+            found.push((path, is_list));
+        }
+    }
+}
+
+#[test]
+fn the_example_in_an_error_about_a_setting_has_the_right_form() {
+    let schema = schema();
+    let mut examples = 0;
+    for (protocol, options) in [
+        ("raft", "RaftOptions"),
+        ("paxos", "PaxosOptions"),
+        ("two-phase-commit", "TwoPhaseOptions"),
+        ("paxos-commit", "PaxosCommitOptions"),
+        ("consistent-hashing", "StoreOptions"),
+        ("zab", "ZabOptions"),
+        ("balancing", "BalancingOptions"),
+        ("monitoring", "MonitoringOptions"),
+    ] {
+        let mut paths = Vec::new();
+        structured_options(&schema, &schema["$defs"][options], "options", &mut paths);
+        for (path, is_list) in paths {
+            let error = |value: &str| {
+                let script = format!("protocol {protocol}\nset {path} = {value}");
+                run_script(PROTOCOLS, &script, None, Lang::En)
+                    .error
+                    .map(|error| error.message)
+                    .unwrap_or_default()
+            };
+            let message = error("true");
+            assert!(message.contains("found true"), "{protocol} {path}: {message}");
+            let Some((_, example)) = message.split_once(", such as ") else {
+                assert!(!is_list || path.ends_with("initial_logs"), "{protocol} {path} has no example");
+                continue;
+            };
+            let message = error(example.trim_end_matches('.'));
+            assert!(
+                !message.contains("expected") && !message.contains("field"),
+                "{protocol} {path}: {message}"
+            );
+            examples += 1;
+        }
+    }
+    assert!(examples >= 18, "{examples}");
 }

@@ -56,15 +56,29 @@ const EXAMPLES: &[(&str, &str)] = &[
     (".act.partition", r#"{"groups": [["n1", "n2"]]}"#),
     (".act.cut", r#"{"from": "n1", "to": "n2", "both_ways": true}"#),
     (".groups", r#"[["n1", "n2"]]"#),
-    (".groups[] .proposers .acceptors .learners", r#"["n1", "n2"]"#),
+    (".groups[] .voters .proposers .acceptors .learners .spares", NODE_LIST),
     (".setup.client", r#"{"timeout_us": "400ms"}"#),
     (".setup.network", r#"{"latency_us_min": "3ms"}"#),
     (".setup.disk", r#"{"sync_us_max": "2ms"}"#),
     (".setup.workload", r#"{"keys": 4}"#),
     (".client", r#""c1""#),
     (".transfer.from .transfer.to .at", r#"{"site": "n2", "key": "alice"}"#),
-    (".node .site .from .to .groups[][] .proposers[] .acceptors[] .learners[]", r#""n1""#),
-    (".initial_logs", "[[1, 1], [1]]"),
+    (
+        ".node .site .from .to .groups[][] .voters[] .proposers[] .acceptors[] .learners[] .spares[]",
+        r#""n1""#,
+    ),
+    (".initial_data", r#"[{"key": "a", "value": "1"}]"#),
+    (".initial_data[]", r#"{"key": "a", "value": "1"}"#),
+    (".key_tokens", r#"[{"key": "a", "token": 3}]"#),
+    (".key_tokens[]", r#"{"key": "a", "token": 3}"#),
+    (".balances", r#"[{"at": {"site": "n2", "key": "alice"}, "balance": 100}]"#),
+    (".balances[]", r#"{"at": {"site": "n2", "key": "alice"}, "balance": 100}"#),
+    (".alerts", r#"[{"alert": "Down", "expr": "up == 0"}]"#),
+    (".alerts[]", r#"{"alert": "Down", "expr": "up == 0"}"#),
+    (".resources", r#"{"opening_balance": 100}"#),
+    (".racks .server_names", r#"["a", "b"]"#),
+    (".weights .tokens", "[1, 2]"),
+    (".initial_logs[]", "[1, 1]"),
     (".both_ways", "true"),
     (".key", r#""a""#),
     (".step .event .amount", "20"),
@@ -266,17 +280,15 @@ fn wrong_value(path: &str, found: &str, expected: &str, lang: Lang) -> String {
         (_, Some(r#""c1""#)) => (word!(lang, "a client", "客户端"), ""),
         _ if is_integer => (word!(lang, "an integer", "整数"), "3"),
         ("a boolean", _) => (word!(lang, "a boolean", "布尔值"), "true"),
-        ("a sequence", _) if NODE_LISTS.split(' ').any(|end| path.ends_with(end)) => {
-            (word!(lang, "a list of nodes", "节点列表"), r#"["n1", "n2"]"#)
-        }
-        ("a sequence", _) => (word!(lang, "a list", "列表"), "[1, 2]"),
+        ("a sequence", Some(NODE_LIST)) => (word!(lang, "a list of nodes", "节点列表"), ""),
+        ("a sequence", _) => (word!(lang, "a list", "列表"), ""),
         ("enum" | "string or map" | "map with a single key", _) => {
-            (word!(lang, "one choice", "一个选项"), r#""name""#)
+            (word!(lang, "one choice", "一个选项"), "")
         }
         _ if expected.contains("string") || expected.contains("text") => {
             (word!(lang, "a string", "字符串"), r#""a""#)
         }
-        _ => (word!(lang, "an object", "对象"), r#"{"name": 1}"#),
+        _ => (word!(lang, "an object", "对象"), ""),
     };
     if found == "unit variant" {
         let example = r#"{"crash": {"node": "n1"}}"#;
@@ -286,8 +298,11 @@ fn wrong_value(path: &str, found: &str, expected: &str, lang: Lang) -> String {
             "该操作缺少字段，例如 {example}"
         );
     }
-    let example = example.unwrap_or(fallback);
-    let wanted = say!(lang, "expected {kind}, such as {example}", "应为{kind}，例如 {example}");
+    // The JSON type of a list, an object or a choice does not tell which values the field accepts.
+    let wanted = match example.unwrap_or(fallback) {
+        "" => say!(lang, "expected {kind}", "应为{kind}"),
+        example => say!(lang, "expected {kind}, such as {example}", "应为{kind}，例如 {example}"),
+    };
     let shown: String = found.chars().take(SHOWN_CHARS).collect();
     let magnitude = found.trim_start_matches('-');
     let is_whole = magnitude.starts_with(|letter: char| letter.is_ascii_digit())
@@ -302,9 +317,7 @@ fn wrong_value(path: &str, found: &str, expected: &str, lang: Lang) -> String {
     }
 }
 
-/// The ends of the paths whose example is a list of nodes. An error does not know its protocol's field kinds.
-const NODE_LISTS: &str = ".voters .learners .proposers .acceptors .spares";
-
+const NODE_LIST: &str = r#"["n1", "n2"]"#;
 const DURATION: &str = r#""500ms""#;
 
 /// An example for the field at `path`, which has a full stop before every name.

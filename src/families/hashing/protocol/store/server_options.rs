@@ -32,7 +32,7 @@ pub struct ServerOptions {
     /// Nodes that wait for a `join` operation, although `initial_members` includes them.
     #[serde(skip_serializing_if = "Vec::is_empty")]
     pub spares: Vec<NodeId>,
-    /// Keys that the store starts with, in addition to `initial_keys`.
+    /// Keys that the store starts with, in addition to `initial_keys`, such as `[{"key": "a", "value": "1"}]`.
     #[serde(skip_serializing_if = "Vec::is_empty")]
     #[cfg_attr(feature = "schema", schemars(length(max = INITIAL_DATA_MAX)))]
     pub initial_data: Vec<KeyValue>,
