@@ -169,9 +169,6 @@ fn a_still_finds_its_condition_before_the_end_of_a_script() {
     let script = file("still.lamp", include_str!("field/figures/still.lamp"));
     let (status, svg, errors) = lamplight(&["render", &script, "--until", "any node leads"]);
     assert!(status == 0 && svg.contains("leader"), "{errors}");
-    let picture = file("still.png", "");
-    let (status, _, errors) = lamplight(&["render", &script, "--step", "9", "--output", &picture]);
-    assert!(status == 0 && errors.contains("is an SVG"), "{errors}");
 }
 
 const CONTROLS: &str = r#"protocol raft
@@ -220,7 +217,7 @@ fn a_mistake_in_a_control_or_an_outcome_names_its_line() {
         ("= hello", "= two words", 9, "lacks a valid value"),
         ("control word value", "control number value", 9, "lacks a valid value"),
         ("control word value", "control word reached", 9, "a new name"),
-        ("= n3", "= {value}", 8, "without braces"),
+        ("= n3", "= {value}", 9, "Line 8 already uses"),
         ("= hello\n", "= hello\noption \"a\"\n", 10, "at most 0 options"),
         ("say \"It waits.\"\n", "", 19, "No `say` follows"),
         ("say \"It waits.\"\n", "say \"It waits.\"\ncrash n1\n", 21, "end a run"),

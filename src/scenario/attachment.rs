@@ -8,6 +8,7 @@ use serde::{Deserialize, Serialize};
 
 use crate::envelope;
 use crate::link::{self, BASE64, LINK_CHARS_MAX, LinkError};
+use crate::plan::Edition;
 
 const MARKER: &str = ".script1.";
 /// The link version whose envelope an attachment uses.
@@ -23,6 +24,12 @@ pub struct Attachment {
     pub slots: Vec<crate::script::Slot>,
     /// `None` if only the script's names apply to the run.
     pub place: Option<Place>,
+    #[serde(default = "first_edition")]
+    pub edition: Edition,
+}
+
+fn first_edition() -> Edition {
+    Edition::First
 }
 
 /// The reader's place among the script's stops.

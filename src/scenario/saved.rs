@@ -6,7 +6,7 @@ use serde::{Deserialize, Serialize};
 use siphasher::sip::SipHasher13;
 
 use crate::protocol::Participant;
-use crate::sim::{Address, Recording, Target};
+use crate::sim::{Address, InterventionOf, Recording, Scripted, Target};
 use crate::sorted::SortedMap;
 
 /// The target of an intervention whose event was never described. It fits no event.
@@ -82,4 +82,19 @@ pub struct Differences {
     pub renumbered: u32,
     /// How many interventions were applied at an earlier step, because the run had come to rest.
     pub early: u32,
+}
+
+/// A run's interventions as timed actions, which mean the same under another seed. Those on single events do not, so they
+/// are left out.
+pub fn timed_interventions<P: Participant>(recording: &Recording<P>) -> Vec<Scripted<InterventionOf<P>>> {
+    let mut timed = Vec::new();
+    for (step, act) in recording.interventions() {
+        if act.event().is_none()
+            && recording.skipped().get(step).is_none()
+            && let Some(info) = recording.info(*step)
+        {
+            timed.push(Scripted { at_us: info.time_us, from_leader: false, act: act.clone() });
+        }
+    }
+    timed
 }

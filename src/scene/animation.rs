@@ -3,7 +3,6 @@
 use std::ops::{Range, RangeInclusive};
 
 use lamplight_draw::animation::{Animator, Caption, Image};
-use lamplight_scenario::script::Guide;
 use serde::Serialize;
 
 use crate::draw::{DisplayList, StageLayout, View};
@@ -205,12 +204,11 @@ struct Recorder {
 impl Recorder {
     /// Like the live figure, it opens at the first stop.
     fn guided(mut self, mut player: Player, mut tour: Tour) -> Option<Animation> {
-        let Guide { stops, .. } = tour.guide().in_language(self.view.lang);
-        for (index, stop) in stops.iter().enumerate() {
-            let caption =
-                Caption { text: stop.text.clone(), is_ahead: false, stop: index, stops: stops.len() };
-            let previous =
-                stops.get(index.saturating_sub(1)).map(|stop| stop.text.clone()).unwrap_or_default();
+        let stops = tour.guide().stops.clone();
+        let texts = Vec::from_iter(stops.iter().map(|stop| stop.caption(self.view.lang).to_string()));
+        for (index, (stop, text)) in stops.iter().zip(&texts).enumerate() {
+            let caption = Caption { text: text.clone(), is_ahead: false, stop: index, stops: stops.len() };
+            let previous = texts.get(index.saturating_sub(1)).cloned().unwrap_or_default();
             self.view.highlighted.clone_from(&stop.highlighted);
             if index > 0 {
                 player.step_beat(true);
@@ -223,7 +221,7 @@ impl Recorder {
             let reading_us = reading_us(&mut tour, index, self.view.lang);
             self.hold(&player, (reading_us as f64 * self.speed) as u64, caption);
         }
-        self.finish(Vec::from_iter(stops.iter().map(|stop| stop.text.as_str())).join(" "))
+        self.finish(texts.join(" "))
     }
 
     fn narrated(mut self, mut player: Player, steps: &Range<u32>) -> Option<Animation> {

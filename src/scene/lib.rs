@@ -97,6 +97,7 @@ pub mod stills;
 pub mod story;
 pub mod svg;
 pub mod telling;
+pub mod template;
 pub mod trace;
 mod typed;
 mod unperformed;

@@ -4,6 +4,8 @@ use std::cell::{OnceCell, RefCell};
 use std::rc::Rc;
 use std::sync::Arc;
 
+use lamplight_scenario::saved::timed_interventions;
+
 use super::account::{self, Account};
 use super::adjusting::{self, Previews};
 use super::circle::Circle;
@@ -26,6 +28,7 @@ use super::parts::Parts;
 use super::picture::Label;
 use super::portray::{Layout, Portray};
 use super::recovered::RecoveryCache;
+use super::template::Template;
 use super::viewpoint;
 use super::workbench::{Action, Ahead, Layouts, Refusal, Selection, Workbench};
 use super::{Lang, compare, cone, diagram, find, flow, inspect, notices, playback, stage, telling, trace};
@@ -834,6 +837,10 @@ impl<P: Portray> Workbench for OpenRun<P> {
         self.told = Told::default();
     }
 
+    fn add_notice(&mut self, notice: String) {
+        self.script_notices.push(notice);
+    }
+
     fn until(&mut self, condition: &Condition, from: u32, steps_max: u32) -> Option<u32> {
         lamplight_scenario::condition::until(
             &mut self.history,
@@ -961,6 +968,18 @@ impl<P: Portray> Workbench for OpenRun<P> {
 
     fn json(&self) -> String {
         json::write_saved(&self.to_scenario(), &self.evidence())
+    }
+
+    fn for_other_seeds(&self) -> Template {
+        let mut scenario = self.to_scenario();
+        let timed = self.history.recording().map(timed_interventions).unwrap_or_default();
+        let omitted = std::mem::take(&mut scenario.interventions).len() - timed.len();
+        if !timed.is_empty() {
+            Arc::make_mut(&mut scenario.setup).script.extend(timed);
+            scenario.preset = None;
+        }
+        scenario.cursor = 0;
+        Template { file: json::write_saved(&scenario, &Evidence::default()), omitted }
     }
 
     fn trace(&self, line: &mut dyn FnMut(&str) -> bool) -> bool {

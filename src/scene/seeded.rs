@@ -2,7 +2,7 @@
 //! interventions of one run cannot stand in for it.
 
 use lamplight_scenario::overrides::Override;
-use lamplight_scenario::script::Variation;
+use lamplight_scenario::script::{Expectation, Variation};
 
 use crate::lang::Lang;
 use crate::portray::Portray;
@@ -20,8 +20,9 @@ pub struct Seeded<P: Portray> {
     pub halt: Option<String>,
     /// The first operation that a node refused.
     refusal: Option<String>,
-    /// The first expectation that failed.
-    unmet: Option<String>,
+    pub expectations: Vec<Expectation>,
+    /// Whether the script has more runs than this first one.
+    pub has_later_runs: bool,
 }
 
 /// Runs a script with these settings after those of its header.
@@ -34,13 +35,13 @@ pub fn run<P: Portray>(text: &str, seed: u64, changes: &[Override], lang: Lang) 
     let halt = report.error.map(|error| error.text);
     let Some(bench) = report.run else { return Err(halt.unwrap_or_default()) };
     let (scenario, _) = json::read_saved::<P>(&bench.json()).map_err(|error| error.to_string())?;
-    let unmet = report.expectations.into_iter().find(|expectation| !expectation.holds);
     Ok(Seeded {
         scenario,
         end_us: bench.now_us(),
         halt,
         refusal: report.warnings.into_iter().next(),
-        unmet: unmet.map(|expectation| expectation.message),
+        expectations: report.expectations,
+        has_later_runs: !report.later_runs.is_empty(),
     })
 }
 
@@ -77,7 +78,7 @@ impl Warnings {
             Ok(run) => {
                 self.halts.add(seed, run.halt.as_ref());
                 self.refusals.add(seed, run.refusal.as_ref());
-                self.unmet.add(seed, run.unmet.as_ref());
+                self.unmet.add(seed, run.expectations.iter().find(|it| !it.holds).map(|it| &it.message));
             }
             Err(text) => self.halts.add(seed, Some(text)),
         }

@@ -163,6 +163,9 @@ pub trait Workbench {
     #[doc(hidden)]
     fn name_after(&mut self, _guide: &super::script::Guide) {}
 
+    /// Adds a sentence to its [notices](Workbench::notices).
+    fn add_notice(&mut self, _notice: String) {}
+
     // # The recording and the cursor
 
     /// How many steps the current branch has recorded.
@@ -558,6 +561,11 @@ pub trait Workbench {
 
     /// The exact run as a scenario file.
     fn json(&self) -> String;
+
+    /// The scenario that other seeds run in its place.
+    fn for_other_seeds(&self) -> super::template::Template {
+        super::template::Template { file: self.json(), omitted: 0 }
+    }
 
     /// The run up to the cursor as NDJSON, a line at a time and without line ends; see [`super::trace`]. `line`
     /// says whether it wants more. Returns whether everything was written.

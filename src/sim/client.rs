@@ -77,6 +77,8 @@ pub struct Client<P: Participant> {
     pub done: u64,
     /// How many of those ended with its own timeout.
     pub(super) timed_out: u64,
+    /// The number of the last of those, or 0.
+    pub(super) last_timed_out: u64,
     /// How many commands of the workload it has issued.
     pub(super) worked: u32,
     /// Its last request that has reached a node, if requests arrive at most once.
@@ -98,6 +100,7 @@ impl<P: Participant> Client<P> {
             issued: 0,
             done: 0,
             timed_out: 0,
+            last_timed_out: 0,
             worked: 0,
             delivered: None,
             wake: None,
@@ -109,6 +112,11 @@ impl<P: Participant> Client<P> {
     /// How many of its requests have a final response. Its own timeout is not one.
     pub fn answered(&self) -> u64 {
         self.done - self.timed_out
+    }
+
+    /// Whether the request with this number, counted from 1, has a final response, and none since has timed out.
+    pub fn has_response_to(&self, request: u64) -> bool {
+        self.done >= request && self.last_timed_out < request
     }
 
     /// Whether this event is the one that will wake it.

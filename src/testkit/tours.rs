@@ -4,7 +4,6 @@ use lamplight_scene::commentary::{Commentary, Press, Span};
 use lamplight_scene::draw::{StageLayout, View};
 use lamplight_scene::player::{ScriptSource, TourPlace};
 use lamplight_scene::registry::Protocol;
-use lamplight_scene::script::Guide;
 use lamplight_scene::tour::TourView;
 use lamplight_scene::workbench::Layouts;
 use lamplight_scene::{Action, Command, Lang, Player};
@@ -92,7 +91,7 @@ impl Script {
                 let mut player = self.player_at(stop.saturating_sub(usize::from(is_early)));
                 if player.tour_place().unwrap().stop < *stop {
                     player.step_beat(true);
-                    let invitation = Guide::plain(stops[*stop].invitation.as_ref().unwrap().get(Lang::En));
+                    let invitation = stops[*stop].invitation.as_ref().unwrap().get(Lang::En).to_string();
                     assert_eq!(
                         said(&player).text().contains(&invitation),
                         !place(&player).is_ahead,

@@ -240,10 +240,11 @@ impl Host {
             }
             Picture::Stills | Picture::Slides => {
                 let (mut runs, tour) = player.runs();
-                let guide = tour.map_or(&self.guide, Tour::guide).in_language(lang);
+                let guide = tour.map_or(&self.guide, Tour::guide);
                 let mut view = view_of(&request, lang);
                 view.can_grow = true;
-                let stops = stop_pictures(&mut runs, &guide, &view);
+                let captions = Vec::from_iter(guide.stops.iter().map(|stop| stop.caption(lang).to_string()));
+                let stops = stop_pictures(&mut runs, guide, &captions, &view);
                 match request.picture {
                     Picture::Slides => json(&slides(stops, request.has_captions)),
                     _ => json(&Vec::from_iter(stops.into_iter().map(still))),
@@ -295,18 +296,19 @@ fn view_of(request: &Request, lang: Lang) -> View {
 }
 
 /// Each stop's picture with its caption.
-fn stop_pictures<'g>(
+fn stop_pictures<'c>(
     runs: &mut [Box<dyn Workbench>],
-    guide: &'g Guide,
+    guide: &Guide,
+    captions: &'c [String],
     view: &View,
-) -> Vec<(DisplayList, &'g str)> {
-    let picture = |stop: &'g Stop| {
+) -> Vec<(DisplayList, &'c str)> {
+    let picture = |(stop, caption): (&Stop, &'c String)| {
         let stills::Still { frame, view, layout } = stills::Still::of(runs, stop, view)?;
         let mut list = layout.draw(&frame, runs.get(stop.run)?.circle().as_deref(), &view);
         list.label.clone_from(&frame.stage.headline);
-        Some((list, stop.text.as_str()))
+        Some((list, caption.as_str()))
     };
-    guide.stops.iter().filter_map(picture).collect()
+    guide.stops.iter().zip(captions).filter_map(picture).collect()
 }
 
 fn still((list, caption): (DisplayList, &str)) -> Still {

@@ -1,10 +1,12 @@
 //! Links that open a script's run as it looked: with its names and groups, and at the reader's stop.
 
 use lamplight_scenario::attachment::{Attachment, Place};
+use lamplight_scenario::script::without_comments;
 
 use super::host::Host;
-use crate::scene::Lang;
 use crate::scene::player::{Change, SavedRun, ScriptSource, TourPlace};
+use crate::scene::script::Report;
+use crate::scene::{Lang, Workbench, say};
 
 impl Host {
     /// The script that the run is one of, or whose names it has.
@@ -12,26 +14,33 @@ impl Host {
         self.player.as_ref()?.script_source().or(self.former_script.as_ref())
     }
 
-    /// The run's link, with its script if that adds anything to the picture.
+    /// The run's link, with its script if that adds anything to the picture. The script's comments stay private.
     pub(super) fn shared_link(&self) -> Option<String> {
         let player = self.player.as_ref()?;
         let link = player.bench().link();
-        let Some(ScriptSource { text, seed, slots, .. }) =
+        let Some(ScriptSource { text, seed, slots, edition, .. }) =
             self.any_script().filter(|_| self.guide.changes_picture())
         else {
             return Some(link);
         };
         let place = player.script_place().map(|(stop, fork)| Place { stop, fork }).or(self.linked);
         Some(
-            Attachment { script: text.to_string(), seed: *seed, slots: slots.clone(), place }
-                .appended_to(link),
+            Attachment {
+                script: without_comments(text),
+                seed: *seed,
+                slots: slots.clone(),
+                place,
+                edition: *edition,
+            }
+            .appended_to(link),
         )
     }
 
     /// Gives the run that a link has just opened the names of its script, and keeps the stops for the page.
     /// A script that no longer runs adds nothing.
-    pub(super) fn attach(&mut self, Attachment { script, seed, slots, place }: Attachment, lang: Lang) {
-        let source = ScriptSource { slots, ..ScriptSource::new(self.protocols, &script, seed) };
+    pub(super) fn attach(&mut self, attachment: Attachment, lang: Lang) {
+        let Attachment { script, seed, slots, place, edition } = attachment;
+        let source = ScriptSource { slots, edition, ..ScriptSource::new(self.protocols, &script, seed) };
         let report = source.run(lang);
         let Some(player) = &mut self.player else { return };
         if report.error.is_some() || report.protocol != player.bench().protocol() {
@@ -40,6 +49,16 @@ impl Host {
         player.bench_mut().name_after(&report.guide);
         self.guide = report.guide.clone();
         self.linked = place.filter(|_| report.tour.is_some());
+        if let Some(Place { stop, fork: None }) = self.linked
+            && !has_run(&report, stop, player.bench())
+        {
+            self.linked = None;
+            player.bench_mut().add_notice(say!(
+                lang,
+                "The script in this link now leads to another run. This is the saved run, without the script's stops.",
+                "此链接中的脚本现在会产生另一次运行。这里显示的是保存下来的运行，不含脚本的讲解点。"
+            ));
+        }
         match self.linked {
             Some(_) => player.attach_script(source, report),
             None => self.former_script = Some(source),
@@ -58,4 +77,14 @@ impl Host {
         }
         change
     }
+}
+
+/// Whether the script's run with this stop is the saved one. A correction may have changed what the script does.
+fn has_run(report: &Report, stop: usize, saved: &dyn Workbench) -> bool {
+    let stop = report.tour.as_ref().and_then(|tour| tour.guide().stops.get(stop));
+    let run = report.run.iter().chain(&report.later_runs).nth(stop.map_or(0, |stop| stop.run));
+    run.and_then(|run| run.copy()).is_some_and(|mut run| {
+        run.seek(saved.cursor());
+        run.link() == saved.link()
+    })
 }

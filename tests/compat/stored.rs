@@ -4,8 +4,11 @@ use std::fs;
 
 use lamplight::lang::Lang;
 use lamplight::scenario::link;
+use lamplight::scene::registry::PROTOCOLS;
 use lamplight::scene::{Workbench, open};
-use lamplight_scenario::attachment::Attachment;
+use lamplight::wire::Host;
+use lamplight_scenario::attachment::{Attachment, Place};
+use lamplight_scenario::plan::Edition;
 use serde_json::Value;
 
 /// The folders of `stored/`.
@@ -112,4 +115,38 @@ fn a_link_with_a_script_keeps_its_run_and_its_script() {
         script.contains("name n1 \"db-east\"") && script.ends_with("say \"The west is down.\""),
         "{script}"
     );
+}
+
+/// A stored link at the last stop of its script, which a correction has changed since.
+fn open_at_last_stop(name: &str, edition: Option<Edition>) -> Host {
+    let Row { link, .. } = rows("e7be67d1").into_iter().find(|row| row.name == name).unwrap();
+    let saved = opened(name, &link).link();
+    let attachment = Attachment::of(&link).unwrap().unwrap();
+    let place = Some(Place { stop: 1, fork: None });
+    let attachment = Attachment { place, edition: edition.unwrap_or(attachment.edition), ..attachment };
+    let mut host = Host::new(PROTOCOLS, || 0.0);
+    host.open_text(&attachment.appended_to(saved.clone()), None, Lang::En).unwrap();
+    assert_eq!(host.link_text().unwrap(), saved, "{name}");
+    let poster = host.draw_text(r#"{"picture": "poster", "width": 688, "height": 400}"#, Lang::En);
+    assert!(poster.unwrap().contains(">east<"), "{name}");
+    host
+}
+
+#[test]
+fn the_script_in_a_link_keeps_the_meaning_that_it_was_saved_with() {
+    for name in ["second-write", "lossy-network"] {
+        let mut host = open_at_last_stop(name, None);
+        assert_eq!(host.notices(Lang::En).unwrap(), [""; 0], "{name}");
+        let shared = host.draw_text(r#"{"picture": "link", "width": 688, "height": 400}"#, Lang::En).unwrap();
+        let Attachment { place, edition, .. } = Attachment::of(&shared).unwrap().unwrap();
+        assert_eq!((place.unwrap().stop, edition), (1, Edition::First), "{name}");
+    }
+}
+
+#[test]
+fn a_link_keeps_its_run_if_its_script_leads_to_another() {
+    for name in ["second-write", "lossy-network"] {
+        let notices = open_at_last_stop(name, Some(Edition::Second)).notices(Lang::En).unwrap();
+        assert!(notices[0].contains("This is the saved run"), "{name}");
+    }
 }

@@ -315,6 +315,14 @@ fn a_shared_link_keeps_names_groups_and_words() {
 }
 
 #[test]
+fn a_shared_link_has_none_of_its_scripts_comments() {
+    let link = drawn(&mut opened("# secret\nprotocol raft\nname n1 \"east\" # secret\nsay \"#1\""), "link");
+    let script = lamplight_scenario::attachment::Attachment::of(&link).unwrap().unwrap().script;
+    assert_eq!(script, "\nprotocol raft\nname n1 \"east\"\nsay \"#1\"");
+    assert_eq!(opened(&link).notices(Lang::En).unwrap(), [""; 0]);
+}
+
+#[test]
 fn a_smaller_cluster_keeps_the_groups_of_its_nodes() {
     let mut host = opened("protocol raft\nnodes 5\nzone \"east\" n1 n5\nzone \"west\" n4");
     host.rebuild_text(r#"{"nodes": 3}"#, Lang::En).unwrap();

@@ -43,8 +43,14 @@ fn a_guide_does_not_change_the_run() {
 fn a_stop_has_its_step_text_nodes_and_parts() {
     let report = run(STORY);
     let [first, last] = report.guide.stops.as_slice() else { panic!("{:?}", report.error) };
-    assert_eq!((first.step, first.text.as_str()), (3, r#"Three "equal" nodes: #1 <b>"#));
-    assert_eq!((last.step, last.text.as_str()), (report.run.unwrap().cursor(), "它当选了。"));
+    assert_eq!(
+        (first.step, first.caption(Lang::En).to_string().as_str()),
+        (3, r#"Three "equal" nodes: #1 <b>"#)
+    );
+    assert_eq!(
+        (last.step, last.caption(Lang::En).to_string().as_str()),
+        (report.run.unwrap().cursor(), "它当选了。")
+    );
     assert_eq!(last.highlighted, [Address::Node(NodeId(0))]);
     assert_eq!(first.parts.as_ref().unwrap().reserved, ["log"]);
     assert_eq!(last.parts.as_ref().unwrap().shown, ["log"]);

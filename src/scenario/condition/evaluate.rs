@@ -118,6 +118,21 @@ impl Condition {
         self.claims(|tree| *tree == Tree::AtRest)
     }
 
+    /// The condition that it is once a property has been violated. `None` if it does not depend on that.
+    pub(crate) fn after_violation(&self) -> Option<Condition> {
+        fn replaced(tree: &Tree) -> Tree {
+            match tree {
+                Tree::All(parts) => Tree::All(parts.iter().map(replaced).collect()),
+                Tree::Any(parts) => Tree::Any(parts.iter().map(replaced).collect()),
+                Tree::Not(part) => Tree::Not(Box::new(replaced(part))),
+                Tree::Violated => Tree::All(Vec::new()),
+                other => other.clone(),
+            }
+        }
+        let tree = replaced(&self.tree);
+        (tree != self.tree).then(|| Condition { tree, ..self.clone() })
+    }
+
     /// Whether it has such a claim.
     fn claims(&self, is_wanted: fn(&Tree) -> bool) -> bool {
         fn is_in(tree: &Tree, is_wanted: fn(&Tree) -> bool) -> bool {
@@ -244,10 +259,14 @@ impl<'c, P: Watched + Commands> Walk<'c, P> {
         let Some((test, [own, other])) = self.condition.tests.get(at).zip(self.facts.get(at).copied()) else {
             return false;
         };
+        if !self.condition.has_response_for(test, cluster.clients(), party) {
+            return false;
+        }
         // A program's fields have no declared kind, so the comparison decides it.
         let kind = if test.operator.orders() { FactKind::Number } else { FactKind::Text };
         let operand = match &test.value {
             Operand::Value(value) => Some(Cow::Borrowed(value)),
+            Operand::Response => Some(Cow::Owned(FactValue::Number(1))),
             Operand::Node(who) => who.position(cluster).map(|node| Cow::Owned(FactValue::Node(NodeId(node)))),
             Operand::Fact { who, of, fact, field } => who
                 .position(cluster)

@@ -28,6 +28,7 @@
 
 mod claims;
 mod evaluate;
+mod latest;
 mod parse;
 mod plan;
 mod problem;
@@ -45,6 +46,7 @@ use crate::protocol::{ClientId, NodeId, NodeSet};
 pub use claims::Claim;
 #[doc(hidden)]
 pub use evaluate::{FactTables, Walk, cluster_facts, holds_at_head, of_every_node, until};
+pub use latest::ClientProgress;
 #[doc(hidden)]
 pub use parse::parse;
 pub(crate) use parse::parse_with_labels;
@@ -86,6 +88,8 @@ pub struct Condition {
     tests: Vec<Test>,
     /// What is asked of messages; the tree holds positions in it.
     letters: Vec<Letter>,
+    /// How far the clients were when a script claimed it. Empty in any other condition.
+    clients: Vec<ClientProgress>,
 }
 
 impl Condition {
@@ -124,6 +128,8 @@ struct Test {
 #[derive(Clone, PartialEq, Eq, Debug)]
 enum Operand {
     Value(FactValue),
+    /// That of the verb `was answered`: 1, unless the condition is about the latest commands.
+    Response,
     /// The leader, or a node with a label.
     Node(Who),
     /// A fact of one party.
@@ -223,7 +229,7 @@ impl Operator {
 }
 
 impl fmt::Display for Condition {
-    /// The condition in its plainest form, without verbs. It reads as the same condition again.
+    /// The condition in its plainest form, without the verbs that only abbreviate a comparison. It reads as the same condition again.
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         self.write(&self.tree, f)
     }
@@ -281,9 +287,14 @@ impl Condition {
 
 fn write_claim(who: Who, test: &Test, f: &mut fmt::Formatter<'_>) -> fmt::Result {
     write_parties(who, test.of, f)?;
-    write_fact(test.of, test.fact, test.field.as_deref(), f)?;
-    write!(f, " {} ", test.operator.text())?;
+    if test.value != Operand::Response {
+        write_fact(test.of, test.fact, test.field.as_deref(), f)?;
+        write!(f, " {} ", test.operator.text())?;
+    }
+    let is_plural = matches!(who, Who::Count(_, 2..));
     match &test.value {
+        Operand::Response if is_plural => f.write_str(" were answered"),
+        Operand::Response => f.write_str(" was answered"),
         Operand::Value(value) => write!(f, "{value}"),
         Operand::Node(who) => write_parties(*who, Whom::Nodes, f),
         Operand::Fact { who, of, fact, field } => {

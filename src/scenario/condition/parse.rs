@@ -49,7 +49,7 @@ pub(crate) fn parse_with_labels(text: &str, vocabulary: Names<'_>, labels: &[Str
     if parser.peek().is_some() {
         return Err(parser.unexpected(Wanted::More));
     }
-    Ok(Condition { tree, tests: parser.tests, letters: parser.letters })
+    Ok(Condition { tree, tests: parser.tests, letters: parser.letters, clients: Vec::new() })
 }
 
 struct Parser<'t> {
@@ -720,6 +720,7 @@ impl<'t> Parser<'t> {
         let (operator, value) = match verb.test {
             VerbTest::Is(word) => (Operator::Is, Operand::Value(FactValue::Word(word))),
             VerbTest::Flag(flag) => (Operator::Is, Operand::Value(FactValue::Flag(flag))),
+            VerbTest::Some if of == Whom::Clients => (Operator::AtLeast, Operand::Response),
             VerbTest::Some => (Operator::AtLeast, Operand::Value(FactValue::Number(1))),
             VerbTest::Object => {
                 let operator = if is_list { Operator::Has } else { Operator::Is };

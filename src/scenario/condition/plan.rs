@@ -46,10 +46,7 @@ impl Condition {
     /// The client, if this is just `c1 was answered`.
     pub(crate) fn answered_client(&self) -> Option<ClientId> {
         let Tree::Parties { who: Who::One(index), test } = self.tree else { return None };
-        let test = self.tests.get(test).filter(|test| test.fact == "answered")?;
-        let is_first =
-            test.operator == Operator::AtLeast && test.value == Operand::Value(FactValue::Number(1));
-        is_first.then_some(ClientId(index))
+        (self.tests.get(test)?.value == Operand::Response).then_some(ClientId(index))
     }
 
     /// The first time after `now_us` at which a claim about the time can change, in µs.

@@ -87,6 +87,9 @@ impl Condition {
                         Operand::Node(Who::Leader) => of_parties(Whom::Cluster, Who::One(0), "leader"),
                         _ => {}
                     }
+                    if self.may_await_response(test) {
+                        of_parties(test.of, *who, "waiting");
+                    }
                     of_parties(test.of, *who, test.fact);
                 }
             }

@@ -1,11 +1,24 @@
 //! The run that a plan drives, with its protocol's type erased, so that the interpreter is compiled once.
 
+use serde::{Deserialize, Serialize};
+
 use super::{Action, Pending};
-use crate::condition::{Condition, Names};
+use crate::condition::{ClientProgress, Condition, Names};
 use crate::lang::Lang;
 use crate::naming::{Naming, Noun};
 use crate::protocol::{ClientId, NodeId};
 use crate::sim::{LinkOptions, Problem, Scripted};
+
+/// What a script's lines mean. The script in a link keeps the edition that it was saved with, because its stops must be in
+/// the link's run.
+#[derive(Clone, Copy, PartialEq, Eq, Debug, Default, Serialize, Deserialize)]
+#[serde(rename_all = "snake_case")]
+pub enum Edition {
+    /// Any response meets a claim about a client, and a line such as `network` resets the fields that it does not name.
+    First,
+    #[default]
+    Second,
+}
 
 /// Where a run stands.
 #[derive(Clone, Copy)]
@@ -82,6 +95,14 @@ pub trait Machine {
 
     /// The pending events from this ID on. An event keeps its ID here, although a timed action renumbers it in the run.
     fn pending(&self, first: u32) -> Vec<Pending>;
+
+    fn set_edition(&mut self, edition: Edition);
+
+    /// How far each client is with its commands, for a claim about its latest one.
+    fn clients(&self) -> Vec<ClientProgress>;
+
+    /// The actions that change only these fields of an action's settings at this time.
+    fn amendments(&self, action: &Action, fields: &[String], at_us: u64) -> Vec<Action>;
 
     /// An idle client whose next request goes to this node.
     fn client_of(&self, node: NodeId) -> Option<ClientId>;

@@ -9,12 +9,14 @@
 mod events;
 mod machine;
 mod role_input;
+pub(crate) mod round_trips;
 mod run;
 mod saved;
+pub mod settings;
 
 pub(crate) use events::{CLIENT_KINDS, OTHER_KINDS};
 pub use events::{Pattern, Pending, Treatment, pending};
-pub use machine::{Machine, Position, Review};
+pub use machine::{Edition, Machine, Position, Review};
 pub use run::{Halt, HaltCause, Observation, Outcome, Refusal};
 
 use crate::condition::Condition;
@@ -59,6 +61,8 @@ pub enum Statement {
     OnAll(Action),
     /// Like `OnAll`, for the members of a replica group.
     OnGroup { members: NodeSet, action: Action },
+    /// Apply a statement's action to these of its [`settings`] only. The others keep their current values.
+    Amend { statement: Box<Statement>, fields: Vec<String> },
     /// Give a label to a node. Labels are numbered in the order of their first use.
     Remember { node: Party, label: u8 },
     /// Note the step, for a guided figure that highlights these parties there.
@@ -101,6 +105,14 @@ impl Statement {
         Statement::Act { action, variables: Vec::new() }
     }
 
+    /// The same statement for these fields of its settings only, or for all of them if none is named.
+    pub(crate) fn only(self, fields: &[String]) -> Statement {
+        match fields {
+            [] => self,
+            _ => Statement::Amend { statement: Box::new(self), fields: fields.to_vec() },
+        }
+    }
+
     /// An action on one node, applied to this node instead.
     pub(crate) fn on(node: Party, mut action: Action) -> Statement {
         let Party::Fixed(Address::Node(node)) = node else {
@@ -127,8 +139,17 @@ impl Statement {
                 pattern.from.iter_mut().chain(&mut pattern.to).collect()
             }
             // In a condition, `leader` means the leader of each moment.
-            Statement::Until { condition, .. } | Statement::Expect { condition, .. } => {
+            Statement::Until { condition, .. } => {
                 condition.resolve_labels(labels);
+                Vec::new()
+            }
+            Statement::Expect { condition, .. } => {
+                condition.resolve_labels(labels);
+                condition.refer_to_latest_commands(machine.clients());
+                Vec::new()
+            }
+            Statement::Amend { statement, .. } => {
+                **statement = statement.resolved(machine, labels)?;
                 Vec::new()
             }
             _ => Vec::new(),

@@ -167,10 +167,10 @@ impl Runner<'_> {
             let statement = statement.resolved(self.machine, &self.labels).ok_or(HaltCause::NoLeader)?;
             // The nodes start first, unless the plan counts the steps itself.
             if index == 0 && !matches!(first, Some(Statement::UntilStep(_))) {
-                self.execute(Statement::UntilStep(self.machine.names().nodes.into()))?;
+                self.execute(Statement::UntilStep(self.machine.names().nodes.into()), &[])?;
             }
             let names_step = matches!(statement, Statement::UntilStep(_));
-            self.execute(statement)?;
+            self.execute(statement, &[])?;
             self.is_at_named_step = names_step;
             if self.replayed > REPLAYED_MAX {
                 return Err(HaltCause::TooManyReplays);
@@ -220,7 +220,8 @@ impl Runner<'_> {
         self.clock_us.max(self.machine.position().now_us)
     }
 
-    fn execute(&mut self, statement: Statement) -> Executed<()> {
+    /// If there are `fields`, an action changes only these of its settings.
+    fn execute(&mut self, statement: Statement, fields: &[String]) -> Executed<()> {
         let now_us = self.now_us();
         let after = |us: u64| now_us.saturating_add(us).min(limits::TIME_US_MAX);
         match statement {
@@ -247,6 +248,10 @@ impl Runner<'_> {
                     is_near = is_near || lowercase.as_ref().is_some_and(|it| machine.holds(it, now_us));
                 };
                 let is_met = self.reach(&condition, within_us.map(after), &mut look)? == is_wanted;
+                let violations =
+                    if is_met { self.contradicting_violations(&condition, is_wanted) } else { Vec::new() };
+                let found = if is_met { violations } else { self.machine.values(&condition, self.lang) };
+                let is_met = is_met && found.is_empty();
                 self.near_misses
                     .extend(lowercase.filter(|_| is_met && is_near).map(|it| (self.statement, it)));
                 self.observations.push(Observation {
@@ -254,10 +259,17 @@ impl Runner<'_> {
                     is_met,
                     step: self.machine.position().steps,
                     time_us: self.now_us(),
-                    found: if is_met { Vec::new() } else { self.machine.values(&condition, self.lang) },
+                    found,
                 });
             }
             Statement::ExpectViolation { .. } | Statement::ExpectNoViolation => {}
+            Statement::Amend { statement, fields } => self.execute(*statement, &fields)?,
+            Statement::Act { action, .. } if !fields.is_empty() => {
+                self.enforce()?;
+                for amendment in self.machine.amendments(&action, fields, now_us) {
+                    self.act(amendment, self.clock_us)?;
+                }
+            }
             Statement::Act { action, .. } => {
                 if let Action::Operation { node, .. } = action {
                     self.advance(after(EVENT_WAIT_US), &mut |machine| !machine.is_starting(node))?;
@@ -283,8 +295,8 @@ impl Runner<'_> {
                 let addresses = parties.iter().filter_map(|party| party.address(self.machine, &self.labels));
                 self.stops.push((self.machine.position().steps, addresses.collect()));
             }
-            Statement::OnAll(action) => self.act_on_all(None, &action)?,
-            Statement::OnGroup { members, action } => self.act_on_all(Some(members), &action)?,
+            Statement::OnAll(action) => self.act_on_all(None, &action, fields)?,
+            Statement::OnGroup { members, action } => self.act_on_all(Some(members), &action, fields)?,
             Statement::Remember { node, label } => {
                 let Party::Fixed(Address::Node(node)) = node else { return Err(HaltCause::NoLeader) };
                 match self.labels.get_mut(usize::from(label)) {
@@ -316,6 +328,16 @@ impl Runner<'_> {
             }
         }
         Ok(())
+    }
+
+    /// `violated` sees only the invariants, which are checked at each step. An expectation that is met because it is false
+    /// must survive the other checkers too, such as the one for linearizability.
+    fn contradicting_violations(&mut self, condition: &Condition, is_wanted: bool) -> Vec<String> {
+        if condition.after_violation().is_none_or(|it| self.machine.holds(&it, self.clock_us) == is_wanted) {
+            return Vec::new();
+        }
+        self.replayed = self.replayed.saturating_add(self.machine.position().steps);
+        self.machine.review(self.lang).violated.iter().map(|name| format!("violated ({name})")).collect()
     }
 
     /// Runs until `is_done`, and says whether that happened by the deadline.
@@ -363,7 +385,7 @@ impl Runner<'_> {
         }
     }
 
-    fn act_on_all(&mut self, among: Option<NodeSet>, action: &Action) -> Executed<()> {
+    fn act_on_all(&mut self, among: Option<NodeSet>, action: &Action, fields: &[String]) -> Executed<()> {
         if self.machine.position().steps >= STEPS_MAX {
             return Err(HaltCause::Limit(Problem::Full { what: "steps".into(), limit: STEPS_MAX.into() }));
         }
@@ -377,7 +399,7 @@ impl Runner<'_> {
                 _ => true,
             };
             if applies && among.is_none_or(|members| members.contains(node)) {
-                self.execute(Statement::on(Party::Fixed(Address::Node(node)), action.clone()))?;
+                self.execute(Statement::on(Party::Fixed(Address::Node(node)), action.clone()), fields)?;
             }
         }
         Ok(())

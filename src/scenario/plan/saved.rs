@@ -1,6 +1,6 @@
 //! The plan of a saved run.
 
-use super::{Action, Party, Pattern, Pending, Plan, Statement, Treatment, pending};
+use super::{Action, Party, Pattern, Pending, Plan, Statement, Treatment, pending, settings};
 use crate::Scenario;
 use crate::protocol::{Commands, Watched};
 use crate::sim::{Cluster, Doer, InterventionOf, Scratch};
@@ -20,7 +20,9 @@ impl Plan {
             let action = written(act.clone());
             let pending = if act.event().is_some() { pending(&cluster, 0) } else { Vec::new() };
             sequence.push(Statement::UntilStep((*step).into()));
-            sequence.push(by_pattern(&action, &pending).unwrap_or(Statement::act(action)));
+            let current = settings::unchanged(&cluster, &action, cluster.now_us());
+            let fields = settings::fields_to_name(&current, &action);
+            sequence.push(by_pattern(&action, &pending).unwrap_or(Statement::act(action).only(&fields)));
             let _ = cluster.intervene(act, Doer::Person, &mut scratch, &mut ());
         }
         let last = cluster.steps();

@@ -3,11 +3,11 @@
 
 use serde::{Deserialize, Serialize};
 
-use super::guide::{Text, first_quoted, quoted};
+use super::markup::Caption;
 use super::report::Parsed;
-use super::slots::Slot;
-use super::what_if::nothing_to_translate;
-use super::words::Words;
+use super::slots::{Meaning, Slot};
+use super::text::{Quoted, Text, first_quoted, translate};
+use super::words::{Words, numbered_lines};
 use crate::{say, word};
 
 const OPTIONS_MAX: usize = 12;
@@ -65,7 +65,7 @@ pub struct Control {
 pub struct ControlOption {
     pub label: Text,
     /// Why a decision is safe, or is not.
-    pub explanation: Option<Text>,
+    pub explanation: Option<Text<Caption>>,
     /// What the control's name stands for while this option is chosen.
     text: String,
 }
@@ -80,7 +80,7 @@ impl Control {
         let label = Text::new(first_quoted(&mut words, LABEL_CHARS_MAX)?);
         let has_value = words.takes("=");
         let value = match kind {
-            ControlKind::Word | ControlKind::Number => ControlValue::Text(words.take_raw()),
+            ControlKind::Word | ControlKind::Number => ControlValue::Text(Slot::take_value(&mut words)),
             ControlKind::Slider | ControlKind::Choice | ControlKind::Runs if !has_value => {
                 ControlValue::Options(vec![0])
             }
@@ -104,15 +104,19 @@ impl Control {
             return Ok(false);
         }
         if verb == "zh" {
-            let latest = self.options.last_mut().map(|it| it.explanation.as_mut().unwrap_or(&mut it.label));
-            let chinese = quoted(&mut words, EXPLANATION_CHARS_MAX)?;
-            let is_repeated = latest.unwrap_or(&mut self.label).chinese.replace(chinese).is_some();
-            return if is_repeated { Err(nothing_to_translate(start)) } else { Ok(true) };
+            return match self.options.last_mut() {
+                Some(ControlOption { explanation: Some(explanation), .. }) => {
+                    translate(Some(explanation), start, EXPLANATION_CHARS_MAX)
+                }
+                Some(option) => translate(Some(&mut option.label), start, EXPLANATION_CHARS_MAX),
+                None => translate(Some(&mut self.label), start, EXPLANATION_CHARS_MAX),
+            }
+            .map(|()| true);
         }
         if verb == "why" {
             let option = self.options.last_mut().filter(|_| self.kind == ControlKind::Decision);
             let Some(option) = option.filter(|option| option.explanation.is_none()) else { return Ok(false) };
-            option.explanation = Some(Text::new(quoted(&mut words, EXPLANATION_CHARS_MAX)?));
+            option.explanation = Some(Text::new(Caption::take(&mut words, EXPLANATION_CHARS_MAX)?));
             return Ok(true);
         }
         let most = match self.kind {
@@ -132,12 +136,11 @@ impl Control {
         let (has_text, at) = (words.takes("="), words);
         let text = if has_text { words.take_raw() } else { label.clone() };
         words.end()?;
-        // A brace could name a later control, and the script would then grow with each one.
-        if text.len() > TEXT_BYTES_MAX || text.contains('{') {
+        if text.len() > TEXT_BYTES_MAX {
             return Err(at.expected(&say!(
                 lang,
-                "at most {TEXT_BYTES_MAX} bytes without braces",
-                "不含花括号、不超过 {TEXT_BYTES_MAX} 字节的文本"
+                "at most {TEXT_BYTES_MAX} bytes",
+                "不超过 {TEXT_BYTES_MAX} 字节的文本"
             )));
         }
         self.options.push(ControlOption { label: Text::new(label), explanation: None, text });
@@ -145,15 +148,16 @@ impl Control {
     }
 
     /// What its name stands for, once all of its lines are read. `start` is its first line.
-    pub(super) fn text(&self, start: Words<'_>) -> Parsed<String> {
+    pub(super) fn meaning(&self, start: Words<'_>) -> Parsed<Meaning> {
         let lang = start.lang;
         match &self.value {
-            ControlValue::Text(text) if self.accepts(&self.value) => Ok(text.clone()),
+            ControlValue::Text(text) if self.accepts(&self.value) => Ok(Meaning::Value(text.clone())),
             ControlValue::Options(chosen) if self.accepts(&self.value) && !self.options.is_empty() => {
                 // All choices have the same run up to the decision.
-                let chosen = if self.is_undecided() { &[0] } else { chosen.as_slice() };
-                let options = self.options.iter().enumerate().filter(|(at, _)| chosen.contains(at));
-                Ok(Vec::from_iter(options.map(|(_, option)| option.text.as_str())).join(" "))
+                let positions = if self.is_undecided() { &[0] } else { chosen.as_slice() };
+                let all = Vec::from_iter(self.options.iter().map(|option| option.text.clone()));
+                let chosen = all.iter().enumerate().filter(|(at, _)| positions.contains(at));
+                Ok(Meaning::Options { chosen: chosen.map(|(_, text)| text.clone()).collect(), all })
             }
             ControlValue::Text(_) => Err(start
                 .with_example(r#"control number amount "Amount" = 30"#)
@@ -168,10 +172,6 @@ impl Control {
                 .to_owned(),
             )),
         }
-    }
-
-    pub(super) fn texts(&self) -> Vec<&str> {
-        self.options.iter().map(|option| option.text.as_str()).collect()
     }
 
     pub fn is_undecided(&self) -> bool {
@@ -201,13 +201,14 @@ impl Control {
         let kind = KINDS.iter().find(|(_, kind)| *kind == self.kind).map_or("", |(word, _)| word);
         let label = self.label.get(crate::lang::Lang::En).replace('"', "\\\"");
         let value = match value {
-            ControlValue::Text(text) => text.clone(),
+            ControlValue::Text(text) => Slot::as_word(text),
             ControlValue::Options(chosen) => {
                 Vec::from_iter(chosen.iter().map(|at| (at + 1).to_string())).join(" ")
             }
         };
-        let own = format!("control {kind} {} \"{label}\" = {value}\n", self.name);
-        let lines = (1..).zip(script.split_inclusive('\n'));
-        lines.map(|(number, line)| if number == self.line { own.as_str() } else { line }).collect()
+        let own = format!("control {kind} {} \"{label}\" = {value}", self.name);
+        let lines =
+            numbered_lines(script).map(|(number, line)| if number == self.line { &own } else { line });
+        Vec::from_iter(lines).join("\n")
     }
 }

@@ -9,9 +9,10 @@ use super::words::{Words, echo};
 use crate::form_error::{FormCause, FormError};
 use crate::json::{set, value_of};
 use crate::naming::Site;
-use crate::plan::{Action, Party, Statement};
+use crate::plan::{Action, Party, Statement, settings};
 use crate::protocol::{NodeId, NodeSet};
 use crate::sim::Address;
+use crate::spelling::join_words;
 use crate::word;
 
 /// The parties that one action names, in order.
@@ -44,20 +45,22 @@ impl<'t> Parser<'_, 't> {
     pub(super) fn fault(&self, verb: &str, words: &mut Words<'t>) -> Parsed<Statement> {
         let is_all_disks = verb == "disk" && words.peek().eq_ignore_ascii_case("all");
         if let Some(action) = on_one_node(verb).filter(|_| !is_all_disks) {
-            return self.node_fault(verb, action, words);
+            return self.node_fault(action, words);
         }
         if matches!(verb, "cut" | "mend" | "link") {
             return self.link_fault(verb, words);
         }
         let mut named = NamedParties::default();
         let action = self.required_part(verb, words, &mut named)?;
-        Ok(named.statement(optional_part(verb, action, words)?))
+        let (action, fields) = optional_part(action, words)?;
+        Ok(named.statement(action).only(&fields))
     }
 
     /// `all` or a list of nodes, and then the action's fields.
-    fn node_fault(&self, verb: &str, action: Action, words: &mut Words<'t>) -> Parsed<Statement> {
+    fn node_fault(&self, action: Action, words: &mut Words<'t>) -> Parsed<Statement> {
         if words.takes("all") {
-            return Ok(Statement::OnAll(optional_part(verb, action, words)?));
+            let (action, fields) = optional_part(action, words)?;
+            return Ok(Statement::OnAll(action).only(&fields));
         }
         let mut earlier = Vec::new();
         let mut last = self.target(words)?;
@@ -68,10 +71,10 @@ impl<'t> Parser<'_, 't> {
         {
             earlier.push(std::mem::replace(&mut last, self.target(words)?));
         }
-        let action = optional_part(verb, action, words)?;
+        let (action, fields) = optional_part(action, words)?;
         let statement = |target| match target {
-            Target::Node(node) => Statement::on(node, action.clone()),
-            Target::Group(members) => Statement::OnGroup { members, action: action.clone() },
+            Target::Node(node) => Statement::on(node, action.clone()).only(&fields),
+            Target::Group(members) => Statement::OnGroup { members, action: action.clone() }.only(&fields),
         };
         self.leading.borrow_mut().extend(earlier.into_iter().map(statement));
         Ok(statement(last))
@@ -100,7 +103,8 @@ impl<'t> Parser<'_, 't> {
                 _ => Action::Link { from, to, options },
             };
             *words = fields;
-            statements.push(named.statement(optional_part(verb, action, words)?));
+            let (action, changed) = optional_part(action, words)?;
+            statements.push(named.statement(action).only(&changed));
         }
         let last = statements.pop().ok_or_else(|| fields.expected(word!(fields.lang, "a node", "节点")))?;
         self.leading.borrow_mut().extend(statements);
@@ -191,22 +195,14 @@ fn on_one_node(verb: &str) -> Option<Action> {
     })
 }
 
-/// The action with the fields that follow, if it takes any.
-fn optional_part(verb: &str, action: Action, words: &mut Words<'_>) -> Parsed<Action> {
-    // Where a scenario file has these fields.
-    let holder = match &action {
-        Action::Crash { .. } | Action::Clock { .. } => verb.to_owned(),
-        Action::Network { .. } | Action::Disk { .. } | Action::Link { options: Some(_), .. } => {
-            format!("{verb}.options")
-        }
-        Action::Workload { workload: Some(_) } | Action::Chaos { chaos: Some(_) } => format!("{verb}.{verb}"),
-        _ => return Ok(action),
+/// The action with the fields that follow, if it takes any, and the names of the settings among them. Each field is
+/// checked as it is set, so that an error has its column.
+fn optional_part(mut action: Action, words: &mut Words<'_>) -> Parsed<(Action, Vec<String>)> {
+    let settings = settings::path_of(&action);
+    let mut fields = Vec::new();
+    let Some(holder) = settings.or(matches!(action, Action::Crash { .. }).then_some("crash")) else {
+        return Ok((action, fields));
     };
-    with_fields(action, &holder, words)
-}
-
-/// Reads `name=value` to the end of the line. Each field is checked as it is set, so that an error has its column.
-fn with_fields(mut action: Action, holder: &str, words: &mut Words<'_>) -> Parsed<Action> {
     while !words.rest.is_empty() {
         let at = *words;
         if !words.rest.contains('=') {
@@ -225,6 +221,10 @@ fn with_fields(mut action: Action, holder: &str, words: &mut Words<'_>) -> Parse
         };
         let changed = given.as_given(&path, &[]).and_then(changed);
         action = changed.map_err(|error| at.invalid(sentence(at, &error.text(at.lang))))?;
+        let field = join_words(name, '_');
+        if settings.is_some() && !fields.contains(&field) {
+            fields.push(field);
+        }
     }
-    Ok(action)
+    Ok((action, fields))
 }

@@ -1,8 +1,9 @@
 //! The things that a tour's reader may try at its end. A `goal` line names one, and its `reach` lines say when it is done.
 
-use super::guide::{Guide, Text, quoted};
+use super::guide::Guide;
 use super::report::Parsed;
 use super::statement::Parser;
+use super::text::{Text, quoted};
 use super::words::Words;
 use crate::condition::Condition;
 use crate::say;

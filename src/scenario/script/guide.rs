@@ -7,13 +7,13 @@ use super::controls::Control;
 use super::deployment;
 use super::goals::{self, ReaderGoal};
 use super::labels::is_reserved;
-use super::markup::{self, Piece};
+use super::markup::Caption;
 use super::outcomes::{self, Histogram, Outcomes, ScriptOutcome};
 use super::report::{Parsed, ScriptError};
 use super::slots::Slot;
 use super::statement::{Parser, index_of};
+use super::text::{Quoted, Text, first_quoted, quoted, translate, unquoted};
 use super::viewpoint::Viewpoint;
-use super::what_if::nothing_to_translate;
 use super::words::{Line, Words, echo};
 use crate::condition::Claim;
 use crate::lang::{Lang, Language};
@@ -27,6 +27,7 @@ use crate::{say, word};
 const STOPS_MAX: usize = 40;
 const CAPTION_CHARS_MAX: usize = 280;
 const TITLE_CHARS_MAX: usize = 32;
+/// More than any picture has.
 const PARTS_MAX: usize = 64;
 /// The parts that every picture has.
 pub const HEADLINE: &str = "headline";
@@ -102,15 +103,14 @@ pub struct Stop {
     /// Which of the script's runs it is in, counted from 0.
     #[serde(skip)]
     pub run: usize,
-    pub text: String,
+    #[serde(rename = "text")]
+    pub narration: Text<Caption>,
+    /// It follows the narration, and asks the reader to act. It shows only once the picture has arrived.
     #[serde(skip)]
-    pub chinese: Option<String>,
-    /// The end of the text, if that asks the reader to act. It shows only once the picture has arrived.
-    #[serde(skip)]
-    pub invitation: Option<Text>,
+    pub invitation: Option<Text<Caption>>,
     /// The author's answer to *Why?*
     #[serde(skip)]
-    pub explanation: Option<Text>,
+    pub explanation: Option<Text<Caption>>,
     /// Whether the script still drops, holds or delays some messages here.
     #[serde(skip)]
     pub has_standing_rules: bool,
@@ -146,27 +146,6 @@ pub struct Chapter {
     title: Text,
 }
 
-/// An author's text, with its translation.
-#[derive(Clone, PartialEq, Eq, Debug)]
-pub struct Text {
-    original: String,
-    pub(super) chinese: Option<String>,
-}
-
-impl Text {
-    pub(super) fn new(original: String) -> Text {
-        Text { original, chinese: None }
-    }
-
-    pub fn get(&self, lang: Lang) -> &str {
-        translated(&self.original, self.chinese.as_deref(), lang)
-    }
-}
-
-fn translated<'a>(text: &'a str, chinese: Option<&'a str>, lang: Lang) -> &'a str {
-    chinese.filter(|_| lang.language == Language::Zh).unwrap_or(text)
-}
-
 impl Guide {
     /// Whether the run looks different with it.
     pub fn changes_picture(&self) -> bool {
@@ -175,31 +154,29 @@ impl Guide {
 }
 
 impl Stop {
-    pub fn text_in(&self, lang: Lang) -> &str {
-        translated(&self.text, self.chinese.as_deref(), lang)
+    /// A stop whose caption has no markup.
+    pub fn plain(step: u32, text: String) -> Stop {
+        Stop { step, narration: Text::new(Caption::plain(text)), ..Stop::default() }
     }
 
-    /// The text without its invitation.
-    pub fn narration_in(&self, lang: Lang) -> &str {
-        let text = self.text_in(lang);
-        self.invitation.as_ref().and_then(|it| text.strip_suffix(it.get(lang))).unwrap_or(text).trim_end()
-    }
-
-    /// Rewrites each of its texts, in both languages.
-    pub fn rewrite(&mut self, rewritten: &mut dyn FnMut(&str) -> String) {
-        let others = self.invitation.iter_mut().chain(&mut self.explanation);
-        let others = others.flat_map(|text| std::iter::once(&mut text.original).chain(&mut text.chinese));
-        for text in std::iter::once(&mut self.text).chain(&mut self.chinese).chain(others) {
-            *text = rewritten(text);
+    /// The narration and the invitation.
+    pub fn caption(&self, lang: Lang) -> Caption {
+        let mut caption = self.narration.get(lang).clone();
+        if let Some(invitation) = &self.invitation {
+            let is_translated = self.narration.chinese.is_some() || invitation.chinese.is_some();
+            if !(is_translated && lang.language == Language::Zh) {
+                caption.append(&Caption::plain(" ".to_owned()));
+            }
+            caption.append(invitation.get(lang));
         }
+        caption
     }
 
-    fn append_invitation(&mut self) {
-        let Some(invitation) = &self.invitation else { return };
-        if self.chinese.is_some() || invitation.chinese.is_some() {
-            self.chinese = Some([self.text_in(Lang::Zh), invitation.get(Lang::Zh)].concat());
-        }
-        self.text = format!("{} {}", self.text, invitation.original);
+    /// Each of its texts, in both languages.
+    pub fn captions_mut(&mut self) -> impl Iterator<Item = &mut Caption> {
+        let texts =
+            std::iter::once(&mut self.narration).chain(&mut self.invitation).chain(&mut self.explanation);
+        texts.flat_map(Text::in_all_languages)
     }
 }
 
@@ -223,21 +200,21 @@ struct ShownPart {
     line: u32,
 }
 
+impl ShownPart {
+    /// Naming a part again changes nothing.
+    fn add_to(self, parts: &mut Vec<ShownPart>) {
+        if parts.iter().all(|part| part.name != self.name) {
+            parts.push(self);
+        }
+    }
+}
+
 /// Whether this is a `name` or `figure` line, or describes the deployment. `name node` is a spelling of HDFS's NameNode.
 pub(super) fn is_figure_line(mut words: Words<'_>) -> bool {
     deployment::is_line(words) || words.takes("figure") || (words.takes("name") && !words.takes("node"))
 }
 
 impl Guide {
-    pub fn pieces(caption: &str) -> Vec<Piece<'_>> {
-        markup::pieces(caption)
-    }
-
-    /// A caption without its markup.
-    pub fn plain(caption: &str) -> String {
-        markup::pieces(caption).into_iter().map(|piece| piece.text).collect()
-    }
-
     /// Adds the stops and chapters of the script's next run.
     pub fn append(&mut self, next: &Guide, run: usize) {
         let later = |chapter: &Chapter| Chapter {
@@ -264,11 +241,11 @@ impl Guide {
         self.hidden_earlier.iter().chain(self.hidden.iter().map(|part| &part.name)).cloned().collect()
     }
 
-    /// The same guide with plain captions in one language.
+    /// The same guide in one language. Each stop's narration includes its invitation.
     pub fn in_language(&self, lang: Lang) -> Guide {
-        let plain =
-            |stop: &Stop| Stop { text: Guide::plain(stop.text_in(lang)), chinese: None, ..stop.clone() };
-        Guide { stops: self.stops.iter().map(plain).collect(), ..self.clone() }
+        let whole =
+            |stop: &Stop| Stop { narration: Text::new(stop.caption(lang)), invitation: None, ..stop.clone() };
+        Guide { stops: self.stops.iter().map(whole).collect(), ..self.clone() }
     }
 
     /// Reads a `chapter`, `invite`, `why` or `zh` line, if that comes next. Without a quotation after it, such a word is a
@@ -283,10 +260,10 @@ impl Guide {
         *words = ahead.with_example(r#"chapter "Commit""#);
         let first_stop = self.stops.len();
         match verb.as_str() {
-            "zh" => match self.untranslated() {
-                Some((chinese, chars_max)) => *chinese = Some(quoted(words, chars_max)?),
-                None => return Err(nothing_to_translate(start)),
-            },
+            "zh" => {
+                self.translate_latest(start)?;
+                words.rest = "";
+            }
             "chapter" if self.chapters.last().is_some_and(|chapter| chapter.first_stop == first_stop) => {
                 let cause = say!(lang, "The previous chapter has no `say`.", "上一章没有 `say`。");
                 return Err(start.error(
@@ -313,30 +290,37 @@ impl Guide {
                         say!(lang, "Move it below one.", "请将它移到一条 `say` 之后。"),
                     ));
                 };
-                *place = Some(Text::new(quoted(words, CAPTION_CHARS_MAX)?));
+                *place = Some(Text::new(Caption::take(words, CAPTION_CHARS_MAX)?));
             }
         }
         Ok(true)
     }
 
-    /// Where the translation of the latest text goes and how long it may be, unless it has one.
-    fn untranslated(&mut self) -> Option<(&mut Option<String>, usize)> {
-        let (chinese, chars_max) = match self.latest {
-            Latest::Caption => (&mut self.stops.last_mut()?.chinese, CAPTION_CHARS_MAX),
-            Latest::Title => (&mut self.chapters.last_mut()?.title.chinese, TITLE_CHARS_MAX),
-            Latest::Invitation => {
-                (&mut self.stops.last_mut()?.invitation.as_mut()?.chinese, CAPTION_CHARS_MAX)
+    /// Reads a `zh` line.
+    fn translate_latest(&mut self, start: Words<'_>) -> Parsed<()> {
+        let stop = self.stops.last_mut();
+        let caption = |text: Option<&mut Text<Caption>>| translate(text, start, CAPTION_CHARS_MAX);
+        match self.latest {
+            Latest::Caption => caption(stop.map(|stop| &mut stop.narration)),
+            Latest::Invitation => caption(stop.and_then(|stop| stop.invitation.as_mut())),
+            Latest::Explanation => caption(stop.and_then(|stop| stop.explanation.as_mut())),
+            Latest::Title => {
+                translate(self.chapters.last_mut().map(|it| &mut it.title), start, TITLE_CHARS_MAX)
             }
-            Latest::Explanation => {
-                (&mut self.stops.last_mut()?.explanation.as_mut()?.chinese, CAPTION_CHARS_MAX)
+            Latest::Goal => {
+                translate(self.goals.last_mut().map(|it| &mut it.title), start, goals::TITLE_CHARS_MAX)
             }
-            Latest::Goal => (&mut self.goals.last_mut()?.title.chinese, goals::TITLE_CHARS_MAX),
-            Latest::Outcome => (&mut self.outcomes.all.last_mut()?.label.chinese, outcomes::LABEL_CHARS_MAX),
-            Latest::Histogram => {
-                (&mut self.outcomes.histogram.as_mut()?.title.chinese, outcomes::TITLE_CHARS_MAX)
-            }
-        };
-        chinese.is_none().then_some((chinese, chars_max))
+            Latest::Outcome => translate(
+                self.outcomes.all.last_mut().map(|it| &mut it.label),
+                start,
+                outcomes::LABEL_CHARS_MAX,
+            ),
+            Latest::Histogram => translate(
+                self.outcomes.histogram.as_mut().map(|it| &mut it.title),
+                start,
+                outcomes::TITLE_CHARS_MAX,
+            ),
+        }
     }
 
     pub(super) fn add_goal(&mut self, goal: ReaderGoal, line: u32) {
@@ -420,12 +404,12 @@ impl Guide {
                 (_, MESSAGES) => self.hides_messages = !is_shown,
                 // Bringing a part back does not leave out the others.
                 (true, _) if was_hidden && self.parts.is_none() && part.name != HEADLINE => {}
-                (false, _) => self.hidden.push(part),
+                (false, _) => part.add_to(&mut self.hidden),
                 // These are not a choice among the picture's own parts.
                 (true, HEADLINE) => self.shows_headline = true,
                 (true, KEY) => {}
                 (true, "none") => _ = self.parts.get_or_insert_default(),
-                (true, _) => self.parts.get_or_insert_default().push(part),
+                (true, _) => part.add_to(self.parts.get_or_insert_default()),
             }
             if words.rest.is_empty() {
                 return Ok(());
@@ -479,7 +463,6 @@ impl Guide {
         for (stop, (step, highlighted)) in self.stops.iter_mut().zip(reached) {
             stop.step = step;
             stop.leg_start = std::mem::replace(&mut previous_step, step);
-            stop.append_invitation();
             stop.highlighted = highlighted;
             stop.hidden.clone_from(&hidden);
             stop.parts = self.parts.as_ref().map(|parts| {
@@ -552,7 +535,7 @@ impl<'t> Parser<'_, 't> {
         }
         guide.stops.push(Stop {
             line: words.line(),
-            text: quoted(words, CAPTION_CHARS_MAX)?,
+            narration: Text::new(Caption::take(words, CAPTION_CHARS_MAX)?),
             followed: guide.follow.clone().and_then(|(_, key)| key),
             follows_none: matches!(guide.follow, Some((_, None))),
             hides_messages: guide.hides_messages,
@@ -635,40 +618,4 @@ fn full_and_short(words: &mut Words<'_>) -> Parsed<(String, Option<String>)> {
         return Ok((quoted(words, NAME_CHARS_MAX)?, None));
     }
     Ok((first_quoted(words, NAME_CHARS_MAX)?, Some(quoted(words, NAME_CHARS_MAX)?)))
-}
-
-/// Takes a text in quotes that more words follow.
-pub(super) fn first_quoted(words: &mut Words<'_>, chars_max: usize) -> Parsed<String> {
-    let at = *words;
-    let raw: String = { at }.take_raw().chars().take(words.take().chars().count()).collect();
-    unquoted(&raw, at, chars_max)
-}
-
-/// Takes the rest of the line, which is text in quotes. Only the outermost quotes delimit it.
-pub(super) fn quoted(words: &mut Words<'_>, chars_max: usize) -> Parsed<String> {
-    let at = *words;
-    unquoted(&words.take_raw(), at, chars_max)
-}
-
-fn unquoted(raw: &str, at: Words<'_>, chars_max: usize) -> Parsed<String> {
-    let inner = raw
-        .trim()
-        .strip_prefix(['"', '“'])
-        .ok_or_else(|| at.expected(word!(at.lang, "text in double quotes", "双引号中的文本")))?;
-    let inner = inner.strip_suffix(['"', '”']).ok_or_else(|| {
-        at.invalid(say!(at.lang, "The line must end with the closing quote.", "这一行必须以右引号结尾。"))
-    })?;
-    let text = inner.replace("\\\"", "\"").replace(is_unprintable, " ").trim().to_owned();
-    match text.chars().count() {
-        count if (1..=chars_max).contains(&count) => Ok(text),
-        count => Err(at.error(
-            say!(at.lang, "The text has {count} characters.", "文本有 {count} 个字符。"),
-            say!(at.lang, "Use 1 to {chars_max}.", "长度应为 1 到 {chars_max}。"),
-        )),
-    }
-}
-
-/// Sentences mark the names in them with noncharacters.
-fn is_unprintable(letter: char) -> bool {
-    letter.is_control() || matches!(letter, '\u{fdd0}'..='\u{fdef}')
 }

@@ -6,6 +6,7 @@ mod controls;
 mod deployment;
 mod fault;
 mod goals;
+mod guard;
 mod guide;
 mod header;
 mod labels;
@@ -17,6 +18,7 @@ mod run;
 mod slips;
 mod slots;
 mod statement;
+mod text;
 mod variation;
 mod viewpoint;
 mod what_if;
@@ -24,16 +26,18 @@ mod words;
 
 pub use controls::{Control, ControlKind, ControlValue};
 pub use goals::ReaderGoal;
-pub use guide::{Chapter, Guide, HEADLINE, KEY, Stop, StopParts, Text};
+pub use guide::{Chapter, Guide, HEADLINE, KEY, Stop, StopParts};
 pub use header::{Source, Start, protocol_of};
-pub use markup::{Piece, Style};
+pub use markup::{Caption, Piece, Style};
 pub use print::{lines, print};
 pub use report::{Expectation, ScriptError};
 pub use run::{Execution, run};
 pub use slots::Slot;
+pub use text::Text;
 pub use variation::Variation;
 pub use viewpoint::{BROKEN_RULE, Viewpoint};
 pub use what_if::{Mood, Trial, VerdictId, WhatIf};
+pub use words::without_comments;
 
 /// The newest version of the language. A script without a `format` line has version 1.
 pub const FORMAT: u64 = 2;

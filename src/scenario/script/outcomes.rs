@@ -1,8 +1,10 @@
 //! The `outcome` lines at a script's end. The first whose condition holds gives the run its last stop.
 
-use super::guide::{Guide, Stop, Text, first_quoted, quoted};
+use super::guide::{Guide, Stop};
+use super::markup::Caption;
 use super::report::{Parsed, ScriptError};
 use super::statement::Parser;
+use super::text::{Text, first_quoted, quoted};
 use super::what_if::Mood;
 use super::words::{Line, Words};
 use crate::condition::Condition;
@@ -52,8 +54,8 @@ impl Outcomes {
     }
 
     /// The caption of an outcome, before the facts that it quotes are filled in.
-    pub fn caption(&self, outcome: &ScriptOutcome, lang: Lang) -> Option<&str> {
-        self.stops.get(outcome.stop).map(|(stop, _)| stop.text_in(lang))
+    pub fn caption(&self, outcome: &ScriptOutcome, lang: Lang) -> Option<Caption> {
+        self.stops.get(outcome.stop).map(|(stop, _)| stop.caption(lang))
     }
 
     /// Notes a `say` below the outcomes.
@@ -82,7 +84,12 @@ impl Outcomes {
     ) -> Parsed<Option<(Stop, Vec<Address>)>> {
         let Some(last) = self.all.last() else { return Ok(None) };
         let now_us = machine.position().now_us;
-        let holds = |it: &ScriptOutcome| it.condition.as_ref().is_none_or(|it| machine.holds(it, now_us));
+        let holds = |outcome: &ScriptOutcome| {
+            outcome.condition.clone().is_none_or(|mut condition| {
+                condition.refer_to_latest_commands(machine.clients());
+                machine.holds(&condition, now_us)
+            })
+        };
         let reached = self.all.iter().position(holds);
         let Some((stop, parties)) = reached.and_then(|at| self.stops.get(self.all.get(at)?.stop)) else {
             let cause = say!(

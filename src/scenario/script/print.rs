@@ -1,15 +1,13 @@
 //! Writes a scenario as a script that replays the same run.
 
-use serde::Serialize;
 use serde_json::Value;
 
 use crate::condition::label_name;
 use crate::json::value_of;
 use crate::naming::leader_name;
+use crate::plan::settings::fields_of;
 use crate::plan::{Action, OTHER_KINDS, Party, Pattern, Plan, Statement, Treatment};
-use crate::sim::{
-    Chaos, ClusterSetup, DiskOptions, Intervention, InterventionOf, LinkOptions, Unsynced, Workload,
-};
+use crate::sim::{Chaos, ClusterSetup, Intervention, InterventionOf, Unsynced, Workload};
 use crate::{Presets, Scenario};
 
 /// The script of a scenario: a header with what differs from the defaults, and then its [`Plan::of`].
@@ -28,13 +26,14 @@ pub fn lines(sequence: &[Statement]) -> String {
     for (index, statement) in sequence.iter().enumerate() {
         text += &match statement {
             Statement::UntilStep(step) if index + 1 < sequence.len() => format!("at step {step}: "),
-            last => line(last) + "\n",
+            last => line(last, &[]) + "\n",
         };
     }
     text
 }
 
-fn line(statement: &Statement) -> String {
+/// `named` has the fields of an action's settings that the line is to change.
+fn line(statement: &Statement, named: &[String]) -> String {
     match statement {
         Statement::UntilStep(step) => format!("wait until step {step}"),
         Statement::UntilTime(us) => format!("at {}:", duration(*us)),
@@ -64,12 +63,15 @@ fn line(statement: &Statement) -> String {
                     *party = *variable;
                 }
             }
-            action_line(action, parties.into_iter().map(name).collect())
+            action_line(action, parties.into_iter().map(name).collect(), named)
         }
-        Statement::OnAll(action) => action_line(action, Vec::new()),
-        Statement::OnGroup { members, action } => {
-            action_line(action, members.iter().take(1).map(|member| format!("group of {member}")).collect())
-        }
+        Statement::OnAll(action) => action_line(action, Vec::new(), named),
+        Statement::Amend { statement, fields } => line(statement, fields),
+        Statement::OnGroup { members, action } => action_line(
+            action,
+            members.iter().take(1).map(|member| format!("group of {member}")).collect(),
+            named,
+        ),
         Statement::Remember { node, label } => format!("remember {} as {}", name(*node), label_name(*label)),
         Statement::Request { node, command } => format!("{} {command}", name(*node)),
         Statement::Once { treatment, pattern, position } => {
@@ -146,8 +148,8 @@ fn changes<'v>(value: &'v Value, base: &Value) -> Option<Vec<(&'v str, &'v Value
 
 /// A field's value, with a unit if it is a duration.
 fn literal(field: &str, value: &Value) -> String {
-    match value.as_u64().filter(|us| *us > 0 && field.split('_').any(|word| word == "us")) {
-        Some(us) => duration(us),
+    match value.as_i64().filter(|us| *us != 0 && field.split('_').any(|word| word == "us")) {
+        Some(us) => format!("{}{}", if us < 0 { "-" } else { "" }, duration(us.unsigned_abs())),
         None => value.to_string(),
     }
 }
@@ -162,11 +164,10 @@ fn duration(us: u64) -> String {
     }
 }
 
-/// ` name=value` for each field that differs from its default, or ` off`.
-fn fields<T: Serialize + Default>(options: Option<&T>) -> String {
-    let Some(options) = options.map(value_of) else { return " off".to_owned() };
-    let changed = changes(&options, &value_of(&T::default())).unwrap_or_default();
-    changed.iter().map(|(name, value)| format!(" {name}={}", literal(name, value))).collect()
+/// ` name=value` for each of these fields of an action's settings, or ` off`.
+fn fields(action: &Action, named: &[String]) -> String {
+    let Some(all) = fields_of(action) else { return " off".to_owned() };
+    named.iter().filter_map(|name| Some(format!(" {name}={}", literal(name, all.get(name)?)))).collect()
 }
 
 fn name(party: Party) -> String {
@@ -179,7 +180,7 @@ fn name(party: Party) -> String {
 }
 
 /// A party that is missing from `parties` is written `all`.
-fn action_line(action: &Action, parties: Vec<String>) -> String {
+fn action_line(action: &Action, parties: Vec<String>, named: &[String]) -> String {
     use Intervention as I;
     if let Some((treatment, event)) = Treatment::of(action) {
         return treatment_line(treatment, &format!("event {}", event.0));
@@ -210,22 +211,15 @@ fn action_line(action: &Action, parties: Vec<String>) -> String {
             let groups = groups.iter().map(names).collect::<Vec<_>>().join(" |");
             format!("partition{}", if groups.is_empty() { " |" } else { &groups })
         }
-        I::Network { options } => format!("network{}", fields::<LinkOptions>(Some(options))),
-        I::Link { options, .. } => format!("link {} to {}{}", party(), party(), fields(options.as_ref())),
-        I::Clock { skew_us, drift_ppm, .. } => {
-            let sign = if *skew_us < 0 { "-" } else { "" };
-            format!(
-                "clock {} skew_us={sign}{} drift_ppm={drift_ppm}",
-                party(),
-                duration(skew_us.unsigned_abs())
-            )
-        }
-        I::Disk { options, .. } => format!("disk {}{}", party(), fields::<DiskOptions>(Some(options))),
+        I::Network { .. } => format!("network{}", fields(action, named)),
+        I::Link { .. } => format!("link {} to {}{}", party(), party(), fields(action, named)),
+        I::Clock { .. } => format!("clock {}{}", party(), fields(action, named)),
+        I::Disk { .. } => format!("disk {}{}", party(), fields(action, named)),
         I::Command { command: text, .. } | I::Operation { operation: text, .. } => {
             format!("{} {text}", party())
         }
-        I::Workload { workload } => format!("workload{}", fields(workload.as_ref())),
-        I::Chaos { chaos } => format!("chaos{}", fields(chaos.as_ref())),
+        I::Workload { .. } => format!("workload{}", fields(action, named)),
+        I::Chaos { .. } => format!("chaos{}", fields(action, named)),
         // The actions on events have returned above.
         I::Heal
         | I::Drop { .. }

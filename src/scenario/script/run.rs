@@ -6,14 +6,14 @@ use super::report::{Expectation, Parsed, ScriptError};
 use super::statement::{Body, Origin, parse, parse_names, second_what_if};
 use super::variation::Variation;
 use super::what_if::{self, WhatIf};
-use super::words::{Line, echo_words, raw_lines};
+use super::words::{Line, echo_words};
 use super::{BYTES_MAX, deployment, slips, slots};
 use crate::condition::Names;
 use crate::lang::{Lang, time};
 use crate::names::sentence;
 use crate::naming::{MachineName, Naming};
 use crate::plan::{
-    Action, Halt, HaltCause, Machine, Observation, Party, Plan, Refusal, STEPS_MAX, Statement,
+    Action, Halt, HaltCause, Machine, Observation, Party, Plan, Refusal, STEPS_MAX, Statement, round_trips,
 };
 use crate::problems::refusal::problem_text;
 use crate::protocol::NodeId;
@@ -64,11 +64,11 @@ pub fn run<M: AsMut<dyn Machine>>(
     };
     let refused =
         |error| vec![Execution { error: Some(*slips::explained(error, text, lang)), ..unstarted() }];
-    let filled = match within_size(text, lang).and_then(|()| slots::fill(text, variation.slots, lang)) {
-        Ok(filled) => filled,
+    let mut script = match within_size(text, lang).and_then(|()| slots::read(text, variation.slots, lang)) {
+        Ok(script) => script,
         Err(error) => return refused(error),
     };
-    let runs = match within_size(&filled.text, lang).and_then(|()| lines_of_runs(among, &filled.text, lang)) {
+    let runs = match lines_of_runs(among, std::mem::take(&mut script.lines), lang) {
         Ok(runs) => runs,
         Err(error) => return refused(error),
     };
@@ -81,8 +81,8 @@ pub fn run<M: AsMut<dyn Machine>>(
         let result = result.map_err(|error| slips::explained(error, text, lang));
         let result = result.and_then(|()| continues(&mut executions, &mut execution, *start, lang));
         execution.error = result.err().map(|error| *error);
-        execution.guide.slots.clone_from(&filled.slots);
-        execution.guide.controls.clone_from(&filled.controls);
+        execution.guide.slots.clone_from(&script.slots);
+        execution.guide.controls.clone_from(&script.controls);
         executions.push(execution);
         if executions.iter().any(|execution| execution.error.is_some()) {
             break;
@@ -102,10 +102,9 @@ fn within_size(text: &str, lang: Lang) -> Parsed<()> {
 /// Each run's first line number, and its lines after those of the header that all runs share.
 fn lines_of_runs<'t, M>(
     among: &[(&'static str, Start<M>)],
-    text: &'t str,
+    mut lines: Vec<Line<'t>>,
     lang: Lang,
 ) -> Parsed<Vec<(u32, Vec<Line<'t>>)>> {
-    let mut lines: Vec<Line<'t>> = raw_lines(text).map(|(number, raw)| Line::new(number, raw)).collect();
     let is_separator = |line: &Line<'_>| line.words(lang).rest == SEPARATOR;
     lines.split_mut(is_separator).for_each(|own| move_hide_lines_below_header(own, lang));
     if !lines.iter().any(is_separator) {
@@ -190,6 +189,7 @@ fn run_into<M: AsMut<dyn Machine>>(
         }
     }
     let machine = started.as_mut();
+    machine.set_edition(variation.edition);
     let clients = machine.names().clients;
     let given = name_machines(&header, machine, clients)?;
     let Body { mut plan, mut origins, mut guide, what_if } =
@@ -197,7 +197,7 @@ fn run_into<M: AsMut<dyn Machine>>(
     guide.names = given;
     guide.deployment = machine.names().roles.deployment().clone();
     let is_tour = is_tour || !guide.chapters.is_empty();
-    plan.timed = deployment::links(machine.names().roles.deployment(), machine.network());
+    plan.timed = round_trips::links(machine.names().roles.deployment(), machine.network());
     if !plan.timed.is_empty() {
         // The links are set before the first statement can send anything.
         plan.sequence.insert(0, Statement::UntilTime(0));

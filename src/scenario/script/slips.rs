@@ -66,7 +66,7 @@ pub(super) fn trailing_marks(statements: &[Statement], origins: &[Origin<'_>]) -
     statements.iter().zip(origins).filter_map(hint).collect()
 }
 
-/// `c1 was answered` stays true after the first response, so it cannot wait for a later command.
+/// Outside an `expect`, `c1 was answered` stays true after the first response, so it cannot wait for a later command.
 pub(super) fn repeated_answers(statements: &[Statement], origins: &[Origin<'_>]) -> Vec<String> {
     let (mut asked, mut asked_again, mut hints) = (Vec::new(), Vec::new(), Vec::new());
     for (statement, Origin { start, .. }) in statements.iter().zip(origins) {
@@ -74,14 +74,14 @@ pub(super) fn repeated_answers(statements: &[Statement], origins: &[Origin<'_>])
             Statement::Act { action: Action::Command { client, .. }, .. } => {
                 if asked.contains(client) { &mut asked_again } else { &mut asked }.push(*client);
             }
-            Statement::Until { condition, .. } | Statement::Expect { condition, is_wanted: true, .. } => {
+            Statement::Until { condition, .. } => {
                 let Some(client) = condition.answered_client() else { continue };
                 asked.push(client);
                 let line = start.line();
                 hints.extend(asked_again.contains(&client).then(|| say!(
                     start.lang,
-                    "Line {line}: an earlier response is enough for this condition. To wait for the next one, write `{client}.answered = N`, with the number of its commands.",
-                    "第 {line} 行：更早的响应就足以让这个条件成立。要等待下一个响应，请写 `{client}.answered = N`，其中 N 是它的命令总数。"
+                    "Line {line}: an earlier response is enough for this condition. To wait for the response to the latest command, write `expect {client} was answered`.",
+                    "第 {line} 行：更早的响应就足以让这个条件成立。要等待最近一条命令的响应，请写 `expect {client} was answered`。"
                 )));
             }
             _ => {}

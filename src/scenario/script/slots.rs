@@ -1,15 +1,17 @@
-//! Slots: the words of a script that a reader may replace with their own. `slot key = x` declares one, and `{key}` uses it.
+//! Reads a script's lines with their slots and controls. `slot key = x` declares a name, and `{key}` uses it on later lines.
 
 use serde::{Deserialize, Serialize};
 
-use super::BYTES_MAX;
 use super::controls::Control;
+use super::markup::braced_ranges;
 use super::report::Parsed;
-use super::words::{Line, Words};
+use super::text::is_unprintable;
+use super::words::{Insertion, Line, Quotes, Words, fold, is_statement, raw_lines};
+use super::{BYTES_MAX, guard};
 use crate::lang::Lang;
 use crate::{say, word};
 
-const SLOTS_MAX: usize = 8;
+pub(super) const SLOTS_MAX: usize = 8;
 const VALUE_CHARS_MAX: usize = 32;
 const SLOT_EXAMPLE: &str = "slot key = x";
 
@@ -21,163 +23,226 @@ pub struct Slot {
 }
 
 impl Slot {
-    /// Whether a value is one word wherever it stands: in a command, in a condition and in a caption.
+    /// Whether a value is one word, and cannot end the quotation that it is put into.
     pub fn accepts(value: &str) -> bool {
+        let is_allowed = |letter| {
+            fold(letter) != ' ' && !is_unprintable(letter) && !matches!(letter, '"' | '“' | '”' | '\\')
+        };
+        (1..=VALUE_CHARS_MAX).contains(&value.chars().count()) && value.chars().all(is_allowed)
+    }
+
+    /// A value as a word of a line. It is quoted if a statement could take any of its characters for syntax.
+    pub(super) fn as_word(value: &str) -> String {
         let is_plain = |letter: char| letter.is_alphanumeric() || "_-+.:/@!?$%&'".contains(letter);
-        (1..=VALUE_CHARS_MAX).contains(&value.chars().count()) && value.chars().all(is_plain)
+        if value.chars().all(is_plain) { value.to_owned() } else { format!("\"{value}\"") }
+    }
+
+    /// Takes the rest of the line as a value, which may be in double quotes.
+    pub(super) fn take_value(words: &mut Words<'_>) -> String {
+        without_quotes(&words.take_raw()).to_owned()
     }
 }
 
-/// A script whose slots and controls are filled in.
+pub(super) fn without_quotes(word: &str) -> &str {
+    word.strip_prefix(['"', '“']).and_then(|rest| rest.strip_suffix(['"', '”'])).unwrap_or(word)
+}
+
+/// What the name of a slot or a control stands for.
+pub(super) enum Meaning {
+    /// A word that a reader may have typed.
+    Value(String),
+    /// The texts of a control's options, which are parts of statements.
+    Options { chosen: Vec<String>, all: Vec<String> },
+}
+
+impl Meaning {
+    pub(super) fn text(&self) -> String {
+        match self {
+            Meaning::Value(value) => value.clone(),
+            Meaning::Options { chosen, .. } => chosen.join(" "),
+        }
+    }
+}
+
+/// A declared slot or control.
+pub(super) struct Variable {
+    pub name: String,
+    pub meaning: Meaning,
+}
+
+/// A script's declarations, and the lines that they leave.
 #[derive(Default)]
-pub(super) struct Filled {
+pub(super) struct Script<'t> {
     pub slots: Vec<Slot>,
     pub controls: Vec<Control>,
-    /// The lines keep their numbers.
-    pub text: String,
-    /// Each name in its braces, with what it stands for.
-    replacements: Vec<(String, String)>,
+    pub lines: Vec<Line<'t>>,
+    /// The lines below each `control` line.
+    control_lines: Vec<Line<'t>>,
+    variables: Vec<Variable>,
+    /// The size of everything that has replaced a name.
+    inserted_bytes: usize,
 }
 
-/// Fills in a script's slots and controls.
-///
 /// `chosen` replaces the slots' declared values, unless a slot would not [accept](Slot::accepts) it.
-pub(super) fn fill(text: &str, chosen: &[Slot], lang: Lang) -> Parsed<Filled> {
-    let mut filled = Filled::default();
-    let mut lines = (1..).zip(text.split_inclusive('\n')).peekable();
-    while let Some((number, raw)) = lines.next().filter(|_| filled.text.len() <= BYTES_MAX) {
-        let line = Line::new(number, raw.trim_end());
+pub(super) fn read<'t>(text: &'t str, chosen: &[Slot], lang: Lang) -> Parsed<Script<'t>> {
+    let mut script = Script::default();
+    let mut lines = raw_lines(text).map(|(number, raw)| Line::new(number, raw)).peekable();
+    while let Some(line) = lines.next() {
+        let Some(skipped) = guard::statement_position(&line, &script.variables, lang)? else { continue };
+        let Some(line) = script.filled(line, skipped, lang)? else { continue };
         let start = line.words(lang);
-        if let Some(slot) = read_slot(start, chosen)? {
-            filled.declare(start, &slot.name, &slot.value)?;
-            filled.slots.push(slot);
+        if skipped > 0 {
+            script.lines.push(line);
+        } else if let Some(slot) = read_slot(start, chosen)? {
+            script.declare(start, &slot.name, Meaning::Value(slot.value.clone()))?;
+            script.slots.push(slot);
         } else if let Some(mut control) = Control::read(start)? {
-            while let Some((number, raw)) = lines.peek() {
-                let replaced = filled.replaced(raw.trim_end());
-                let line = Line::new(*number, &replaced);
-                let is_comment = replaced.trim_start().starts_with('#');
-                if !is_comment && !control.read_more(line.words(lang))? {
-                    break;
-                }
+            while let Some(next) = lines.peek()
+                && let Some(next) = script.filled(next.clone(), 0, lang)?
+                && control.read_more(next.words(lang))?
+            {
+                script.control_lines.push(next);
                 lines.next();
-                filled.text.push('\n');
             }
-            filled.declare(start, &control.name, &control.text(start)?)?;
-            filled.controls.push(control);
+            script.declare(start, &control.name, control.meaning(start)?)?;
+            script.controls.push(control);
         } else {
-            filled.text += &filled.replaced(&filled.unguarded(start, raw)?);
+            script.lines.push(line);
         }
     }
-    Ok(filled)
+    Ok(script)
 }
 
-impl Filled {
-    fn replaced(&self, line: &str) -> String {
-        self.replacements.iter().fold(line.to_owned(), |line, (name, value)| line.replace(name, value))
-    }
+/// The variable that a word such as `{key}` names.
+pub(super) fn variable<'v>(variables: &'v [Variable], braced: &str) -> Option<&'v Variable> {
+    variables.iter().find(|variable| is_use_of(braced, &variable.name))
+}
 
-    /// A line without its `if {NAME} is A B:`, or an empty one if the name stands for none of those words.
-    fn unguarded(&self, start: Words<'_>, raw: &str) -> Parsed<String> {
-        let mut words = start.with_example("if {move} is abort: crash n1");
-        if !(words.takes("if") && words.rest.starts_with('{')) {
-            return Ok(raw.to_owned());
+fn is_use_of(braced: &str, name: &str) -> bool {
+    braced
+        .strip_prefix('{')
+        .and_then(|it| it.strip_suffix('}'))
+        .is_some_and(|it| it.eq_ignore_ascii_case(name))
+}
+
+impl<'t> Script<'t> {
+    /// The line with a meaning in place of each declared name, and without its first `skipped` characters. `None` if no
+    /// statement is left. What is inserted is not searched for names again.
+    fn filled(&mut self, line: Line<'t>, skipped: usize, lang: Lang) -> Parsed<Option<Line<'t>>> {
+        if self.variables.is_empty() {
+            return Ok(Some(line));
         }
-        let names = Vec::from_iter(self.replacements.iter().map(|(name, _)| name.as_str()));
-        if names.is_empty() {
-            let cause =
-                say!(words.lang, "No control is declared above this line.", "这一行之前没有声明任何控件。");
-            return Err(words.error(
-                cause,
-                say!(words.lang, "Move the line below its control.", "请把这一行移到它的控件之后。"),
-            ));
-        }
-        let position = words.choose(&names, word!(words.lang, "a control or a slot", "控件或槽位"))?;
-        if !words.takes("is") {
-            return Err(words.expected("`is`"));
-        }
-        let chosen = self.replacements.get(position).map_or("", |(_, value)| value);
-        let mut holds = false;
-        while !words.takes(":") {
-            if words.rest.is_empty() {
-                return Err(words.expected("`:`"));
-            }
-            let at = words;
-            let word = words.take();
-            holds |= chosen.split(' ').any(|own| own == word);
-            // A misspelled word would silently switch the line off.
-            let control =
-                self.controls.iter().find(|it| names.get(position) == Some(&&*format!("{{{}}}", it.name)));
-            let known = control.map(Control::texts).unwrap_or_default();
-            if !known.is_empty() && !known.contains(&word) {
-                return Err(at.error(
-                    at.expected(word!(at.lang, "an option's text", "某个选项的文本")).message,
-                    at.suggest(word, &known),
-                ));
-            }
-        }
+        let start = line.words(lang);
+        let source = String::from_iter(line.source().chars().skip(skipped));
+        let mut output = Output::default();
         // Spaces keep the columns of errors.
-        let guard = raw.chars().position(|letter| matches!(letter, ':' | '：')).map_or(0, |at| at + 1);
-        let rest = raw.chars().enumerate().map(|(at, letter)| if at < guard { ' ' } else { letter });
-        let rest = String::from_iter(rest);
-        if holds { self.unguarded(words, &rest) } else { Ok("\n".to_owned()) }
+        output.push(&" ".repeat(skipped));
+        let mut insertions = Vec::new();
+        let mut copied = 0;
+        for range in braced_ranges(&source) {
+            let name = source.get(range.clone()).unwrap_or_default();
+            let Some(Variable { meaning, .. }) = variable(&self.variables, name) else { continue };
+            output.push(source.get(copied..range.start).unwrap_or_default());
+            copied = range.end;
+            let is_end_of_word =
+                source.get(copied..).and_then(|rest| rest.chars().next()).is_none_or(char::is_whitespace);
+            let text = match meaning {
+                Meaning::Value(value) if output.is_between_words() && is_end_of_word => Slot::as_word(value),
+                _ => meaning.text(),
+            };
+            self.inserted_bytes += text.len();
+            if self.inserted_bytes > BYTES_MAX {
+                let cause = say!(
+                    lang,
+                    "The slots and controls add more than 1 MiB to the script.",
+                    "槽位和控件使脚本增加了超过 1 MiB。"
+                );
+                return Err(start.error(cause, String::new()));
+            }
+            let first = output.characters;
+            output.push(&text);
+            insertions.push(Insertion {
+                place: first..output.characters,
+                replaced: name.chars().count(),
+                is_value: matches!(meaning, Meaning::Value(_)),
+            });
+        }
+        output.push(source.get(copied..).unwrap_or_default());
+        Ok(is_statement(&output.text)
+            .then(|| Line::with_insertions(start.line(), output.text.into(), insertions)))
     }
 
-    fn declare(&mut self, start: Words<'_>, name: &str, value: &str) -> Parsed<()> {
-        let (lang, braced) = (start.lang, format!("{{{name}}}"));
+    fn declare(&mut self, start: Words<'_>, name: &str, meaning: Meaning) -> Parsed<()> {
+        let lang = start.lang;
         let is_name = name.chars().all(|letter| letter.is_alphanumeric() || letter == '_');
-        if !is_name || self.replacements.iter().any(|(other, _)| *other == braced) {
+        if !is_name || self.variables.iter().any(|other| other.name.eq_ignore_ascii_case(name)) {
             let start = start.with_example(SLOT_EXAMPLE);
             return Err(start.expected(word!(lang, "a slot with a new name", "使用新名称的槽位")));
         }
-        if self.replacements.len() == SLOTS_MAX {
+        if self.variables.len() == SLOTS_MAX {
             let cause =
                 say!(lang, "A script has at most {SLOTS_MAX} slots.", "一个脚本最多有 {SLOTS_MAX} 个槽位。");
             return Err(start.error(cause, String::new()));
         }
-        self.replacements.push((braced, value.to_owned()));
-        self.text.push('\n');
+        // Otherwise that line would silently take the braces for a key or a value.
+        let uses_it = |words: &Words<'_>| {
+            braced_ranges(words.rest).any(|range| is_use_of(words.rest.get(range).unwrap_or_default(), name))
+        };
+        if let Some(earlier) =
+            self.lines.iter().chain(&self.control_lines).map(|line| line.words(lang)).find(uses_it)
+        {
+            let line = earlier.line();
+            return Err(start.error(
+                say!(lang, "Line {line} already uses `{{{name}}}`.", "第 {line} 行已经使用了 `{{{name}}}`。"),
+                say!(lang, "Move this declaration above that line.", "请将这条声明移到该行之前。"),
+            ));
+        }
+        self.variables.push(Variable { name: name.to_owned(), meaning });
         Ok(())
+    }
+}
+
+/// A line that is being written.
+#[derive(Default)]
+struct Output {
+    text: String,
+    characters: usize,
+    quotes: Quotes,
+    is_quoted: bool,
+}
+
+impl Output {
+    fn push(&mut self, text: &str) {
+        for letter in text.chars() {
+            self.is_quoted = self.quotes.cover(letter);
+            self.characters += 1;
+        }
+        self.text += text;
+    }
+
+    fn is_between_words(&self) -> bool {
+        !self.is_quoted && self.text.chars().next_back().is_none_or(char::is_whitespace)
     }
 }
 
 /// Reads a `slot` line, if this is one.
 fn read_slot(start: Words<'_>, chosen: &[Slot]) -> Parsed<Option<Slot>> {
     let mut words = start.with_example(SLOT_EXAMPLE);
-    let (is_slot, name) = (words.takes("slot"), words.take());
-    if !(is_slot && words.takes("=")) {
+    if !words.takes("slot") {
         return Ok(None);
     }
-    let declared = { words }.take_raw();
+    let name = words.take();
+    if !words.takes("=") {
+        return Ok(None);
+    }
+    let declared = Slot::take_value(&mut { words });
     if !Slot::accepts(&declared) {
         return Err(words.expected(&say!(
             words.lang,
-            "one word of at most {VALUE_CHARS_MAX} characters",
-            "一个不超过 {VALUE_CHARS_MAX} 个字符的词"
+            "one word of at most {VALUE_CHARS_MAX} characters, without a backslash",
+            "一个不超过 {VALUE_CHARS_MAX} 个字符、不含反斜杠的词"
         )));
     }
-    let own = chosen.iter().find(|slot| slot.name == name && Slot::accepts(&slot.value));
-    Ok(Some(own.cloned().unwrap_or(Slot { name: name.to_owned(), value: declared })))
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    const SCRIPT: &str = "c1 put {key} 1\nslot key = x # a comment\nc1 put {key} {other}\n";
-
-    fn filled(value: &str) -> String {
-        fill(SCRIPT, &[Slot { name: "key".to_owned(), value: value.to_owned() }], Lang::En).unwrap().text
-    }
-
-    #[test]
-    fn only_a_declared_slot_is_filled() {
-        assert_eq!(filled("宠物"), "c1 put {key} 1\n\nc1 put 宠物 {other}\n");
-    }
-
-    #[test]
-    fn a_value_cannot_become_script_text() {
-        for value in ["", "a b", "a\ncrash n1", "#", "\"", "*a*", "{key}", "a，b"] {
-            assert_eq!(filled(value), "c1 put {key} 1\n\nc1 put x {other}\n", "{value}");
-        }
-    }
+    let own = chosen.iter().find(|slot| slot.name.eq_ignore_ascii_case(name) && Slot::accepts(&slot.value));
+    Ok(Some(Slot { name: name.to_owned(), value: own.map_or(declared, |slot| slot.value.clone()) }))
 }

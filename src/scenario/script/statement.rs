@@ -312,12 +312,10 @@ impl<'m, 't> Parser<'m, 't> {
     }
 
     pub(super) fn condition(&self, words: &mut Words<'t>) -> Parsed<Condition> {
-        let mut at = *words;
+        let at = *words;
         let text = words.take_until(|mut words| words.takes(":") || words.takes("within"));
         condition::parse_with_labels(text, self.vocabulary, &self.labels.borrow()).map_err(|error| {
-            let mut letters = at.rest.chars();
-            letters.by_ref().take(error.at.saturating_sub(1)).for_each(drop);
-            at.rest = letters.as_str();
+            let at = at.after(error.at.saturating_sub(1));
             // The position within the condition is replaced by the column.
             let sentence = error.text(at.lang);
             let message = match sentence.split_once([':', '：']) {

@@ -1,7 +1,7 @@
 //! What a command changes about a script before it runs it.
 
 use crate::overrides::Override;
-use crate::plan::Action;
+use crate::plan::{Action, Edition};
 use crate::sim::Scripted;
 
 /// How a run differs from what its script says. The default changes nothing.
@@ -15,6 +15,7 @@ pub struct Variation<'a> {
     pub timed: &'a [Scripted<Action>],
     /// A reader's values for the script's slots.
     pub slots: &'a [super::Slot],
+    pub edition: Edition,
     /// Called after each step that the script waits for.
     pub on_step: Option<&'a dyn Fn()>,
 }

@@ -2,8 +2,10 @@
 
 use super::controls::ControlKind;
 use super::guide::Guide;
+use super::markup::Caption;
 use super::report::{Parsed, ScriptError};
 use super::statement::Parser;
+use super::text::Text;
 use super::words::{Line, Words};
 use crate::lang::Lang;
 use crate::plan::{Party, Statement};
@@ -108,9 +110,14 @@ impl Guide {
         } else {
             (stop.viewpoint, stop.leg_start) = (None, step);
             let lifted = |lang: Lang| {
-                say!(lang, "This is the whole cluster as you decide.", "这是你做决定时整个集群的样子。")
+                Caption::plain(say!(
+                    lang,
+                    "This is the whole cluster as you decide.",
+                    "这是你做决定时整个集群的样子。"
+                ))
             };
-            (stop.text, stop.chinese) = (lifted(Lang::En), Some(lifted(Lang::Zh)));
+            stop.narration = Text { original: lifted(Lang::En), chinese: Some(lifted(Lang::Zh)) };
+            stop.invitation = None;
             self.stops.drain(..position);
             // The broken rule is the reader's own choice.
             self.stops.iter_mut().for_each(|stop| stop.hidden.push(BROKEN_RULE.to_owned()));

@@ -2,10 +2,12 @@
 
 use std::ops::Range;
 
-use super::guide::{Guide, Text, first_quoted, quoted};
+use super::guide::Guide;
+use super::markup::Caption;
 use super::outcomes::LABEL_CHARS_MAX;
 use super::report::{Parsed, ScriptError};
 use super::statement::Parser;
+use super::text::{Quoted, Text, first_quoted, quoted, translate};
 use super::words::{Line, Words, echo};
 use crate::lang::Lang;
 use crate::plan::{Plan, Statement};
@@ -46,7 +48,7 @@ pub struct Verdict {
     pub label: Text,
     pub mood: Mood,
     /// Why it happens.
-    pub explanation: Option<Text>,
+    pub explanation: Option<Text<Caption>>,
     /// Whether it stands for alternatives that end differently, and so has no condition.
     pub varies: bool,
 }
@@ -211,23 +213,22 @@ impl WhatIf {
         let is_in_row = matches!(latest, Latest::Label | Latest::Explanation);
         let verdict = self.rows.last_mut().and_then(|row| row.last_mut()).filter(|_| is_in_row);
         if words.takes("zh") {
-            let (text, chars_max) = match latest {
-                Latest::Question => (Some(&mut self.question), QUESTION_CHARS_MAX),
-                Latest::Assumption => (self.assumption.as_mut(), SENTENCE_CHARS_MAX),
-                Latest::Label => (verdict.map(|it| &mut it.label), LABEL_CHARS_MAX),
-                Latest::Explanation => (verdict.and_then(|it| it.explanation.as_mut()), SENTENCE_CHARS_MAX),
-                Latest::Action => (None, 0),
-            };
-            let text =
-                text.filter(|text| text.chinese.is_none()).ok_or_else(|| nothing_to_translate(start))?;
-            text.chinese = Some(quoted(&mut words, chars_max)?);
+            match latest {
+                Latest::Question => translate(Some(&mut self.question), start, QUESTION_CHARS_MAX),
+                Latest::Assumption => translate(self.assumption.as_mut(), start, SENTENCE_CHARS_MAX),
+                Latest::Label => translate(verdict.map(|it| &mut it.label), start, LABEL_CHARS_MAX),
+                Latest::Explanation => {
+                    translate(verdict.and_then(|it| it.explanation.as_mut()), start, SENTENCE_CHARS_MAX)
+                }
+                Latest::Action => translate::<String>(None, start, 0),
+            }?;
             Ok(latest)
         } else if words.takes("say") {
             let verdict = verdict.filter(|it| it.explanation.is_none());
             let verdict = verdict.ok_or_else(|| {
                 start.expected(word!(lang, "an `outcome` to explain", "要解释的 `outcome`"))
             })?;
-            verdict.explanation = Some(Text::new(quoted(&mut words, SENTENCE_CHARS_MAX)?));
+            verdict.explanation = Some(Text::new(Caption::take(&mut words, SENTENCE_CHARS_MAX)?));
             Ok(Latest::Explanation)
         } else if words.takes("assuming") {
             self.assumption = Some(Text::new(quoted(&mut words, SENTENCE_CHARS_MAX)?));
@@ -298,13 +299,6 @@ impl WhatIf {
         self.actions.push(start.rest.to_owned());
         Ok(())
     }
-}
-
-pub(super) fn nothing_to_translate(at: Words<'_>) -> Box<super::ScriptError> {
-    at.error(
-        say!(at.lang, "This `zh` has nothing to translate.", "这条 `zh` 没有可翻译的内容。"),
-        say!(at.lang, "Put it below a `say` or a `chapter`.", "请将它放在 `say` 或 `chapter` 之后。"),
-    )
 }
 
 /// The stops so far of the chapter whose title comes next.

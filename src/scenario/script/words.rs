@@ -1,5 +1,9 @@
 //! Splits a script into lines and words, and reports errors at their position.
 
+use std::borrow::Cow;
+use std::ops::Range;
+
+use super::markup::MARKS;
 use super::report::{Parsed, ScriptError};
 use crate::lang::Lang;
 use crate::overrides::Given;
@@ -14,21 +18,47 @@ const ECHO_CHARS_MAX: usize = 80;
 #[derive(Clone)]
 pub(super) struct Line<'t> {
     number: u32,
-    raw: &'t str,
+    raw: Cow<'t, str>,
     /// The line without its comment. Outside quotes, spaces and full-width characters are ASCII, one for one.
     text: String,
+    /// In the order of their places.
+    insertions: Vec<Insertion>,
+}
+
+/// What has replaced the name of a slot or a control in a line. Positions and lengths count characters.
+#[derive(Clone)]
+pub(super) struct Insertion {
+    pub place: Range<usize>,
+    /// The length of the name with its braces.
+    pub replaced: usize,
+    /// Whether it is a reader's word, none of whose characters is syntax.
+    pub is_value: bool,
+}
+
+/// All lines of a script with their numbers, whatever ends them.
+pub(super) fn numbered_lines(text: &str) -> impl Iterator<Item = (u32, &str)> {
+    let lines = text.trim_start_matches('\u{feff}').split('\n');
+    (1..).zip(lines.flat_map(|line| line.trim_end_matches('\r').split('\r')))
 }
 
 /// The lines of a script, without blank lines, comments and Markdown fences.
 pub(super) fn raw_lines(text: &str) -> impl Iterator<Item = (u32, &str)> {
-    let lines = text.trim_start_matches('\u{feff}').split('\n');
-    (1..).zip(lines.flat_map(|line| line.trim_end_matches('\r').split('\r'))).filter(|(_, line)| {
-        !matches!(line.chars().map(fold).find(|letter| *letter != ' '), None | Some('#' | '`'))
-            && !line.trim_start().starts_with("//")
-    })
+    numbered_lines(text).filter(|(_, line)| is_statement(line))
 }
 
-fn fold(letter: char) -> char {
+pub(super) fn is_statement(line: &str) -> bool {
+    !matches!(line.chars().map(fold).find(|letter| *letter != ' '), None | Some('#' | '`'))
+        && !line.trim_start().starts_with("//")
+}
+
+/// The same script without its comments, which may be the author's private notes. Its lines keep their numbers.
+pub fn without_comments(script: &str) -> String {
+    let statement =
+        |(number, raw)| if is_statement(raw) { Line::new(number, raw).source() } else { String::new() };
+    Vec::from_iter(numbered_lines(script).map(statement)).join("\n")
+}
+
+pub(super) fn fold(letter: char) -> char {
     match letter {
         '！'..='～' => char::from_u32(u32::from(letter) - 0xFEE0).unwrap_or(letter),
         '、' => ',',
@@ -40,14 +70,14 @@ fn fold(letter: char) -> char {
 
 /// Tracks whether characters are between double quotes.
 #[derive(Default)]
-struct Quotes {
+pub(super) struct Quotes {
     closing: Option<char>,
     is_escaped: bool,
 }
 
 impl Quotes {
     /// Takes the next character, and says whether it is part of a quotation.
-    fn cover(&mut self, letter: char) -> bool {
+    pub(super) fn cover(&mut self, letter: char) -> bool {
         let was_inside = self.closing.is_some();
         match (self.closing, letter) {
             (None, '"') => self.closing = Some('"'),
@@ -64,15 +94,44 @@ impl Quotes {
 
 impl<'t> Line<'t> {
     pub(super) fn new(number: u32, raw: &'t str) -> Self {
-        let (mut text, mut quotes) = (String::new(), Quotes::default());
-        for letter in raw.chars() {
+        Line::with_insertions(number, raw.into(), Vec::new())
+    }
+
+    pub(super) fn with_insertions(number: u32, raw: Cow<'t, str>, insertions: Vec<Insertion>) -> Self {
+        let mut line = Line { number, raw, text: String::new(), insertions };
+        let mut quotes = Quotes::default();
+        for (at, letter) in line.raw.chars().enumerate() {
             match fold(letter) {
-                _ if quotes.cover(letter) => text.push(letter),
-                '#' if text.ends_with(' ') => break,
-                folded => text.push(folded),
+                _ if quotes.cover(letter) => line.text.push(letter),
+                '#' if line.text.ends_with(' ') && !line.is_value(at) => break,
+                folded => line.text.push(folded),
             }
         }
-        Line { number, raw, text }
+        line
+    }
+
+    /// The line as it was typed, up to its comment.
+    pub(super) fn source(&self) -> String {
+        self.raw.chars().take(self.text.trim_end_matches(' ').chars().count()).collect()
+    }
+
+    fn is_value(&self, position: usize) -> bool {
+        let next = self.insertions.partition_point(|it| it.place.end <= position);
+        self.insertions.get(next).is_some_and(|it| it.is_value && it.place.start <= position)
+    }
+
+    /// The column, from 1, at which the author has written what is now at this position.
+    fn column(&self, position: usize) -> u32 {
+        let mut column = position + 1;
+        for Insertion { place, replaced, .. } in
+            self.insertions.iter().filter(|it| it.place.start <= position)
+        {
+            column = match place.contains(&position) {
+                true => column - (position - place.start),
+                false => column + replaced - place.len(),
+            };
+        }
+        column as u32
     }
 
     pub(super) fn words(&self, lang: Lang) -> Words<'_> {
@@ -144,8 +203,23 @@ impl<'t> Words<'t> {
         raw
     }
 
+    /// The rest of the line as it was typed, with a letter in place of each mark of a caption that a reader has typed.
+    pub(super) fn raw_without_marks_of_values(&self) -> String {
+        let letters = self.line.raw.chars().enumerate().skip(self.offset()).take(self.rest.chars().count());
+        letters
+            .map(|(at, letter)| if MARKS.contains(&letter) && self.line.is_value(at) { 'x' } else { letter })
+            .collect()
+    }
+
+    /// The position so many characters later.
+    pub(super) fn after(self, characters: usize) -> Self {
+        let mut letters = self.rest.chars();
+        letters.by_ref().take(characters).for_each(drop);
+        Words { rest: letters.as_str(), ..self }
+    }
+
     /// The number of characters before the next word.
-    fn offset(&self) -> usize {
+    pub(super) fn offset(&self) -> usize {
         self.line.text.trim_end_matches(' ').chars().count() - self.rest.chars().count()
     }
 
@@ -242,7 +316,7 @@ impl<'t> Words<'t> {
 
     /// An error at the next word.
     pub(super) fn error(&self, message: String, suggestion: String) -> Box<ScriptError> {
-        ScriptError::new(self.line.number, self.offset() as u32 + 1, message, suggestion, self.lang)
+        ScriptError::new(self.line.number, self.line.column(self.offset()), message, suggestion, self.lang)
     }
 }
 

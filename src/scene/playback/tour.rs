@@ -4,7 +4,7 @@ use std::ops::Range;
 use std::rc::Rc;
 
 use lamplight_draw::kit::tour::{StripView, TRACK_END, TourView, TrackPosition};
-use lamplight_scenario::script::{Guide, Piece, Stop, Style};
+use lamplight_scenario::script::{Caption, Guide, Piece, Stop, Style};
 
 use super::strip::{self, Marker};
 use super::{Goal, reading_us};
@@ -51,7 +51,7 @@ impl Tour {
     /// Each stop has its cursor position and its caption, which decides how long it stays.
     pub(crate) fn of_moves(stops: impl IntoIterator<Item = (u32, String)>) -> Tour {
         let mut guide = Guide::default();
-        guide.stops.extend(stops.into_iter().map(|(step, text)| Stop { step, text, ..Stop::default() }));
+        guide.stops.extend(stops.into_iter().map(|(step, text)| Stop::plain(step, text)));
         Tour { has_moves: true, ..Tour::of(guide) }
     }
 
@@ -103,9 +103,9 @@ impl Tour {
     /// Every sentence of the author that may be shown, without emphasis.
     pub fn captions(&self, lang: Lang) -> Vec<String> {
         let verdicts = self.forks.iter().flat_map(|(_, forks)| forks.block.rows.iter().flatten());
-        let explanations = verdicts.filter_map(|verdict| Some(verdict.explanation.as_ref()?.get(lang)));
-        let texts = self.guide.stops.iter().map(|stop| stop.text_in(lang)).chain(explanations);
-        texts.map(Guide::plain).collect()
+        let explanations =
+            verdicts.filter_map(|verdict| Some(verdict.explanation.as_ref()?.get(lang).to_string()));
+        self.guide.stops.iter().map(|stop| stop.caption(lang).to_string()).chain(explanations).collect()
     }
 
     pub fn index(&self) -> usize {
@@ -243,7 +243,7 @@ impl Tour {
 
     /// How much longer the stop must stay.
     pub(crate) fn unread_us(&self, lang: Lang) -> u64 {
-        let reading_us = self.stop().map_or(0, |stop| reading_us(stop.text_in(lang)));
+        let reading_us = self.stop().map_or(0, |stop| reading_us(&stop.caption(lang).to_string()));
         let pause_us = if self.index == self.last() { STOP_US } else { 0 };
         (reading_us.max(STOP_US) + pause_us).saturating_sub(self.held_us)
     }
@@ -357,10 +357,14 @@ impl Tour {
     /// A stop's sentence is not true before the picture has arrived, so the previous one stays, without its invitation.
     pub(crate) fn caption(&self, lang: Lang) -> Vec<Span> {
         let text = match self.is_ahead {
-            true => self.guide.stops.get(self.index.saturating_sub(1)).map(|stop| stop.narration_in(lang)),
-            false => self.stop().map(|stop| stop.text_in(lang)),
+            true => self
+                .guide
+                .stops
+                .get(self.index.saturating_sub(1))
+                .map(|stop| stop.narration.get(lang).clone()),
+            false => self.stop().map(|stop| stop.caption(lang)),
         };
-        text.map(spans).unwrap_or_default()
+        text.as_ref().map(spans).unwrap_or_default()
     }
 
     /// The author's explanation of the verdict that the marker's fork reaches at this cursor position.
@@ -393,11 +397,11 @@ impl Tour {
 }
 
 /// An author's text with its emphasis.
-pub(crate) fn spans(text: &str) -> Vec<Span> {
+pub(crate) fn spans(caption: &Caption) -> Vec<Span> {
     let span = |Piece { text, style }| Span {
-        text: text.to_owned(),
+        text,
         is_strong: style == Style::Strong,
         is_code: style == Style::Code,
     };
-    Guide::pieces(text).into_iter().map(span).collect()
+    caption.pieces().into_iter().map(span).collect()
 }

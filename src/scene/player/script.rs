@@ -2,6 +2,7 @@
 
 use std::rc::Rc;
 
+use lamplight_scenario::plan::Edition;
 use lamplight_scenario::script::{Slot, Variation};
 use serde::{Deserialize, Serialize};
 
@@ -22,15 +23,17 @@ pub struct ScriptSource {
     pub seed: Option<u64>,
     /// The reader's values.
     pub slots: Vec<Slot>,
+    pub edition: Edition,
 }
 
 impl ScriptSource {
     pub fn new(protocols: &'static [Protocol], text: &str, seed: Option<u64>) -> ScriptSource {
-        ScriptSource { protocols, text: text.into(), seed, slots: Vec::new() }
+        ScriptSource { protocols, text: text.into(), seed, slots: Vec::new(), edition: Edition::default() }
     }
 
     pub fn run(&self, lang: Lang) -> Report {
-        let variation = Variation { seed: self.seed, slots: &self.slots, ..Variation::default() };
+        let variation =
+            Variation { seed: self.seed, slots: &self.slots, edition: self.edition, ..Variation::default() };
         registry::run_script_with(self.protocols, &self.text, variation, lang)
     }
 }

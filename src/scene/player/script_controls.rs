@@ -90,7 +90,7 @@ impl Player {
         let all = Vec::from_iter(outcomes.all.iter().map(|outcome| OutcomeView {
             label: outcome.label.get(lang).to_owned(),
             mood: outcome.mood,
-            caption: Guide::plain(outcomes.caption(outcome, lang).unwrap_or_default()),
+            caption: outcomes.caption(outcome, lang).unwrap_or_default().to_string(),
         }));
         let histogram = outcomes.histogram.as_ref().filter(|_| !all.is_empty());
         let is_shown = matches!(self.shown, Shown::Script(_)) && tour.is_at_end();

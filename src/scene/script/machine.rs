@@ -4,9 +4,9 @@
 
 use std::sync::Arc;
 
-use lamplight_scenario::condition::{Names, holds_at_head};
+use lamplight_scenario::condition::{ClientProgress, Names, holds_at_head};
 use lamplight_scenario::json::FileError;
-use lamplight_scenario::plan::{self, Machine, Pending, Position, STEPS_MAX};
+use lamplight_scenario::plan::{self, Edition, Machine, Pending, Position, STEPS_MAX};
 use lamplight_scenario::problems::errors_text;
 use lamplight_scenario::problems::refusal::{bounds_text, named_problem};
 use lamplight_scenario::script::{Expectation, Source};
@@ -105,6 +105,7 @@ struct MachineOf<P: Portray> {
     trail: Cluster<P>,
     /// How many timed actions were added to the setup.
     timed: u32,
+    edition: Edition,
 }
 
 /// Text in the protocol's own syntax, or else JSON as in a scenario file.
@@ -128,7 +129,15 @@ impl<P: Portray> MachineOf<P> {
         let recording = Recording::new(scenario.setup.clone(), scenario.seed);
         let vocabulary = Vocabulary::in_cluster(&scenario.setup);
         let roles = naming::<P>(scenario.setup.nodes, &scenario.setup.options);
-        MachineOf { trail: recording.at(0), scenario, vocabulary, roles, recording, timed: 0 }
+        MachineOf {
+            trail: recording.at(0),
+            scenario,
+            vocabulary,
+            roles,
+            recording,
+            timed: 0,
+            edition: Edition::default(),
+        }
     }
 
     fn typed(&self, action: Action, lang: Lang) -> Result<InterventionOf<P>, String> {
@@ -210,7 +219,7 @@ impl<P: Portray> Machine for MachineOf<P> {
         let mut scenario = Scenario::of_setup((*self.scenario.setup).clone(), self.scenario.seed);
         schedule(&mut scenario, timed, lang)?;
         scenario.setup.check().map_err(|wrong| errors_text(&wrong, lang))?;
-        *self = MachineOf { roles: self.roles.clone(), ..MachineOf::new(scenario) };
+        *self = MachineOf { roles: self.roles.clone(), edition: self.edition, ..MachineOf::new(scenario) };
         Ok(())
     }
 
@@ -280,6 +289,27 @@ impl<P: Portray> Machine for MachineOf<P> {
         all
     }
 
+    fn set_edition(&mut self, edition: Edition) {
+        self.edition = edition;
+    }
+
+    fn clients(&self) -> Vec<ClientProgress> {
+        match self.edition {
+            Edition::First => Vec::new(),
+            Edition::Second => self.recording.head().clients().iter().map(ClientProgress::of).collect(),
+        }
+    }
+
+    fn amendments(&self, action: &Action, fields: &[String], at_us: u64) -> Vec<Action> {
+        let unchanged = |action: &Action| plan::settings::unchanged(self.recording.head(), action, at_us);
+        match self.edition {
+            Edition::First => vec![action.clone()],
+            Edition::Second => {
+                plan::settings::amendments(action, fields, self.roles.deployment(), &unchanged)
+            }
+        }
+    }
+
     fn client_of(&self, node: NodeId) -> Option<ClientId> {
         let setup = &self.scenario.setup;
         let targets = P::client_targets(setup.nodes, &setup.options);
@@ -344,6 +374,7 @@ impl<P: Portray> Finish for MachineOf<P> {
             trail: recording.head().clone(),
             recording,
             timed: self.timed,
+            edition: self.edition,
         })
     }
 }

@@ -12,26 +12,14 @@ pub(super) fn fill(guide: &mut Guide, run: &mut dyn Workbench) {
     let cursor = run.cursor();
     for stop in &mut guide.stops {
         let step = stop.step;
-        stop.rewrite(&mut |text| match text.contains('{') {
-            true => {
+        for caption in stop.captions_mut() {
+            caption.fill(&mut |name| {
                 run.seek(step);
-                filled(text, run)
-            }
-            false => text.to_owned(),
-        });
+                value(name, run)
+            });
+        }
     }
     run.seek(cursor);
-}
-
-fn filled(text: &str, run: &dyn Workbench) -> String {
-    let mut pieces = text.split('{');
-    let first = pieces.next().unwrap_or_default().to_owned();
-    pieces.fold(first, |filled, piece| {
-        match piece.split_once('}').and_then(|(name, rest)| Some((value(name, run)?, rest))) {
-            Some((value, rest)) => filled + &value + rest,
-            None => filled + "{" + piece,
-        }
-    })
 }
 
 fn value(name: &str, run: &dyn Workbench) -> Option<String> {

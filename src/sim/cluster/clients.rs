@@ -159,7 +159,10 @@ impl<P: Participant> Cluster<P> {
                     actor.target = from;
                 }
                 actor.done += 1;
-                actor.timed_out += u64::from(occasion.cause.is_none());
+                if occasion.cause.is_none() {
+                    actor.timed_out += 1;
+                    actor.last_timed_out = actor.done;
+                }
                 actor.wake = None;
                 if let Some(result) = self.results.get_mut(client.index()) {
                     *result = Some(answer.clone());

@@ -316,7 +316,7 @@ fn a_misplaced_translation_or_an_empty_chapter_is_an_error() {
 fn an_asterisk_is_text_outside_a_tour() {
     let caption = |lines: &str| {
         let report = registry::run_script(PROTOCOLS, &format!("protocol raft\n{lines}"), None, Lang::En);
-        report.guide.in_language(Lang::En).stops[0].text.clone()
+        report.guide.stops[0].caption(Lang::En).to_string()
     };
     assert_eq!(caption("say \"2 * 3 * 4\""), "2 * 3 * 4");
     assert_eq!(caption("chapter \"One\"\nsay \"It *holds*.\""), "It holds.");
