@@ -346,7 +346,7 @@ fn grade_says_whether_a_run_solves_a_challenge_of_a_lesson() {
     let graded = |run: &Value| {
         let path = file("handed-in.json", &run.to_string());
         let link = output(&["link", path.to_str().unwrap()]);
-        let done = lamplight(&["grade", "raft/1-an-election", link.trim()]);
+        let done = lamplight(&["grade", "raft/1-an-election#1", link.trim()]);
         (done.status.code().unwrap(), text(&done.stdout))
     };
     assert_eq!(graded(&run), (1, "not solved\tthe run has no interventions\n".to_owned()));

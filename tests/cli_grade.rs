@@ -169,10 +169,11 @@ fn a_variant_counts_only_for_its_student() {
 }
 
 #[test]
-fn a_replaced_challenge_names_its_successor() {
-    let (_, _, said) = lamplight(&["grade", "raft/1-an-election", &key(ELECTION)], "");
-    assert!(said.contains("no longer shows") && said.contains(ELECTION), "{said}");
-    assert_eq!(lamplight(&["grade", ELECTION, &key(ELECTION)], "").2, "");
+fn the_name_of_a_lesson_also_accepts_the_successor_of_its_retired_challenge() {
+    let (status, printed, said) = lamplight(&["grade", "raft/1-an-election", &key(ELECTION)], "");
+    assert!(status == 0 && printed.ends_with("(challenge 2)\n") && said.is_empty(), "{printed}{said}");
+    assert_eq!(lamplight(&["grade", "raft/1-an-election#1", &key(ELECTION)], "").0, 1);
+    assert!(lamplight(&["grade", "raft/1-an-election", "raft/calm"], "").1.contains("1, which is retired"));
 
     let all: Vec<Value> = serde_json::from_str(&lamplight(&["grade", "--json"], "").1).unwrap();
     let named = |name: &str| all.iter().find(|challenge| challenge["name"] == name).unwrap();

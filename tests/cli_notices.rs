@@ -105,11 +105,9 @@ fn contradictory_scenarios_open_with_a_warning_in_every_command() {
 #[test]
 fn flags_without_effect_get_a_warning() {
     assert_says("render raft/calm --step 1 --lang fr", 0, &["warning: --lang"]);
-    assert_says("export raft/calm --format trace --from-step 5", 0, &["warning: --from-step"]);
+    assert_says("export raft/calm --format trace --from-step 5", 2, &["--from-step"]);
     assert_says("hash --algorithm ring --node a --probes 3", 0, &["warning: --probes"]);
     assert_says("hash --algorithm ring --node a,b", 0, &["is one node"]);
-    let both = concat!(env!("CARGO_TARGET_TMPDIR"), "/trace-and-metrics");
-    assert_says(&format!("run raft/calm --steps 9 --trace <{both}> --metrics <{both}>"), 0, &["same file"]);
     let file = br#"{"format":1,"protocol":"raft","interventions":[{"step":30,"act":"heal"}]}"#;
     assert!(with_input(&words("run - --seed 2"), file).stderr.contains("warning: --seed"));
 }
@@ -223,7 +221,7 @@ fn hash_warns_about_a_pasted_server_line() {
         let said = warnings("ketama", name);
         assert!(said.contains("warning") && said.contains(advice), "{name}: {said}");
     }
-    assert!(warnings("ketama-libmemcached", "a:11211").contains("write --node a\n"));
+    assert_eq!(warnings("ketama-libmemcached", "a:11211"), "");
     for name in ["a:11211", "10.0.0.1:11211=600", "[::1]:11211", "fe80::1:2", "eu/cache-1"] {
         assert_eq!(warnings("ketama", name), "", "{name}");
     }

@@ -3,6 +3,10 @@
 use std::io::Write;
 use std::process::{Command, Stdio};
 
+use lamplight::lang::Lang;
+use lamplight::scene::registry::{PROTOCOLS, run_script};
+use lamplight_scenario::attachment::Attachment;
+
 /// Requires an exit status, and returns standard output followed by standard error.
 #[track_caller]
 fn lamplight(arguments: &str, input: &str, status: i32) -> String {
@@ -119,16 +123,17 @@ fn an_expectation_that_is_met_only_by_its_letter_case_gets_a_warning() {
 }
 
 #[test]
-fn an_expectation_that_an_earlier_response_meets_gets_a_warning() {
+fn a_wait_that_an_earlier_response_ends_gets_a_hint() {
     let script = "protocol raft\nc1 put x 1\nexpect c1 was answered\nc1 put x 2\n";
-    prints("run -", &format!("{script}expect c1 was answered"), 0, "Line 5: an earlier response is enough");
     prints(
         "run -",
-        "protocol raft\nc1 put x 1\nc1 put x 2\nexpect c1 was answered",
+        &format!("{script}wait until c1 was answered"),
         0,
-        "Line 4: an earlier response",
+        "Line 5: an earlier response is enough",
     );
-    assert!(!lamplight("run -", &format!("{script}expect c1.answered = 2"), 0).contains("earlier response"));
+    for line in ["expect c1 was answered", "wait until c1.answered = 2"] {
+        assert!(!lamplight("run -", &format!("{script}{line}"), 0).contains("earlier response"));
+    }
 }
 
 #[test]
@@ -274,4 +279,109 @@ fn hash_warns_about_a_csv_row_and_a_weight_after_the_port() {
         0,
         "--node 10.0.0.1:11212=2",
     );
+}
+
+#[test]
+fn a_check_needs_a_run_for_each_claim_of_its_script() {
+    prints(
+        "check ../scripts/false-in-every-seed.lamp --seeds 2 --steps 200",
+        "",
+        1,
+        "line 5 was met in no run",
+    );
+    // The first election has a winner, but not always the same one.
+    let script =
+        "protocol raft\nnodes 3\nwait until any node leads\nexpect now n1 leads\nexpect now not n1 leads\n";
+    let text = lamplight("check - --seeds 8 --steps 200", script, 0);
+    assert_eq!(text.matches(" failed, first with seed ").count(), 2, "{text}");
+    let halts = "protocol raft\nnodes 3\nwait until any node leads\nwait until n1 leads within 1ms\n";
+    let seed_that = |does_halt| {
+        (0..20)
+            .find(|seed| run_script(PROTOCOLS, halts, Some(*seed), Lang::En).error.is_some() == does_halt)
+            .unwrap()
+    };
+    let script = halts.replace("nodes 3", &format!("nodes 3\nseed {}", seed_that(false)));
+    prints(&format!("check - --seed {} --steps 200", seed_that(true)), &script, 1, "its last line in no run");
+}
+
+#[test]
+fn merged_reports_add_up_the_claims_of_their_script() {
+    let shard = |part| {
+        let arguments = format!(
+            "check ../scripts/false-in-every-seed.lamp --seeds 2 --steps 200 --json --shard {part}/2"
+        );
+        lamplight(&arguments, "", 1).lines().next().unwrap().to_owned()
+    };
+    prints("merge -", &(shard(0) + "\n" + &shard(1)), 1, "0 met, 2 failed, first with seed 0");
+}
+
+#[test]
+fn no_picture_or_export_accepts_a_false_claim() {
+    for flags in ["--step 5", "--until step>=5", "--step 5 --poster"] {
+        let text = lamplight(&format!("render ../scripts/false-in-every-seed.lamp {flags}"), "", 1);
+        assert!(!text.contains("<svg"), "{text}");
+    }
+    prints("export ../scripts/false-in-every-seed.lamp --format mermaid", "", 1, "sequenceDiagram");
+}
+
+#[test]
+fn a_search_keeps_the_commands_and_names_of_a_script() {
+    prints(
+        "search ../scripts/search-value.lamp --budget 300000 --condition cluster.chosen=x",
+        "",
+        0,
+        "link: ",
+    );
+    prints("search ../scripts/search-names.lamp --condition west.role=leader", "", 0, "n2.role = leader");
+    prints("distribution ../scripts/search-names.lamp --seeds 3 --until west.up", "", 0, "n2.up");
+}
+
+#[test]
+fn other_seeds_repeat_the_interventions_of_a_link() {
+    let link = lamplight("link ../scripts/search-value.lamp", "", 0);
+    let text = lamplight(
+        &format!("distribution {} --seeds 3 --until cluster.chosen!=none --json", link.trim()),
+        "",
+        0,
+    );
+    assert!(!text.contains("warning"), "{text}");
+    let link = lamplight("link -", "protocol raft\nnodes 3\ndisk all sync_us_min=60s sync_us_max=60s\n", 0);
+    prints(&format!("check {} --seeds 1 --steps 50", link.trim()), "", 1, "commands acknowledged: 0\n");
+}
+
+#[test]
+fn a_check_does_not_pass_a_script_for_its_first_run_alone() {
+    prints(
+        "check - --seeds 1",
+        "protocol raft\nwait 1ms\n---\nbreak vote_twice\nwait 1ms\n",
+        2,
+        "has several",
+    );
+}
+
+#[test]
+fn a_search_keeps_the_settings_that_it_is_given() {
+    let arguments = "search raft --break snapshot_without_sessions --set options.snapshot_every_entries=0";
+    prints(&format!("{arguments} --budget 400000"), "", 1, "Not found");
+}
+
+#[test]
+fn a_claim_that_nothing_is_violated_covers_every_checker() {
+    for claim in ["expect never violated", "wait 5s\nexpect now not violated"] {
+        prints(
+            "run -",
+            &format!("scenario raft/lost-answer-broken\n{claim}\n"),
+            1,
+            "violated (Linearizability)",
+        );
+        prints("run -", &format!("scenario raft/lost-answer\n{claim}\n"), 0, "expectations_met: 1");
+    }
+}
+
+#[test]
+fn the_link_of_a_script_has_its_names_and_stops_but_not_its_comments() {
+    let link =
+        lamplight("link -", "protocol raft # secret\nname n1 \"east\"\nsay \"A\"\nwait 1s\nsay \"B\"", 0);
+    let Attachment { script, place, .. } = Attachment::of(&link).unwrap().unwrap();
+    assert!(script.starts_with("protocol raft\nname n1") && place.unwrap().stop == 1, "{script}");
 }

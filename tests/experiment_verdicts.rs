@@ -141,7 +141,9 @@ fn refused_operations_and_omitted_interventions_are_warnings() {
     let script = "protocol balancing\nn2 fail 100";
     let warnings = report(script, file.clone()).warnings;
     assert!(warnings.len() == 1 && warnings[0].contains("refused an operation"), "{warnings:?}");
-    let warnings = report(&open(script).ok().unwrap().link(), file).warnings;
+    let warnings = report(&open(script).ok().unwrap().link(), file.clone()).warnings;
+    assert!(warnings.len() == 1 && warnings[0].contains("refused an operation"), "{warnings:?}");
+    let warnings = report(&open("protocol raft\ndrop next any").ok().unwrap().link(), file).warnings;
     assert!(warnings.len() == 1 && warnings[0].contains("belong to one seed"), "{warnings:?}");
 }
 
@@ -172,4 +174,31 @@ fn a_violation_that_no_invariant_shows_fails_the_run() {
         (broken.outcome, broken.step, broken.violation),
         (Outcome::Violation, verdict.step, Some(verdict.explanation))
     );
+}
+
+#[test]
+fn an_experiment_does_not_pass_by_healing_the_partition_of_its_scenario() {
+    let file = json!({"steady_state": {"condition": "every node is up"}, "faults": [{"kind": "partition", "duration": "100ms"}]});
+    assert_eq!(report("protocol raft\nc1 put a 1\nwait 1ms", file.clone()).runs[0].outcome, Outcome::Passed);
+    let split = "protocol raft\nc1 put a 1\npartition n1";
+    for scenario in [split, &open(split).ok().unwrap().link()] {
+        let run = &report(scenario, file.clone()).runs[0];
+        assert!(
+            run.outcome == Outcome::Undecided && run.reason.as_ref().unwrap().contains("cuts links"),
+            "{run:?}"
+        );
+    }
+}
+
+#[test]
+fn an_experiment_refuses_a_script_with_a_false_claim() {
+    let file = json!({
+        "format": 1,
+        "scenario": include_str!("field/scripts/false-in-every-seed.lamp"),
+        "steady_state": {"condition": "every node is up"},
+        "faults": [{"kind": "pause", "duration": "1ms"}],
+    });
+    let experiment = Experiment::read(file.to_string().as_bytes()).unwrap();
+    let result = at_once(experiment.run(&engine(), Lang::En, &|_| Box::pin(ready(true)))).unwrap();
+    assert!(result.unwrap_err().to_string().contains("`expect 3 nodes lead within 50ms` fails"));
 }

@@ -19,6 +19,7 @@ mod check_shards;
 mod cli_commands;
 mod cli_distribution;
 mod cli_experiment;
+mod cli_files;
 mod cli_flags;
 mod cli_grade;
 mod cli_history;

@@ -91,9 +91,9 @@ export class Search implements Tool {
       // A search with a source tries that run first.
       const own = { ...varied, source: this.#link };
       if (method.value === "drawn") return this.#search([varied]);
-      // The search for a story goes on to vary the setup, unless it has a condition.
       if (method.value === "own") return this.#search([{ ...own, story: false }]);
-      return this.#search(own.condition ? [{ ...own, stepsMax: OWN_SETUP_STEPS }, varied] : [own]);
+      // A search varies the setup by itself only if it has no condition.
+      return this.#search(own.condition ? [{ ...own, stepsMax: OWN_SETUP_STEPS }, varied] : [{ ...own, vary: true }]);
     };
     if (this.#isRulesOnly) {
       const purpose = rules.length

@@ -1,5 +1,6 @@
 //! `lamplight check`: random faults of every kind from a range of seeds, then repairs and progress.
 
+mod claims;
 pub(super) mod merge;
 mod scripted;
 mod shard;
@@ -16,7 +17,6 @@ use self::scripted::Script;
 use self::shard::Shard;
 use self::summary::{Job, Summary, Totals, ViolatedRule, Violation, counts};
 use super::input::{self, Changes};
-use super::notices::warn_all;
 use super::progress::{Progress, interrupted};
 use super::{CliError, Ending, language_of, values};
 use crate::check::Checkable;
@@ -259,9 +259,8 @@ where
         })
     });
     drop(progress);
-    warn_all(&script.map(Script::warnings).unwrap_or_default());
     let covered = std::iter::once(seeds.start..seeds.start + report.runs).collect();
-    let totals = totals(&report, &audit, lang);
+    let totals = Totals { script: script.map(Script::finish), ..totals(&report, &audit, lang) };
     print(
         &Summary { check_report: summary::FORMAT, job, shard: wanted.shard, covered, totals },
         wanted.json,

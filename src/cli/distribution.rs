@@ -8,12 +8,12 @@ use lamplight_search::distribution::{Distribution, Report};
 use serde_json::{Map, Value, json};
 
 use super::check::Seeds;
-use super::input::{Changes, Input};
-use super::notices::{notice, warn, warn_all};
+use super::files::{self, Content, Output, file_of, write_file};
+use super::input::{Changes, Input, with_addresses};
+use super::notices::{notice, warn_all};
 use super::progress::{Progress, interrupted};
-use super::{CliError, Ending, file_of, language_of, values, write_file};
+use super::{CliError, Ending, language_of, values};
 use crate::families::each_protocol;
-use crate::lang::Lang;
 use crate::scenario::spelling::unquote;
 use crate::scene::Portray;
 
@@ -97,20 +97,21 @@ fn sides(args: &DistributionArgs) -> Vec<Value> {
 }
 
 pub(super) fn run(args: &DistributionArgs, output: &mut dyn Write) -> Result<Ending, CliError> {
-    let is_piped = |option: &Option<PathBuf>| option.is_some() && file_of(option).is_none();
-    if is_piped(&args.csv) && is_piped(&args.svg) {
-        return Err(CliError::Input("--csv and --svg cannot both write to standard output".to_owned()));
-    }
+    files::check_outputs(
+        &[&args.scenario],
+        &[Output::new("--csv", &args.csv, Content::Text), Output::new("--svg", &args.svg, Content::Svg)],
+    )?;
     let (bench, script) = Input::plain(&args.scenario).open_for_seeds()?;
-    if script.is_none() && !bench.deeds(Lang::En).is_empty() {
-        warn("the scenario's interventions belong to one seed, so the distribution leaves them out");
-    }
+    let lang = language_of(&args.lang);
+    // The script's names are not part of its setup. Other settings may give the cluster more nodes than this run has.
+    let condition =
+        |text: &String| with_addresses(text, bench.as_ref(), lang).unwrap_or_else(|_| text.clone());
     let Seeds(seeds) = &args.seeds;
     let request = json!({
         "source": bench.json(),
-        "lang": language_of(&args.lang).tag(),
-        "until": args.until,
-        "from": args.from,
+        "lang": lang.tag(),
+        "until": condition(&args.until),
+        "from": args.from.as_ref().map(condition),
         "sides": sides(args),
         "seeds": u32::try_from(seeds.end - seeds.start).unwrap_or(u32::MAX),
         "limit_us": args.limit,
@@ -128,6 +129,7 @@ pub(super) fn run(args: &DistributionArgs, output: &mut dyn Write) -> Result<End
             None => {}
         }
     }
+    let is_piped = |option: &Option<PathBuf>| option.is_some() && file_of(option).is_none();
     if !is_piped(&args.csv) && !is_piped(&args.svg) {
         match args.json {
             true => writeln!(output, "{:#}", json!({ "title": report.title, "sides": report.sides }))?,

@@ -5,9 +5,10 @@ use std::path::PathBuf;
 
 use clap::{Args, ValueEnum};
 
+use super::files::{self, Content, Output, file_of, write_file};
 use super::input::Input;
 use super::notices::notice;
-use super::{CliError, Ending, file_of, language_of, seek, values, write_file};
+use super::{CliError, Ending, language_of, seek, values};
 use crate::scenario::json::text_of;
 use crate::scene::draw::svg::Theme;
 use crate::scene::export::{story_mermaid, story_text};
@@ -50,6 +51,8 @@ pub(super) struct ExplainArgs {
 }
 
 pub(super) fn run(args: &ExplainArgs, output: &mut dyn Write) -> Result<Ending, CliError> {
+    let content = if matches!(args.format, Format::Svg) { Content::Svg } else { Content::Text };
+    files::check_outputs(&[&args.input.scenario], &[Output::new("--output", &args.output, content)])?;
     let lang = language_of(&args.lang);
     let (mut bench, _) = args.input.open(lang)?;
     if let Some(step) = args.step {

@@ -5,10 +5,10 @@ use std::path::PathBuf;
 
 use clap::{Args, ValueEnum};
 
+use super::files::{self, Content, Output, file_of, write_file};
 use super::input::{Changes, Input};
-use super::notices::warn;
 use super::run::write_trace;
-use super::{CliError, file_of, seek, values, write_file};
+use super::{CliError, Ending, seek, values};
 use crate::lang::Lang;
 use crate::scene::export::{diagram, mermaid, prometheus, shiviz};
 use crate::scene::{Workbench, svg};
@@ -71,17 +71,12 @@ pub struct ExportArgs {
     pub output: Option<PathBuf>,
 }
 
-/// Writes the export.
-///
-/// # Errors
-/// The scenario or the steps cannot be used, or the file cannot be written.
-pub fn run(args: &ExportArgs, output: &mut dyn Write) -> Result<(), CliError> {
-    run_with(args, Changes::default(), output)
-}
-
-/// [`run`] with the flags that the released [`ExportArgs`] has no fields for.
-pub(super) fn run_with(args: &ExportArgs, changes: Changes, output: &mut dyn Write) -> Result<(), CliError> {
-    let (mut bench, _) =
+/// Like `run`, it writes a run whose script has a false claim, because that helps to find the cause.
+pub(super) fn run(args: &ExportArgs, changes: Changes, output: &mut dyn Write) -> Result<Ending, CliError> {
+    let content =
+        if matches!(args.format, Format::Stage | Format::Diagram) { Content::Svg } else { Content::Text };
+    files::check_outputs(&[&args.scenario], &[Output::new("--output", &args.output, content)])?;
+    let (mut bench, report) =
         Input { scenario: args.scenario.clone(), seed: args.seed, changes }.open(Lang::En)?;
     let to = match (args.to_step, bench.cursor()) {
         (Some(step), _) => {
@@ -109,13 +104,15 @@ pub(super) fn run_with(args: &ExportArgs, changes: Changes, output: &mut dyn Wri
         )));
     }
     if args.from_step > 1 && matches!(args.format, Format::Prometheus | Format::Trace) {
-        warn("--from-step: this format always starts at step 1");
+        return Err(CliError::Input("--from-step: this format always starts at step 1".to_owned()));
     }
     let bench = bench.as_ref();
     match file_of(&args.output) {
-        Some(path) => write_file(path, |file| write(args, bench, to, file)),
-        None => Ok(write(args, bench, to, output)?),
+        Some(path) => write_file(path, |file| write(args, bench, to, file))?,
+        None => write(args, bench, to, output)?,
     }
+    let is_true = report.iter().flat_map(|report| &report.expectations).all(|expectation| expectation.holds);
+    Ok(if is_true { Ending::Well } else { Ending::Never })
 }
 
 fn write(args: &ExportArgs, bench: &dyn Workbench, to: u32, output: &mut dyn Write) -> io::Result<()> {

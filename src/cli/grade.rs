@@ -10,7 +10,6 @@ mod controls;
 mod sheet;
 mod variant;
 
-use std::cell::Cell;
 use std::collections::BTreeMap;
 use std::io::Write;
 
@@ -22,7 +21,7 @@ use serde_json::Value;
 use self::controls::Controls;
 use super::input::Input;
 use super::listing::print_rows;
-use super::{CliError, Ending, Source, open_saved, warn};
+use super::{CliError, Ending, Source, open_saved};
 use crate::scene::registry::PROTOCOLS;
 use crate::scene::{Lang, Workbench};
 use crate::wire::Host;
@@ -39,7 +38,7 @@ const OF_THE_RUN: [&str; 6] = ["$schema", "cursor", "description", "fingerprint"
 /// Grades submitted runs against a lesson's challenge, or lists the challenges.
 #[derive(Args, Clone, Debug)]
 pub struct GradeArgs {
-    /// The challenge, such as raft/1-an-election; append #2 for the lesson's challenge 2. Or a lab, such as lab/echo,
+    /// The challenge, such as raft/1-an-election#2 for the lesson's challenge 2. Or a lab, such as lab/echo,
     /// followed by source files and optionally --seeds 100..150
     pub challenge: Option<String>,
     /// The submitted runs: links or files (- reads standard input)
@@ -56,9 +55,9 @@ struct Challenge {
     /// Whether the lesson no longer shows it.
     #[serde(default)]
     retired: bool,
-    /// Printed once, at the first run of another task.
+    /// The lesson's first current challenge, if this one is retired and was named without its number.
     #[serde(skip)]
-    warning: Cell<Option<String>>,
+    successor: Option<Box<Challenge>>,
     /// The built-in scenario.
     scenario: String,
     /// Present if it starts from a script instead. Those run programs, and only the npm package has an interpreter.
@@ -110,19 +109,14 @@ impl Challenge {
                 "Unknown challenge {name:?}. Run `lamplight grade` to see them all."
             )));
         };
-        let found = all.remove(at);
+        let mut found = all.remove(at);
         if found.file.is_some() {
             return Err(CliError::Input(format!(
                 "This challenge needs Lamplight's npm package. Run `npx lamplight grade {name} LINK...`."
             )));
         }
-        let current =
-            Vec::from_iter(all.iter().filter(|it| it.id == found.id && !it.retired).map(Challenge::name));
-        if found.retired && !current.is_empty() {
-            found.warning.set(Some(format!(
-                "the lesson no longer shows {name}; its students now solve {}",
-                current.join(", ")
-            )));
+        if found.retired && !name.contains('#') {
+            found.successor = all.into_iter().find(|it| it.id == found.id && !it.retired).map(Box::new);
         }
         Ok(found)
     }
@@ -265,29 +259,40 @@ fn verdict(
     run: &mut dyn Workbench,
     student: Option<&str>,
 ) -> Result<(Verdict, String), CliError> {
-    let why = match grade(challenge, run, student)? {
+    let Some(successor) = &challenge.successor else {
+        return Ok(verdict_of(grade(challenge, run, student)?, challenge, run));
+    };
+    // The lesson's name alone has meant challenge 1, but today's students solve its successor.
+    let (challenge, grade) = match grade(challenge, run, student)? {
+        Grade::Another { .. } => (successor.as_ref(), grade(successor, run, student)?),
+        own => (challenge, own),
+    };
+    let (verdict, reason) = verdict_of(grade, challenge, run);
+    let retired = if challenge.retired { ", which is retired" } else { "" };
+    Ok((verdict, format!("{reason} (challenge {}{retired})", challenge.number)))
+}
+
+fn verdict_of(grade: Grade, challenge: &Challenge, run: &dyn Workbench) -> (Verdict, String) {
+    let why = match grade {
         Grade::Solved { step, time_us, acts } => {
             let (whole, part) = (time_us / 1_000_000, time_us % 1_000_000 / 1_000);
             let s = if acts == 1 { "" } else { "s" };
-            return Ok((
+            return (
                 Verdict::Solved,
                 format!("at step {step}, {whole}.{part:03} s, with {acts} intervention{s}"),
-            ));
+            );
         }
         Grade::NotSolved { why } => why,
         Grade::NothingDone => "the run has no interventions".to_owned(),
         Grade::Another { what } => {
-            if let Some(warning) = challenge.warning.take() {
-                warn(warning);
-            }
             format!("this is not a run of {}: {what}", challenge.scenario)
         }
     };
     // The student may have seen another run than this one, so the verdict would not be about their work.
-    Ok(match run.notices(Lang::En).as_slice() {
+    match run.notices(Lang::En).as_slice() {
         [] => (Verdict::NotSolved, why),
         notices => (Verdict::ReplaysDifferently, one_line(&notices.join(" "))),
-    })
+    }
 }
 
 /// Looks for the goal in one run.

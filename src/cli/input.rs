@@ -1,16 +1,19 @@
 //! A scenario argument, and the flags that change it in every command: `--seed`, `--set` and `--break`.
 
 use clap::Args;
+use lamplight_scenario::attachment::{Attachment, Place};
 use lamplight_scenario::overrides::{Given, Override};
+use lamplight_scenario::plan::Edition;
+use lamplight_scenario::script::without_comments;
 use serde_json::Value;
 
 use super::notices::{warn, warn_about};
-use super::{CliError, open_saved, script, source_of, values};
+use super::{CliError, open_saved, script, seek, source_of, values};
 use crate::lang::Lang;
-use crate::scene::Workbench;
 use crate::scene::registry::PROTOCOLS;
 use crate::scene::script::{FORMAT, Report};
 use crate::scene::source::{self, Variation};
+use crate::scene::{Workbench, condition};
 
 #[derive(Args, Clone, Debug, Default)]
 pub(super) struct Changes {
@@ -101,12 +104,46 @@ impl Input {
         self.read(lang).map(|(bench, script)| (bench, script.map(|script| script.report)))
     }
 
-    /// Opens it for a command that runs many seeds. A script with statements also yields its text.
+    /// Opens it for a command that runs many seeds. A script with statements also yields its text. In any other run, the
+    /// interventions become timed actions.
     pub(super) fn open_for_seeds(&self) -> Result<(Box<dyn Workbench>, Option<String>), CliError> {
         let (bench, script) = self.read(Lang::En)?;
-        // A header alone takes no step, and its setup says everything.
-        let text = script.filter(|_| bench.cursor() > 0).map(|script| script.text);
-        Ok((bench, text))
+        match script {
+            Some(script) => {
+                // A header alone takes no step, and its setup says everything.
+                let text = (bench.cursor() > 0).then_some(script.text);
+                Ok((bench, text))
+            }
+            None if bench.deeds(Lang::En).is_empty() => Ok((bench, None)),
+            None => {
+                let template = bench.for_other_seeds();
+                template.warning(Lang::En).into_iter().for_each(warn);
+                let opened = source::finish(source::begin(PROTOCOLS, &template.file, None));
+                Ok((opened.map_err(|rejected| CliError::Input(rejected.cause.to_string()))?, None))
+            }
+        }
+    }
+
+    /// Its link at a step. As in the workbench, that carries a script's names and stops.
+    pub(super) fn link(&self, step: Option<u32>) -> Result<String, CliError> {
+        let (mut bench, script) = self.read(Lang::En)?;
+        if let Some(step) = step {
+            seek(bench.as_mut(), step)?;
+        }
+        let Some(Script { text, report }) = script.filter(|it| it.report.guide.changes_picture()) else {
+            return Ok(bench.link());
+        };
+        // A link has no place for --set or --break, without which the stops belong to another run.
+        let stop = report.guide.stops.iter().rposition(|stop| stop.step <= bench.cursor());
+        let place = stop.filter(|_| self.changes.is_empty()).map(|stop| Place { stop, fork: None });
+        let attachment = Attachment {
+            script: without_comments(&text),
+            seed: self.seed,
+            slots: Vec::new(),
+            place,
+            edition: Edition::default(),
+        };
+        Ok(attachment.appended_to(bench.link()))
     }
 
     fn read(&self, lang: Lang) -> Result<(Box<dyn Workbench>, Option<Script>), CliError> {
@@ -122,4 +159,12 @@ impl Input {
         warn_about(bench.as_ref());
         Ok((bench, Some(Script { text, report })))
     }
+}
+
+/// A condition for a command that runs a script's setup without its names and groups.
+pub(super) fn with_addresses(condition: &str, bench: &dyn Workbench, lang: Lang) -> Result<String, CliError> {
+    let parsed = condition::read(bench, condition, lang).map_err(CliError::Input)?;
+    let unnamed = source::finish(source::begin(PROTOCOLS, &bench.json(), None));
+    let has_no_names = unnamed.is_ok_and(|unnamed| unnamed.condition(condition).is_ok_and(|it| it == parsed));
+    Ok(if has_no_names { condition.to_owned() } else { parsed.to_string() })
 }

@@ -37,6 +37,7 @@ mod explain;
 pub mod export;
 pub mod facts;
 pub mod figure;
+mod files;
 pub mod grade;
 pub mod hash;
 mod help;
@@ -162,9 +163,7 @@ enum Command {
     /// Nodes are numbered in the order given. With bounded-loads, all keys are placed before any output is printed,
     /// because a later key can move an earlier one.
     ///
-    /// With ketama, clients hash the node's name, so including a port changes the placement. To match libketama
-    /// (ketama), give `host:port` exactly as in its server file. To match libmemcached or twemproxy
-    /// (ketama-libmemcached), give the bare `host` if the port is 11211, memcached's default, and `host:port` otherwise.
+    /// With ketama and ketama-libmemcached, give each node as `host:port`, exactly as the clients' configuration has it.
     Hash(hash::HashArgs),
 }
 
@@ -314,15 +313,9 @@ fn execute(command: Command, output: &mut dyn Write) -> Result<Ending, CliError>
         Command::Lab(args) => return lab::run(args, output),
         Command::Test(args) => return lab::test(&args.flags(), output),
         Command::History(args) => return history::run(&args, output),
-        Command::Export { args, changes } => export::run_with(&args, changes, output)?,
+        Command::Export { args, changes } => return export::run(&args, changes, output),
         Command::Render(args) => return render::run(&args, output),
-        Command::Link { input, step } => {
-            let (mut bench, _) = input.open(Lang::En)?;
-            if let Some(step) = step {
-                seek(bench.as_mut(), step)?;
-            }
-            writeln!(output, "#{}", bench.link())?;
-        }
+        Command::Link { input, step } => writeln!(output, "#{}", input.link(step)?)?,
         Command::Show(input) if input.is_varied() => writeln!(output, "{}", input.open(Lang::En)?.0.json())?,
         Command::Show(input) => match show_source(&input)? {
             Ok(bench) => {
@@ -514,15 +507,4 @@ fn seek_until(bench: &mut dyn Workbench, condition: &str) -> Result<(), CliError
 
 fn interrupted_at(bench: &dyn Workbench) -> CliError {
     CliError::Input(format!("interrupted at step {}; nothing was written", bench.cursor()))
-}
-
-/// The file that an output option names. `-` names standard output, not a file.
-fn file_of(option: &Option<PathBuf>) -> Option<&Path> {
-    option.as_deref().filter(|path| path.as_os_str() != "-")
-}
-
-fn write_file(path: &Path, write: impl FnOnce(&mut dyn Write) -> io::Result<()>) -> Result<(), CliError> {
-    let failed = |error| CliError::File { path: path.to_owned(), error };
-    let mut file = BufWriter::new(File::create(path).map_err(failed)?);
-    write(&mut file).and_then(|()| file.flush()).map_err(failed)
 }

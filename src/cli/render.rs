@@ -5,9 +5,10 @@ use std::path::PathBuf;
 
 use clap::Args;
 
+use super::files::{self, Content, Output, file_of, write_file};
 use super::input::Input;
 use super::notices::notice;
-use super::{CliError, Ending, file_of, language_of, poster, seek, seek_until, values, write_file};
+use super::{CliError, Ending, language_of, poster, seek, seek_until, values};
 use crate::lang::Lang;
 use crate::scene::{animation, svg};
 
@@ -45,11 +46,12 @@ pub(super) struct RenderArgs {
 }
 
 pub(super) fn run(args: &RenderArgs, output: &mut dyn Write) -> Result<Ending, CliError> {
+    files::check_outputs(&[&args.input.scenario], &[Output::new("--output", &args.output, Content::Svg)])?;
     let (mut bench, report) = args.input.open(Lang::En)?;
     let is_script = report.is_some();
     let report = report.unwrap_or_default();
     let has_stops = report.tour.is_some();
-    if args.animate && report.expectations.iter().any(|expectation| !expectation.holds) {
+    if report.expectations.iter().any(|expectation| !expectation.holds) {
         notice("an `expect` line failed; nothing was written");
         return Ok(Ending::Never);
     }
@@ -91,15 +93,6 @@ pub(super) fn run(args: &RenderArgs, output: &mut dyn Write) -> Result<Ending, C
     } else {
         svg::render(&*bench, lang)
     };
-    let extension =
-        file_of(&args.output).and_then(|path| Some(path.extension()?.to_str()?.to_ascii_lowercase()));
-    if let Some(other) =
-        extension.filter(|it| ["gif", "png", "pdf", "jpg", "jpeg", "webp"].contains(&it.as_str()))
-    {
-        notice(format_args!(
-            "the file is an SVG, although its name ends in .{other}; `npx lamplight render --stops` writes PNG and PDF"
-        ));
-    }
     match file_of(&args.output) {
         Some(path) => write_file(path, |file| file.write_all(picture.as_bytes()))?,
         None => output.write_all(picture.as_bytes())?,

@@ -6,12 +6,13 @@ use std::path::PathBuf;
 use clap::Args;
 use serde_json::{Map, Value};
 
+use super::files::{self, Content, Output, file_of, write_file};
 use super::input::{Changes, Input};
 use super::narrate::{self, Narration};
-use super::notices::{notice, warn, warn_all};
+use super::notices::{notice, warn_all};
 use super::progress::{Progress, interrupted};
 use super::simulate::{self, Stop};
-use super::{CliError, Ending, file_of, language_of, values, write_file};
+use super::{CliError, Ending, language_of, values};
 use crate::lang::{Lang, time};
 use crate::scene::export::prometheus;
 use crate::scene::model::MarkKind;
@@ -83,6 +84,15 @@ pub(super) fn run_with(args: &RunArgs, more: &MoreArgs, output: &mut dyn Write) 
         let most = limits::STEPS_MAX;
         return Err(CliError::Input(format!("--steps: a run has at most {most} steps, not {steps}")));
     }
+    let narration = more.narrate.map(|_| PathBuf::from("-"));
+    files::check_outputs(
+        &[&args.scenario],
+        &[
+            Output::new("--narrate", &narration, Content::Text),
+            Output::new("--trace", &args.trace, Content::Text),
+            Output::new("--metrics", &args.metrics, Content::Text),
+        ],
+    )?;
     let lang = more.lang.as_deref().map_or(Lang::En, language_of);
     let input = Input { scenario: args.scenario.clone(), seed: args.seed, changes: more.changes.clone() };
     let (mut bench, report) = input.open(lang)?;
@@ -200,22 +210,12 @@ fn write_results(
         write_file(path, |file| write_trace(bench, file, true))?;
     }
     if let Some(path) = file_of(&args.metrics) {
-        if args.trace == args.metrics {
-            warn("--trace and --metrics name the same file, so the metrics replace the trace");
-        }
         write_file(path, |file| file.write_all(prometheus::write(bench).as_bytes()))?;
     }
-    match more.narrate {
-        Some(_) if prints_trace || prints_metrics => {
-            warn("the trace or the metrics use standard output, so no steps are narrated; give them a file");
-        }
-        Some(narration) => narrate::write_steps(bench, narration, lang, output)?,
-        None => {}
+    if let Some(narration) = more.narrate {
+        narrate::write_steps(bench, narration, lang, output)?;
     }
     if prints_trace {
-        if prints_metrics {
-            warn("the trace uses standard output, so no metrics are written; use --metrics FILE");
-        }
         return Ok(write_trace(bench, output, false)?);
     }
     if prints_metrics {

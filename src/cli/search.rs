@@ -7,7 +7,7 @@ use clap::Args;
 use lamplight_scenario::aliases;
 use lamplight_search::{Job, SearchRequest};
 
-use super::input::{Changes, Input};
+use super::input::{Changes, Input, with_addresses};
 use super::{CliError, Ending, language_of, shrink, values};
 use crate::check::Checkable;
 use crate::lang::Lang;
@@ -52,11 +52,15 @@ pub(super) fn run(args: &SearchArgs, output: &mut dyn Write) -> Result<Ending, C
     let lang = language_of(&args.lang);
     let named = aliases::find(PROTOCOLS, &args.subject, |(name, _)| name);
     let changes = Changes { set: args.set.clone(), ..Changes::default() };
+    let mut condition = args.condition.clone();
     let (protocol, source) = match named.filter(|_| !Path::new(&args.subject).is_file()) {
         Some((name, _)) if args.set.is_empty() => (*name, None),
         Some((name, _)) => (*name, Some(changes.default_cluster(name)?.link())),
         None => {
-            let (run, _) = Input { changes, ..Input::plain(&args.subject) }.open(Lang::En)?;
+            let (run, script) = Input { changes, ..Input::plain(&args.subject) }.open(Lang::En)?;
+            if script.is_some() {
+                condition = condition.map(|text| with_addresses(&text, run.as_ref(), lang)).transpose()?;
+            }
             (run.protocol(), Some(run.link()))
         }
     };
@@ -66,7 +70,7 @@ pub(super) fn run(args: &SearchArgs, output: &mut dyn Write) -> Result<Ending, C
     let mut request = SearchRequest::default();
     request.source = source;
     request.rules = args.rules.iter().map(|rule| values::rule(rule)).collect();
-    request.condition.clone_from(&args.condition);
+    request.condition = condition;
     (request.seed, request.steps_max, request.story) = (args.seed, args.budget, true);
     let job = start(&request, lang).map_err(CliError::Input)?;
     shrink::print(shrink::finish(job, args.budget, lang), args.json, lang, output)

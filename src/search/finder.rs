@@ -9,8 +9,8 @@ use crate::meter::Meter;
 use crate::protocol::RuleSet;
 use crate::scene::Condition;
 use crate::scene::condition::parse_with_roles;
-use crate::sim::Workload;
 use crate::sim::random::Stream;
+use crate::sim::{Scripted, Workload, limits};
 use crate::subject::{Act, Finding, Kind, Liveness, Run, Setup, Subject, Watching};
 use crate::trial::{Found, Trial};
 
@@ -42,11 +42,15 @@ pub(crate) struct Goal {
 pub(crate) struct Space {
     /// The run whose setup is used, with the rules already broken. Without one, setups are drawn.
     pub base: Option<Run>,
+    /// The base run's interventions as timed actions.
+    pub actions: Vec<Scripted<Act>>,
     pub sizes: Vec<u16>,
     pub broken: RuleSet,
     pub goal: Option<Goal>,
     /// Whether clients and a workload may be added to the base run.
     pub may_add_load: bool,
+    /// See [`crate::SearchRequest::vary`].
+    pub may_vary: bool,
     /// See [`crate::SearchRequest::story`].
     pub is_for_story: bool,
 }
@@ -54,8 +58,14 @@ pub(crate) struct Space {
 impl Space {
     /// The same search in drawn setups. `None` if it has no base run, or a condition that is about the base run's nodes.
     pub(crate) fn varied(&self) -> Option<Space> {
-        let may_vary = self.is_for_story && self.base.is_some() && self.goal.is_none();
-        may_vary.then(|| Space { base: None, sizes: self.sizes.clone(), goal: None, ..*self })
+        let may_vary = self.may_vary && self.base.is_some() && self.goal.is_none();
+        may_vary.then(|| Space {
+            base: None,
+            actions: Vec::new(),
+            sizes: self.sizes.clone(),
+            goal: None,
+            ..*self
+        })
     }
 
     pub(crate) fn condition(&self) -> Option<&Condition> {
@@ -86,14 +96,35 @@ impl Space {
             && (!goal.has_role_names || means_the_same())
     }
 
+    /// The base run's setup for another seed. Its commands and settings say what the search is about. Its faults may be
+    /// needed or be in the way, so half of the runs have them.
+    fn base_setup(&self, stream: &mut Stream) -> Option<Setup> {
+        let mut setup = self.base.as_ref()?.setup.clone();
+        let is_fault = |action: &Scripted<Act>| {
+            !matches!(
+                action.act,
+                Act::Command { .. }
+                    | Act::Operation { .. }
+                    | Act::Workload { .. }
+                    | Act::Network { .. }
+                    | Act::Link { .. }
+                    | Act::Disk { .. }
+            )
+        };
+        let has_faults = self.actions.iter().any(is_fault) && one_in(2, stream);
+        setup.script.extend(self.actions.iter().filter(|action| has_faults || !is_fault(action)).cloned());
+        setup.script.truncate(limits::INTERVENTIONS_MAX);
+        Some(setup)
+    }
+
     /// A setup without chaos, and its faults if they differ from the setup's own fault model.
     pub(crate) fn draw(
         &self,
         subject: &dyn Subject,
         stream: &mut Stream,
     ) -> Option<(Setup, Option<FaultModel>)> {
-        if let Some(base) = &self.base {
-            let mut setup = Setup { chaos: None, ..base.setup.clone() };
+        if let Some(mut setup) = self.base_setup(stream) {
+            setup.chaos = None;
             if self.may_add_load && !one_in(4, stream) {
                 setup.clients = setup.clients.max(stream.between(1, 3) as u16);
                 setup.workload.get_or_insert_default();
@@ -281,9 +312,10 @@ impl<'a> Finder<'a> {
     }
 
     async fn check(&mut self) -> Option<Found> {
-        let base = self.space.base.as_ref().map(|base| {
-            let (clients, workload) = (base.setup.clients.max(1), base.setup.workload.unwrap_or_default());
-            Setup { clients, workload: Some(workload), ..base.setup.clone() }
+        let base = self.space.base_setup(&mut self.stream).map(|setup| Setup {
+            clients: setup.clients.max(1),
+            workload: Some(setup.workload.unwrap_or_default()),
+            ..setup
         });
         let (nodes, seed) = (pick(&self.space.sizes, &mut self.stream)?, self.stream.between(0, 999_999));
         let (steps, failure) =

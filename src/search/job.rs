@@ -112,10 +112,12 @@ impl Job {
         let run = subject.load(source, lang)?;
         let space = Space {
             base: None,
+            actions: Vec::new(),
             sizes: SIZES.to_vec(),
             broken: run.setup.broken(subject.rules()),
             goal: None,
             may_add_load: true,
+            may_vary: false,
             is_for_story: false,
         };
         let shared = Shared::new(subject, space, Phase::Shrinking);
@@ -131,10 +133,12 @@ impl Job {
     ) -> Result<Job, String> {
         let space = Space {
             base: None,
+            actions: Vec::new(),
             sizes: Vec::new(),
             broken: rules_named(subject, rules, lang)?,
             goal: None,
             may_add_load: false,
+            may_vary: false,
             is_for_story: false,
         };
         let Some(bounds) = subject.models().into_iter().nth(model) else {
@@ -334,10 +338,12 @@ impl Shared {
         // The model's nodes and options stay, and it has no workload.
         let space = Space {
             base: Some(found.trace.run()),
+            actions: Vec::new(),
             sizes: Vec::new(),
             broken: self.space.broken,
             goal: None,
             may_add_load: false,
+            may_vary: false,
             is_for_story: false,
         };
         self.shrink(&space, found, SHRINK_STEPS).await

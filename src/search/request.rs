@@ -21,7 +21,7 @@ pub(crate) const SIZES: [u16; 2] = [3, 5];
 #[serde(default, deny_unknown_fields, rename_all = "camelCase")]
 #[non_exhaustive]
 pub struct SearchRequest {
-    /// A link, a JSON scenario or a built-in scenario whose nodes and options are kept. Without one, setups are drawn.
+    /// A link, a JSON scenario or a built-in scenario whose nodes, options and commands are kept. Without one, setups are drawn.
     pub source: Option<String>,
     /// The names of the rules to break.
     pub rules: Vec<String>,
@@ -34,8 +34,10 @@ pub struct SearchRequest {
     /// After how many steps to give up.
     pub steps_max: u64,
     /// Whether the result is to be told as a story. The search then continues past a violated invariant to harm that a
-    /// client sees, varies the setup of a `source` in which nothing is found, and makes the clients' commands explicit.
+    /// client sees, and makes the clients' commands explicit.
     pub story: bool,
+    /// Whether to go on with drawn setups if nothing is found in that of the `source`.
+    pub vary: bool,
 }
 
 impl Default for SearchRequest {
@@ -48,6 +50,7 @@ impl Default for SearchRequest {
             seed: 0,
             steps_max: 30_000_000,
             story: false,
+            vary: false,
         }
     }
 }
@@ -111,7 +114,17 @@ impl SearchRequest {
         if let Some(goal) = goal.as_ref().filter(|goal| goal.nodes_min > example.nodes) {
             sizes = vec![goal.nodes_min];
         }
-        Ok(Space { base, sizes, broken, goal, may_add_load: true, is_for_story: self.story })
+        let actions = self.source.as_deref().map(|source| subject.timed_actions(source)).unwrap_or_default();
+        Ok(Space {
+            base,
+            actions,
+            sizes,
+            broken,
+            goal,
+            may_add_load: true,
+            may_vary: self.vary,
+            is_for_story: self.story,
+        })
     }
 }
 

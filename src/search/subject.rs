@@ -306,6 +306,8 @@ pub(crate) trait Subject {
     fn check(&self, base: Option<&Setup>, nodes: u16, rule: Option<u8>, seed: u64) -> (u32, Option<Run>);
 
     fn load(&self, source: &str, lang: Lang) -> Result<Run, String>;
+    /// The interventions of a source as timed actions.
+    fn timed_actions(&self, source: &str) -> Vec<Scripted<Act>>;
     /// The run's link and script.
     fn publish(&self, run: &Run) -> Option<(String, String)>;
     /// The evidence for the violation of this property in a link.

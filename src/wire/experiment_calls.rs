@@ -26,6 +26,8 @@ pub(crate) enum ExperimentCall {
         lang: Lang,
     },
     IsAboutRequests(String),
+    ForOtherSeeds,
+    FalseClaim(VariedScript, Lang),
     LinkChanges,
     Safety(Lang),
     Exposure(Vec<Injection>, Lang),
@@ -41,6 +43,13 @@ pub(crate) struct VariedScript {
     pub text: String,
     /// Each path in the setup, with its value as it was typed.
     pub settings: Vec<(String, String)>,
+}
+
+impl VariedScript {
+    fn changes(&self) -> Vec<Override> {
+        let typed = |(path, text)| Override { path, value: Given::Text(text) };
+        self.settings.iter().cloned().map(typed).collect()
+    }
 }
 
 /// Where a script ended.
@@ -66,8 +75,7 @@ impl Host {
         Ok(match call {
             ExperimentCall::Script => self.reply(&self.script().map(|script| &*script.text)),
             ExperimentCall::OpenScript { script, timed, seed, cursor, lang } => {
-                let typed = |(path, text)| Override { path, value: Given::Text(text) };
-                let changes = Vec::from_iter(script.settings.into_iter().map(typed));
+                let changes = script.changes();
                 let variation =
                     Variation { seed: Some(seed), changes: &changes, timed: &timed, ..Variation::default() };
                 let opened = self.open_varied(&script.text, variation, cursor, lang);
@@ -76,6 +84,12 @@ impl Host {
             ExperimentCall::IsAboutRequests(text) => {
                 let log = log()?;
                 self.reply(&self.bench()?.condition(&text).is_ok_and(|read| log.is_about_requests(&read)))
+            }
+            ExperimentCall::ForOtherSeeds => self.reply(&self.bench()?.for_other_seeds()),
+            ExperimentCall::FalseClaim(script, lang) => {
+                let variation = Variation { changes: &script.changes(), ..Variation::default() };
+                let report = registry::run_script_with(self.protocols, &script.text, variation, lang);
+                self.reply(&report.expectations.into_iter().find(|it| !it.holds).map(|it| it.message))
             }
             ExperimentCall::LinkChanges => self.reply(&log()?.link_changes()),
             ExperimentCall::Safety(lang) => {
@@ -117,6 +131,17 @@ impl Remote {
     #[doc(hidden)]
     pub async fn script(&self) -> Option<String> {
         self.call::<Option<String>>(Call::Experiment(ExperimentCall::Script)).await.flatten()
+    }
+
+    pub(crate) async fn for_other_seeds(&self) -> crate::scene::template::Template {
+        self.call(Call::Experiment(ExperimentCall::ForOtherSeeds)).await.unwrap_or_default()
+    }
+
+    /// The first expectation that fails when a script runs as it is written.
+    pub(crate) async fn false_claim(&self, script: VariedScript, lang: Lang) -> Option<String> {
+        self.call::<Option<String>>(Call::Experiment(ExperimentCall::FalseClaim(script, lang)))
+            .await
+            .flatten()
     }
 
     /// Runs a script together with timed actions, and opens the run at `cursor`, even if the script stops early.

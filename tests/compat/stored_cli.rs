@@ -3,7 +3,7 @@
 use std::io::Write;
 use std::process::{Command, Stdio};
 
-use serde_json::json;
+use serde_json::{Value, json};
 
 use super::stored::{RELEASES, rows};
 
@@ -68,4 +68,21 @@ fn a_book_with_every_saved_link_builds() {
         said.matches("warning: This run was saved by an earlier version").count(),
         rows("5588e95").len()
     );
+}
+
+#[test]
+fn work_that_was_handed_in_keeps_its_grade() {
+    let stored: Value = include_str!("stored/e7be67d1/browser/challenges.json").parse().unwrap();
+    // The foundations course needs the npm package.
+    let is_native = |work: &&Value| !work["challenge"].as_str().unwrap().starts_with("foundations/");
+    let hand_ins = Vec::from_iter(stored["handIns"].as_array().unwrap().iter().filter(is_native));
+    assert_eq!(hand_ins.len(), 7);
+    for work in hand_ins {
+        let [challenge, url] = ["challenge", "url"].map(|field| work[field].as_str().unwrap());
+        let mut arguments = vec!["grade", challenge, "--class", "-", "--json"];
+        arguments.extend(work["student"].as_str().iter().flat_map(|_| ["--variants", "ID"]));
+        let sheet = format!("ID,Link\n{},{url}\n", work["student"].as_str().unwrap_or("1"));
+        let marks: Value = lamplight(&arguments, &sheet).1.parse().unwrap();
+        assert_eq!(marks[0]["verdict"], work["verdict"], "{challenge}");
+    }
 }

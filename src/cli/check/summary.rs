@@ -6,6 +6,7 @@ use std::ops::Range;
 
 use serde::{Deserialize, Serialize};
 
+use super::claims::Claims;
 use super::shard::Shard;
 use crate::check::audit::{Audit, report_order};
 use crate::check::rule::RuleKind;
@@ -79,6 +80,9 @@ pub(super) struct Totals {
     /// Runs that a step checker could not follow to the end.
     #[serde(default, skip_serializing_if = "is_zero")]
     pub runs_undecided: u64,
+    /// Present if the subject is a script.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub script: Option<Claims>,
     pub violations: Vec<Violation>,
 }
 
@@ -129,10 +133,12 @@ impl Totals {
         }
     }
 
-    /// A pass needs evidence: a run that every checker followed to the end, and an acknowledged command.
+    /// A pass needs evidence: a run that every checker followed to the end, an acknowledged command, and a run
+    /// for each claim of a script.
     pub(super) fn passes(&self) -> bool {
         let is_every_run = |count: u64| count > 0 && count >= self.runs;
         self.violations.is_empty()
+            && self.script.as_ref().is_none_or(Claims::have_evidence)
             && !is_every_run(self.runs_undecided)
             && !is_every_run(self.runs_without_acknowledgement)
     }
@@ -153,6 +159,9 @@ impl Totals {
             let tally = self.properties.entry(name).or_default();
             add(&mut tally.checked, more.checked);
             add_all(&mut tally.skipped, more.skipped);
+        }
+        if let Some(claims) = more.script {
+            self.script.get_or_insert_default().add(claims);
         }
         self.violations.extend(more.violations);
     }
@@ -237,6 +246,7 @@ impl Summary {
             writeln!(output, "  {rule}: {}", totals.rules.get(rule).unwrap_or(&0))?;
         }
         totals.print_audit(output)?;
+        totals.script.iter().try_for_each(|claims| claims.print(output))?;
         writeln!(output, "histories undecided: {}", totals.histories_undecided)?;
         writeln!(output, "violations: {}", totals.violations.len())?;
         for Violation { seed, step, text, link, .. } in &totals.violations {

@@ -3,7 +3,7 @@
 use std::collections::BTreeSet;
 use std::ffi::OsString;
 use std::ops::Range;
-use std::path::PathBuf;
+use std::path::{Path, PathBuf};
 use std::time::Duration;
 
 use clap::{Args, ValueEnum};
@@ -231,6 +231,11 @@ fn fraction_ppm(text: &str) -> Result<u32, String> {
 }
 
 impl Flags {
+    /// The words of the program's command, any of which may name one of its files.
+    pub(super) fn program_files(&self) -> Vec<&Path> {
+        self.bin.as_deref().into_iter().chain(self.words.iter().map(Path::new)).collect()
+    }
+
     pub(super) fn seeds(&self) -> Range<u64> {
         let count = self.test_count.unwrap_or(if self.lock_step { 20 } else { 1 });
         self.seed.clone().or(self.seeds.clone()).map_or(1..u64::from(count) + 1, |it| it.0)

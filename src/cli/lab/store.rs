@@ -9,8 +9,9 @@ use lamplight_lab::external::Run;
 use serde_json::Value;
 
 use super::flags::Flags;
+use crate::cli::CliError;
+use crate::cli::files::{self, Content, Output, write_file};
 use crate::cli::notices::warn;
-use crate::cli::{CliError, write_file};
 use crate::scenario::json::{TAPE_BYTES_MAX, value_of};
 
 pub(super) struct Store {
@@ -22,6 +23,7 @@ pub(super) struct Store {
 impl Store {
     /// Checks the paths before the run, because a paced run cannot be repeated.
     pub(super) fn open(flags: &Flags, workload: Workload) -> Result<Store, CliError> {
+        files::check_outputs(&flags.program_files(), &[Output::new("--tape", &flags.tape, Content::Text)])?;
         if let Some(path) = &flags.tape
             && (path.is_dir() || !Path::new(".").join(path).parent().is_some_and(Path::is_dir))
         {

@@ -24,12 +24,13 @@ pub(super) fn typed_act<P: Participant>(act: &Act) -> Option<InterventionOf<P>> 
     typed.ok()
 }
 
+pub(super) fn erase_scripted<P: Participant>(scripted: &Scripted<InterventionOf<P>>) -> Scripted<Act> {
+    Scripted { at_us: scripted.at_us, from_leader: scripted.from_leader, act: erase_act::<P>(&scripted.act) }
+}
+
 pub(super) fn erase_setup<P: Participant>(setup: &ClusterSetup<P>) -> Setup {
     let ClusterSetup { nodes, clients, network, disk, client, workload, chaos, .. } = *setup;
-    let mut script = Vec::new();
-    for Scripted { at_us, from_leader, act } in &setup.script {
-        script.push(Scripted { at_us: *at_us, from_leader: *from_leader, act: erase_act::<P>(act) });
-    }
+    let script = setup.script.iter().map(erase_scripted::<P>).collect();
     let options = Rc::new(value_of(&setup.options));
     Setup { nodes, clients, options, network, disk, client, workload, chaos, script }
 }

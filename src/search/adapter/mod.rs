@@ -8,6 +8,7 @@ use std::marker::PhantomData;
 use std::rc::Rc;
 use std::sync::Arc;
 
+use lamplight_scenario::saved::timed_interventions;
 use serde_json::Value;
 
 use self::convert::{erase_run, erase_setup, typed_act, typed_setup};
@@ -26,9 +27,9 @@ use crate::scene::source::load;
 use crate::scene::verdict::verdicts;
 use crate::scene::verdict::wording::history_name;
 use crate::scene::{Portray, Prompt};
-use crate::sim::Cluster;
 use crate::sim::random::Stream;
-use crate::subject::{Bounds, Explored, Payload, Run, Setup, Simulation, Subject, Task, Watching};
+use crate::sim::{Cluster, Scripted};
+use crate::subject::{Act, Bounds, Explored, Payload, Run, Setup, Simulation, Subject, Task, Watching};
 
 struct Adapter<P>(PhantomData<fn() -> P>);
 
@@ -123,6 +124,11 @@ impl<P: Checkable + Portray> Subject for Adapter<P> {
         let (scenario, recording) = load::<P>(source).map_err(|cause| cause.text(lang))?;
         let skipped: Vec<u32> = recording.skipped().iter().map(|(step, _)| *step).collect();
         Ok(erase_run(&scenario.setup, scenario.seed, &scenario.interventions, &skipped, recording.steps()))
+    }
+
+    fn timed_actions(&self, source: &str) -> Vec<Scripted<Act>> {
+        let timed = load::<P>(source).map(|(_, recording)| timed_interventions(&recording));
+        timed.unwrap_or_default().iter().map(convert::erase_scripted::<P>).collect()
     }
 
     fn publish(&self, run: &Run) -> Option<(String, String)> {

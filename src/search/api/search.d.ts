@@ -57,11 +57,10 @@ export interface SearchRequest {
     seed?: number;
     /** When to give up. Default 30,000,000. */
     stepsMax?: number;
-    /**
-     * Default false. Continues past a violated invariant to harm that a client sees, varies the setup of a `source` in which
-     * nothing is found, and makes the clients' commands explicit.
-     */
+    /** Default false. Continues past a violated invariant to harm that a client sees, and makes the clients' commands explicit. */
     story?: boolean;
+    /** Default false. Goes on with drawn setups if nothing is found in that of the `source`. */
+    vary?: boolean;
 }
 
 export interface ExplorationRequest {

@@ -23,8 +23,8 @@ struct Template {
     script: Option<VariedScript>,
     /// Whether the steady state or the abort condition measures requests.
     is_about_requests: bool,
-    /// Whether it has saved interventions, which no run repeats.
-    has_interventions: bool,
+    /// About the saved interventions that no run repeats.
+    warning: Option<String>,
     topology: Topology,
     /// The nodes of the blast radius; empty for all.
     listed: Vec<NodeId>,
@@ -46,13 +46,7 @@ impl Experiment {
 
     async fn run_all(&self, mut probe: Probe<'_>, report: &mut Report) -> Result<(), Halt> {
         let template = self.prepare(&probe).await?;
-        if template.has_interventions {
-            report.warnings.push(say!(
-                probe.lang,
-                "The scenario's interventions belong to one seed, so the experiment leaves them out. A script file runs whole under every seed.",
-                "场景中的干预只适用于特定的种子，因此实验不包含它们。脚本文件则会在每个种子下完整运行。"
-            ));
-        }
+        report.warnings.extend(template.warning.clone());
         let mut has_refusal = false;
         for seed in self.seeds.clone() {
             let mut refusal = None;
@@ -78,6 +72,11 @@ impl Experiment {
     async fn prepare(&self, probe: &Probe<'_>) -> Result<Template, Halt> {
         let (engine, lang) = (probe.engine, probe.lang);
         let script = self.open_scenario(probe).await?;
+        if let Some(script) = &script
+            && let Some(failure) = engine.false_claim(script.clone(), lang).await
+        {
+            return Err(probe.error("scenario", &failure));
+        }
         probe.apply("", Command::First).await?;
         let facts = engine.facts();
         let nodes = facts.nodes;
@@ -85,14 +84,13 @@ impl Experiment {
         parties.extend((0..facts.clients).map(|client| Address::Client(ClientId(client))));
         let topology = Topology { parties, network: engine.conditions().await.network };
         let listed = self.listed_nodes(probe).await?;
-        let tape = engine.told(true, lang).await.and_then(|told| told.tape);
-        let has_interventions = script.is_none() && tape.is_some_and(|(_, saved)| !saved.is_empty());
         let mut is_about_requests = false;
         for condition in self.definition.abort.iter().chain([&self.definition.steady_state]) {
             is_about_requests |= engine.is_about_requests(condition).await;
         }
-        let file = engine.file().await;
-        let template = Template { file, script, is_about_requests, has_interventions, topology, listed };
+        let saved = engine.for_other_seeds().await;
+        let warning = saved.warning(lang).filter(|_| script.is_none());
+        let template = Template { file: saved.file, script, is_about_requests, warning, topology, listed };
 
         let filter = self.definition.radius.filter.as_ref().map(|filter| about(NodeId(0), filter));
         let conditions = [
@@ -219,6 +217,7 @@ impl Experiment {
         if let Some(rollback_us) = strikes.iter().map(|strike| strike.end_us).max() {
             // The faults begin after the warm-up, so every version of this run shares the steps up to here.
             let warm = end.cursor;
+            let heals_own_cut = self.heals_own_cut(probe, &strikes).await?;
             let changes = self.link_changes(probe, rollback_us).await?;
             script = self.open(probe, template, (&strikes, &changes), seed, warm).await?;
             let mut observation = Observation::new(probe, definition);
@@ -238,6 +237,14 @@ impl Experiment {
             }
             if run.outcome == Outcome::Passed {
                 run.outcome = observation.steady_at(script.time_us).await?;
+            }
+            if run.outcome == Outcome::Passed && heals_own_cut {
+                run.outcome = Outcome::Undecided;
+                run.reason = Some(say!(
+                    probe.lang,
+                    "The scenario cuts links itself, and the rollback of a partition restores those too.",
+                    "场景本身也切断了链路，而回滚分区故障会把这些链路一并恢复。"
+                ));
             }
             if run.outcome == Outcome::Passed {
                 self.confirm_pass(probe, &strikes, &mut run).await?;
@@ -306,6 +313,23 @@ impl Experiment {
             (Safety::Holds, None) => {}
         }
         Ok(())
+    }
+
+    /// Whether the open run, which has no faults, has a cut link when a partition is rolled back.
+    async fn heals_own_cut(&self, probe: &Probe<'_>, strikes: &[Strike]) -> Result<bool, Halt> {
+        let faults = &self.definition.faults;
+        let is_partition = |strike: &&Strike| {
+            faults.get(strike.fault).is_some_and(|it| matches!(it.effect, Effect::Partition))
+        };
+        let mut rollbacks = Vec::from_iter(strikes.iter().filter(is_partition).map(|strike| strike.end_us));
+        rollbacks.sort_unstable();
+        for rollback_us in rollbacks {
+            probe.watch("violated", rollback_us).await?;
+            if probe.holds("", "cluster.split").await? {
+                return Ok(true);
+            }
+        }
+        Ok(false)
     }
 
     /// How the open run, which has no faults, sets its links until the last rollback. Only network faults need to know.
