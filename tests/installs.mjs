@@ -83,7 +83,8 @@ test("your own protocol, by its guide", async (t) => {
   assert.equal(await (await fetch(`${url}source/register/src/lib.rs`)).text(), example);
   assert.equal(run(process.execPath, ["--input-type=module", "--eval", block("import")], crate), "Value(7)\n");
 
-  shell(`${block("npx lamplight site")}cp -R target/engine node_modules/lamplight public/`, crate);
+  shell(`${block("npx lamplight site")}${block("npx lamplight build --out")}cp -R node_modules/lamplight public/`, crate);
+  assert.deepEqual(filesIn(join(crate, "public")).filter((name) => name.includes("source/register")), []);
   const site = await host(t, join(crate, "public"), "/team/");
   await visit(site, (page) => expect(page.locator(".protocol-picker option:checked")).toHaveText("Quorum register"));
   for (const loader of ['type="module" src="lamplight/lamplight.js"', 'src="lamplight/single/lamplight-raft.js"']) {

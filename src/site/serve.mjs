@@ -48,7 +48,7 @@ async function fileFor(root, path) {
 
 /**
  * Serves `folder` and resolves to `{ url, origin, close }` once it listens: to pages of any origin, unless `shared` is
- * false. Port 0 takes any free one; another port that is taken makes way for the next free one after it.
+ * false: then it answers only its own pages, at `host` or localhost. Port 0 takes any free one; another port that is taken makes way for the next free one after it.
  * `aliases` maps further paths, without a leading slash, to the files that answer them. `overlay` returns the content of a
  * path that it adds or replaces.
  */
@@ -73,6 +73,8 @@ export async function serve({ folder = "dist", host = "127.0.0.1", port = 0, bas
     if (request.method !== "GET" && request.method !== "HEAD") {
       return answer(405, { ...plain, Allow: "GET, HEAD" }, "method not allowed\n");
     }
+    // A site that points its own name at this machine would otherwise count as the same origin (DNS rebinding).
+    if (!shared && ![host, "localhost"].includes(request.headers.host?.replace(/:\d+$/, ""))) return answer(403, plain, `open this server at ${host} or localhost\n`);
     const path = request.url.split("?")[0];
     if (path === prefix.slice(0, -1)) return answer(308, { Location: prefix });
     const name = path.slice(prefix.length);

@@ -1,7 +1,7 @@
 // `npx lamplight render --stops`, and the pictures of the scripts that authors have written.
 
 import assert from "node:assert/strict";
-import { readFileSync } from "node:fs";
+import { linkSync, readFileSync, readdirSync, symlinkSync } from "node:fs";
 import { join } from "node:path";
 import { test } from "node:test";
 import { FIGURES, lamplight, project } from "./project.mjs";
@@ -47,16 +47,57 @@ test("a request that cannot be met writes nothing, and names the remedy", () => 
     ["rare.lamp --stops --output a.png", 2, /\u{10FFFD}.*--font/u],
     ["a.lamp --stops --font a.lamp --output a.pdf", 2, /not a TrueType/],
     ["false.lamp --stops --output a.svg", 1, /^false\.lamp:\d+: /],
+    ["false.lamp --step 9 --output a.svg", 1, /^false\.lamp:\d+: /],
+    ["a.lamp --step 5 --output a.png", 2, /a\.png.*SVG.*--stops/],
+    ["a.lamp --animate --output a.gif", 2, /a\.gif.*SVG/],
   ]) {
     assert.match(render(folder, line, status).stderr, remedy, line);
   }
   assert.equal(filesIn(folder).length, 3);
 });
 
-test("the released flags write SVG, warn about another name, and search a script from its start", () => {
+test("no image replaces an input or another image, however its path is spelled", () => {
+  const page = '<lamplight-cluster src="a-2.svg"></lamplight-cluster>';
+  const folder = project({ "a-2.svg": STILL, "page.html": page });
+  symlinkSync("a-2.svg", join(folder, "link.svg"));
+  linkSync(join(folder, "a-2.svg"), join(folder, "hard.svg"));
+  symlinkSync("b-2.svg", join(folder, "b-1.svg"));
+  for (const [line, reason] of [
+    ["a-2.svg --stops --output a.svg", /is an input/],
+    ["a-2.svg --step 5 --output hard.svg", /is an input/],
+    ["a-2.svg --step 5 --output absent/../a-2.svg", /is an input/],
+    ["page.html --stop 1 --output link.svg", /is an input/],
+    ["a-2.svg --stops --output b.svg", /b-1\.svg and b-2\.svg are the same file/],
+  ]) {
+    assert.match(render(folder, line, 2).stderr, reason, line);
+  }
+  assert.equal(readFileSync(join(folder, "a-2.svg"), "utf8"), STILL);
+  assert.deepEqual(readdirSync(folder).sort(), ["a-2.svg", "b-1.svg", "hard.svg", "link.svg", "page.html"]);
+});
+
+test("a figure is rendered with its attributes, and its claims are checked under its seed", () => {
+  const script = 'protocol raft\nnodes 5\nsay "Before."\nzh "之前。"\nexpect any node leads\nsay "{cluster.leader} leads."\nzh "{cluster.leader} 当选。"\n';
+  const draw = (attributes, flags, text = script, status = 0) => render(project({ "a.md": fence(attributes, text) }), `a.md ${flags}`, status);
+  const seeded = (seed) => script.replace("nodes", `seed ${seed}\nnodes`);
+  const leaderIn = ({ stdout }) => /(n\d) leads\./.exec(stdout)[1];
+  const own = leaderIn(draw("", "--stop 2"));
+  const seed = [2, 3, 4, 5].find((other) => leaderIn(draw("", "--stop 2", seeded(other))) !== own);
+  assert.equal(draw(`seed=${seed}`, "--stop 2").stdout, draw("", "--stop 2", seeded(seed)).stdout);
+  assert.match(draw(`seed=${seed}`, "--step 5", `${script}expect now ${own} leads\n`, 1).stderr, /^a\.md:\d+: /);
+  assert.match(draw("seed=x", "--stop 1", script, 2).stderr, /Invalid seed/);
+  assert.match(draw("lang=zh", "--stop 1").stdout, /之前/);
+  assert.match(draw("lang=zh", "--stop 1 --lang en").stdout, /Before/);
+  assert.equal(leaderIn(draw('start="any node leads"', "--stop 1")), own);
+  assert.match(draw("end=10", "--stop 2", script, 2).stderr, /last stop is number 1/);
+  assert.notEqual(draw("drawing=network", "--stop 1").stdout, draw("", "--stop 1").stdout);
+  const element = project({ "a.html": '<lamplight-cluster scenario="raft/calm" nodes="7" end="40"></lamplight-cluster>' });
+  assert.ok(textsOf(render(element, "a.html --animate").stdout).includes("n7"));
+});
+
+test("the released flags write SVG, and search a script from its start", () => {
   const folder = project({ "a.lamp": STILL });
-  assert.match(render(folder, "a.lamp --animate --output a.gif").stderr, /a\.gif contains SVG/);
-  assert.match(readFileSync(join(folder, "a.gif"), "utf8"), /^<svg /);
+  render(folder, "a.lamp --animate --output a.svg");
+  assert.match(readFileSync(join(folder, "a.svg"), "utf8"), /^<svg /);
   assert.match(lamplight(folder, ["render", "a.lamp", "--until", "any node leads"]).stdout, /leader/);
   assert.doesNotMatch(render(folder, "a.lamp --step 20 --poster").stdout, /var\(|light-dark/);
 });

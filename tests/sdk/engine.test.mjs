@@ -2,8 +2,10 @@
 
 import assert from "node:assert/strict";
 import { spawnSync } from "node:child_process";
+import { once } from "node:events";
 import { existsSync, mkdirSync, readFileSync, writeFileSync } from "node:fs";
-import { delimiter, join, relative } from "node:path";
+import { get } from "node:http";
+import { delimiter, extname, join, relative } from "node:path";
 import { test } from "node:test";
 import { pathToFileURL } from "node:url";
 import { engineVersion } from "../../src/site/engine-version.mjs";
@@ -60,21 +62,32 @@ test("an engine that is missing, malformed or of another version is refused", as
   assertRefused(lamplight(["site", temporary(), "--engine", engine, "--engine", engine]), '"register" is taken');
 });
 
-test("site adds an engine, and a later copy without it removes it", () => {
+test("site adds an engine, with its source only on request, and a later copy without it removes it", () => {
   const site = temporary();
   const own = () => filesIn(site).filter((name) => /^(engine-|source\/)register/.test(name));
   assert.equal(lamplight(["site", site, "--engine", engine]).status, 0);
+  assert.deepEqual(own().map((name) => extname(name)).sort(), [".js", ".json", ".wasm"]);
+  assert.equal(lamplight(["site", site, "--engine", engine, "--source"]).status, 0);
   assert.equal(own().length, 4);
   assert.equal(lamplight(["site", site]).status, 0);
   assert.deepEqual(own(), []);
   assert.doesNotMatch(readFileSync(join(site, "index.html"), "utf8"), /engine-register/);
+
+  const folder = temporary(engine);
+  assert.equal(lamplight(["site", `${folder}/.`, "--engine", folder]).status, 2);
+  assert.deepEqual(filesIn(folder), filesIn(engine));
 });
 
-test("serve follows a rebuild, and keeps the last good engine", async (t) => {
+test("serve shows an engine only to its own pages, follows a rebuild, and keeps the last good engine", async (t) => {
   const folder = temporary(engine);
   const url = await startServer(t, process.execPath, [COMMAND, "serve", "--port", "0", "--engine", folder]);
   const page = async () => (await fetch(url)).text();
   assert.match(await page(), /Quorum register/);
+  const source = url + filesIn(folder).find((name) => name.endsWith(".rs"));
+  const { status, headers } = await fetch(source);
+  assert.deepEqual([status, headers.get("access-control-allow-origin")], [200, null]);
+  const [response] = await once(get(source, { headers: { host: "another.example" } }), "response");
+  assert.equal(response.resume().statusCode, 403);
   editManifest(folder, ({ protocol }) => (protocol.title.en = "Renamed"));
   assert.match(await page(), /Renamed/);
   writeFileSync(join(folder, "engine.json"), "{");

@@ -1,10 +1,11 @@
 // `npx lamplight render --stops` and `--stop N`: a figure's stops as files.
 
-import { mkdirSync, writeFileSync } from "node:fs";
-import { dirname, extname } from "node:path";
+import { extname } from "node:path";
+import type { Desired } from "../../../embed/desired.ts";
 import { SLIDE_SIZE, type Slides, numbered } from "../../../embed/slides.ts";
 import { message } from "../npx/messages.mjs";
-import type { Run } from "./runs.ts";
+import type { Image } from "./render-output.ts";
+import { type Run, goTo, stepOf, stopsOf } from "./runs.ts";
 
 export interface StopRequest {
   /** From 1. Undefined for all stops. */
@@ -15,34 +16,35 @@ export interface StopRequest {
   fonts: string[];
   /** `-` is the standard output. */
   output: string;
+  format: "svg" | "png" | "pdf";
 }
 
-/** Throws unless the output's name selects a format. */
-export function formatOf({ stop, output }: StopRequest): string {
-  if (output === "-" && stop === undefined) throw new Error(message("stopsNeedOutput"));
-  const format = output === "-" ? "svg" : extname(output).slice(1).toLowerCase();
-  if (!["svg", "png", "pdf"].includes(format)) throw new Error(message("stopFormat", output));
-  return format;
+/** The positions of the stops between a figure's `start` and `end`, which are places in the script's first run. */
+export async function shownStops(run: Run, { start, end }: Desired): Promise<number[]> {
+  const cursor = stepOf(run);
+  const from = start ? await goTo(run, start) : 0;
+  const to = end && (await goTo(run, end));
+  await run.seek(cursor);
+  const stops = await stopsOf(run);
+  const restart = stops.findIndex(({ step }, at) => at > 0 && step < stops[at - 1].step);
+  const isShown = (step: number, at: number) => (restart > 0 && at >= restart ? to === undefined : from <= step && step <= (to ?? step));
+  return stops.flatMap(({ step }, at) => (isShown(step, at) ? at : []));
 }
 
-/** Returns each file's name and content. */
-export async function drawStops(run: Run, request: StopRequest): Promise<[string, string | Uint8Array][]> {
-  const { stop, width = SLIDE_SIZE.width, height = SLIDE_SIZE.height, hasCaptions, fonts, output } = request;
-  const all: Slides = JSON.parse(await run.draw({ picture: "slides", width, height, has_captions: hasCaptions }));
-  if (all.slides.length === 0) throw new Error(message("noStops"));
-  if (stop !== undefined && stop > all.slides.length) throw new Error(message("noStop", String(all.slides.length), String(stop)));
-  const chosen = stop === undefined ? all : { ...all, slides: [all.slides[stop - 1]] };
+export async function drawStops(run: Run, request: StopRequest, desired: Desired): Promise<Image[]> {
+  const { stop, width = SLIDE_SIZE.width, height = SLIDE_SIZE.height, hasCaptions, fonts, output, format } = request;
+  const shown = await shownStops(run, desired);
+  await run.speak(desired.run.lang);
+  const composed = desired.drawing === "network" ? false : undefined;
+  const all: Slides = JSON.parse(await run.draw({ picture: "slides", width, height, composed, has_captions: hasCaptions }));
+  const slides = all.slides.filter((_, at) => shown.includes(at));
+  if (slides.length === 0) throw new Error(message("noStops"));
+  if (stop !== undefined && stop > slides.length) throw new Error(message("noStop", String(slides.length), String(stop)));
+  const chosen = { ...all, slides: stop === undefined ? slides : [slides[stop - 1]] };
   const images = (): Promise<typeof import("./images.ts")> => import(new URL("images.mjs", import.meta.url).href);
-  const format = formatOf(request);
-  if (format === "pdf") return [[output, await (await images()).pdfOf(chosen, fonts)]];
+  if (format === "pdf") return [{ path: output, content: await (await images()).pdfOf(chosen, fonts) }];
   const contents = format === "png" ? await (await images()).pngsOf(chosen, fonts) : chosen.slides.map(({ svg }) => svg);
   const extension = extname(output);
-  return contents.map((content, index) => [stop === undefined ? numbered(output.slice(0, -extension.length), index, contents.length) + extension : output, content]);
-}
-
-export function writeOutput(path: string, content: string | Uint8Array): void {
-  // A reader such as `head` may have seen enough.
-  if (path === "-") return void process.stdout.on("error", ({ code }) => process.exit(code === "EPIPE" ? 0 : 2)).write(content);
-  mkdirSync(dirname(path), { recursive: true });
-  writeFileSync(path, content);
+  const stem = output.slice(0, output.length - extension.length);
+  return contents.map((content, index) => ({ path: stop === undefined ? numbered(stem, index, contents.length) + extension : output, content }));
 }

@@ -1,16 +1,15 @@
 // `npx lamplight render`, with the flags and exit statuses of src/cli/render.rs.
 
-import { realpathSync } from "node:fs";
-import { dirname } from "node:path";
+import type { Desired } from "../../../embed/desired.ts";
 import { POSTER_SIZES } from "../../../embed/poster-sizes.js";
 import { scriptProtocol } from "../../../embed/script-source.ts";
 import { withPlainColours } from "../../poster-svg.mjs";
 import { message } from "../npx/messages.mjs";
-import type { Text } from "./check.ts";
-import { isFile, located, readText } from "./input.ts";
-import { figuresIn, findSource, isPage } from "./pages.ts";
-import { type StopRequest, drawStops, formatOf, writeOutput } from "./render-stops.ts";
+import { located } from "./input.ts";
+import { type Image, formatOf, writeImages } from "./render-output.ts";
+import { type StopRequest, drawStops, shownStops } from "./render-stops.ts";
 import { type Run, checkScript, goTo, openRun, stepOf, stopsOf } from "./runs.ts";
+import { subjectOf } from "./subject.ts";
 
 type Options = Partial<Record<"animate" | "poster" | "stops" | "no-caption", boolean> & Record<keyof typeof RANGES | "until" | "lang" | "output", string> & { font: string[] }>;
 
@@ -22,31 +21,6 @@ function integer(options: Options, name: keyof typeof RANGES): number | undefine
   if (text === undefined) return undefined;
   if (!/^\d+$/.test(text) || Number(text) < min || Number(text) > max) throw new Error(message("integer", name, String(min), String(max)));
   return Number(text);
-}
-
-/** The script of a figure in a page. `number` counts from 1. */
-function scriptInPage(page: string, number: number | undefined): Text {
-  const figures = figuresIn(page);
-  if (figures.length === 0) throw new Error(message("noFigures", page));
-  const list = figures.map(({ line }, index) => `  --figure ${String(index + 1)}  ${page}:${String(line)}`).join("\n");
-  const found = number === undefined && figures.length > 1 ? undefined : figures.at((number ?? 1) - 1);
-  if (!found) throw new Error(message("whichFigure", page, list));
-  if (found.inline) return { ...found.inline, path: page };
-  const src = found.attributes.find(([name]) => name === "src")?.[1];
-  const path = src && findSource(src, page, [".", dirname(page)]);
-  if (!path) throw new Error(located({ path: page, line: found.line }, src ? message("noFile", src) : message("noScript")));
-  return { text: readText(path), path, line: 1 };
-}
-
-function sourceOf(operand: string, figure: number | undefined): { file?: Text; link?: string; scenario?: string } {
-  const text = operand === "-" || isFile(operand) ? readText(operand) : undefined;
-  if (text?.trim() === "") throw new Error(message("emptyFile", operand));
-  if (/^\s*(\S*(#|%23))?run(=|%3d)\d/i.test(text ?? operand)) return { link: text ?? operand };
-  if (text !== undefined && isPage(operand)) return { file: scriptInPage(operand, figure) };
-  if (figure !== undefined) throw new Error(message("figureOfPage"));
-  if (text !== undefined) return { file: { text, path: operand, line: 1 } };
-  if (/^[\w-]+\/[\w-]+$/.test(operand)) return { scenario: operand };
-  throw new Error(message("noSource", operand));
 }
 
 /** Undefined without `--stops` and `--stop`. Throws if the flags contradict each other. */
@@ -61,59 +35,62 @@ function stopRequestOf(options: Options): StopRequest | undefined {
   const other = given(["animate", "poster", "step", "until", "seconds"]) ?? (options.stops && given(["stop"]));
   if (other) throw new Error(message("eitherFlag", wanted, other));
   const { output = "-", font: fonts = [] } = options;
-  const request = { stop: integer(options, "stop"), width: integer(options, "width"), height: integer(options, "height"), hasCaptions: !options["no-caption"], fonts, output };
-  formatOf(request);
-  return request;
+  if (output === "-" && options.stops) throw new Error(message("stopsNeedOutput"));
+  const format = formatOf(output);
+  if (format !== "svg" && format !== "png" && format !== "pdf") throw new Error(message("stopFormat", output));
+  return { stop: integer(options, "stop"), width: integer(options, "width"), height: integer(options, "height"), hasCaptions: !options["no-caption"], fonts, output, format };
 }
 
-async function speak(run: Run, { lang = "en" }: Options): Promise<void> {
-  if (!/^(en|zh)([-_]|$)/i.test(lang)) console.error(message("language", lang));
-  await run.speak(lang);
-}
-
-/** The cursor is at the script's end or the saved step. */
-async function draw(run: Run, options: Options, isScript: boolean): Promise<string> {
+/** A flag replaces the figure's attribute. `scriptEnd` is the last step of a script that runs under its own seed. */
+async function draw(run: Run, options: Options, desired: Desired, scriptEnd: number | undefined): Promise<string> {
   const { animate, poster, until } = options;
   const [width = WIDTH, height, step] = [integer(options, "width"), integer(options, "height"), integer(options, "step")];
   const end = step !== undefined ? { step } : until !== undefined ? { condition: until } : undefined;
-  const hasStops = (await stopsOf(run)).length > 0;
+  const stops = await stopsOf(run);
+  const hasStops = stops.length > 0;
+  if (!animate && !end) throw new Error(message("noMoment"));
   if (animate && hasStops && end) throw new Error(message("endsAtStop"));
-  // At a script's end, the condition may no longer hold.
-  if ((animate || isScript) && until !== undefined) await run.seek(0);
-  await goTo(run, end);
+  if (animate && hasStops && (await shownStops(run, desired)).length < stops.length) throw new Error(message("someStops"));
   const nodes = run.state().stage.parties.filter(({ address }) => "node" in address).length;
-  if (animate ? !hasStops && stepOf(run) <= nodes : !end) throw new Error(message(animate ? "noEnd" : "noMoment"));
-  await speak(run, options);
-  if (animate) return JSON.parse(await run.draw({ picture: "animation", width, height, seconds: integer(options, "seconds") ?? 0 })).svg;
-  return poster ? withPlainColours(await run.draw({ picture: "poster", width: POSTER_SIZES[0].width, height: POSTER_SIZES[0].height, composed: true })) : run.exportSvg();
+  const start = desired.start && (await goTo(run, desired.start));
+  // A link opens at its saved step, where the condition may no longer hold.
+  if (until !== undefined && (animate || scriptEnd !== undefined)) await run.seek(start ?? 0);
+  await goTo(run, end ?? desired.end ?? (scriptEnd === undefined ? undefined : { step: scriptEnd }));
+  if (animate && !hasStops && stepOf(run) <= (start ?? nodes)) throw new Error(message("noEnd"));
+  await run.speak(desired.run.lang);
+  if (animate) return JSON.parse(await run.draw({ picture: "animation", width, height, from: start, seconds: integer(options, "seconds") ?? 0 })).svg;
+  if (!poster) return run.exportSvg();
+  const [size] = POSTER_SIZES;
+  return withPlainColours(await run.draw({ picture: "poster", width: size.width, height: size.height, composed: desired.drawing !== "network", pointed: desired.point }));
 }
 
 /** Returns the exit status. Throws if the input is invalid. */
 export async function render(operand: string, options: Options): Promise<number> {
-  const { animate, output = "-" } = options;
+  const { animate, output = "-", font = [] } = options;
   if (options.step !== undefined && options.until !== undefined) throw new Error(message("stepAndUntil"));
   const stops = stopRequestOf(options);
   if (!animate && !stops && (options.width ?? options.height ?? options.seconds) !== undefined) throw new Error(message("sizeOfStill"));
-  if (isFile(operand) && isFile(output) && realpathSync(operand) === realpathSync(output)) throw new Error(message("ownInput", output));
-  const { file, ...source } = sourceOf(operand, integer(options, "figure"));
-  const script = file && (scriptProtocol(file.text) || !file.text.includes("{")) ? await checkScript(file.text, file) : undefined;
-  if (script?.error) throw new Error(script.error);
-  const run = await openRun(file ? { file: file.text } : source);
-  for (const text of script ? [...script.warnings, ...script.failures] : await run.notices()) console.error(text);
-  if ((animate || stops) && script?.failures.length) {
+  if (!stops && formatOf(output) !== "svg") throw new Error(message("onlySvg", output));
+  const { desired: asked, file, inputs } = subjectOf(operand, integer(options, "figure"));
+  const lang = options.lang ?? asked.run.lang;
+  if (!/^(en|zh)([-_]|$)/i.test(lang)) console.error(message("language", lang));
+  const desired = { ...asked, run: { ...asked.run, lang } };
+
+  const script = file && desired.run.file && (scriptProtocol(file.text) || !file.text.includes("{")) ? file : undefined;
+  if (script && desired.run.settings) throw new Error(located(script, message("scriptSettings")));
+  // With a seed or a program of its own, the figure has another run, whose notices list the claims that fail.
+  const report = script && !desired.run.seed && desired.run.file === script.text ? await checkScript(script.text, script) : undefined;
+  if (report?.error) throw new Error(report.error);
+  const run = await openRun(desired.run);
+  const notices = (await run.notices()).map((text) => (script ? located(script, text) : text));
+  for (const text of report ? [...report.warnings, ...report.failures] : notices) console.error(text);
+  if (script && (report?.failures ?? notices).length) {
     console.error(message("nothingWritten"));
     return 1;
   }
-  if (stops) {
-    await speak(run, options);
-    for (const [path, content] of await drawStops(run, stops)) {
-      writeOutput(path, content);
-      if (path !== "-") console.log(path);
-    }
-    return 0;
-  }
-  if (script) await run.seek(script.steps);
-  writeOutput(output, await draw(run, options, Boolean(script)));
-  if (/\.(gif|png|pdf|jpe?g|webp)$/i.test(output)) console.error(message("warning", message("isSvg", output)));
+
+  const images: Image[] = stops ? await drawStops(run, stops, desired) : [{ path: output, content: await draw(run, options, desired, report?.steps) }];
+  writeImages(images, [...inputs, ...font]);
+  if (stops && output !== "-") for (const { path } of images) console.log(path);
   return 0;
 }

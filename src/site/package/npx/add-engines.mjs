@@ -14,6 +14,8 @@ const TOPIC = { title: { en: "Your protocols", zh: "你的协议" } };
 
 /** @param {string} place */
 const manifestPath = (place) => (place.endsWith(".json") ? place : join(place, MANIFEST_FILE));
+/** @param {string} place */
+export const engineFolder = (place) => dirname(manifestPath(place));
 /** @param {EngineManifest} manifest */
 const filesOf = ({ module, protocol, sources }) => ({ engine: [`${module}.js`, `${module}_bg.wasm`], source: sources.map((path) => `source/${protocol.name}/${path}`) });
 
@@ -51,8 +53,9 @@ function listEngines(html, manifests) {
  * @param {Site} site
  * @param {string[]} places Each engine's folder or manifest.
  * @param {string} version
+ * @param {boolean} addsSource Whether the site gets the source files that an engine has.
  */
-export function addEngines(site, places, version) {
+export function addEngines(site, places, version, addsSource) {
   /** @type {Map<string, Buffer>} */
   const changed = new Map();
   if (!places.length) return changed;
@@ -62,11 +65,11 @@ export function addEngines(site, places, version) {
     return readFileSync(file);
   };
   const manifests = places.map(manifestPath).map((place) => {
-    const content = read(place);
-    const manifest = readManifest(String(content), { place, version, isChinese: lang === "zh" });
+    const built = readManifest(String(read(place)), { place, version, isChinese: lang === "zh" });
+    const manifest = addsSource ? built : { ...built, sources: [] };
     for (const path of Object.values(filesOf(manifest)).flat()) changed.set(path, read(join(dirname(place), path)));
     // For `embed.html` and the element.
-    changed.set(`engine-${manifest.protocol.name}.json`, content);
+    changed.set(`engine-${manifest.protocol.name}.json`, Buffer.from(JSON.stringify(manifest)));
     return manifest;
   });
   checkNames(site, manifests);
@@ -89,12 +92,12 @@ export function addEngines(site, places, version) {
 export function followEngines(site, places, version) {
   const writeTimes = () => places.map(manifestPath).map((file) => existsSync(file) && statSync(file).mtimeMs).join();
   let seen = writeTimes();
-  let changed = addEngines(site, places, version);
+  let changed = addEngines(site, places, version, true);
   return (/** @type {string} */ path) => {
     try {
       const before = seen;
       seen = writeTimes();
-      if (seen !== before) changed = addEngines(site, places, version);
+      if (seen !== before) changed = addEngines(site, places, version, true);
     } catch (error) {
       console.error(error instanceof Error ? error.message : error);
     }

@@ -8,10 +8,11 @@ import { join } from "node:path";
 import { fileURLToPath } from "node:url";
 import { parseArgs } from "node:util";
 import { serve } from "../../serve.mjs";
-import { addEngines, checkNames, followEngines } from "./add-engines.mjs";
+import { addEngines, checkNames, engineFolder, followEngines } from "./add-engines.mjs";
 import { compileEngine } from "./compile-engine.mjs";
 import { copySite } from "./copy-site.mjs";
 import { message } from "./messages.mjs";
+import { overwriteIn } from "./overwrites.mjs";
 import { packEngine } from "./pack-engine.mjs";
 import { hasAnswers, studentSite } from "./student-site.mjs";
 
@@ -21,10 +22,10 @@ const BAD_USAGE = 2;
 /** The commands, each with its options. */
 const COMMANDS = new Map([
   ["serve", ["port", "engine"]],
-  ["site", ["engine", "students"]],
+  ["site", ["engine", "students", "source"]],
   ["figures", ["out", "steps"]],
   ["render", ["animate", "width", "height", "seconds", "step", "until", "poster", "lang", "output", "stops", "stop", "no-caption", "font", "figure"]],
-  ["build", ["out", "dev", "no-source"]],
+  ["build", ["out", "dev", "source", "no-source"]],
   ["grade", ["seeds", "script", "class", "links", "encoding", "variants", "json"]],
 ]);
 const NATIVE_COMMANDS = `
@@ -75,6 +76,7 @@ function parse() {
         engine: { type: "string", multiple: true },
         out: { type: "string" },
         dev: { type: "boolean" },
+        source: { type: "boolean" },
         "no-source": { type: "boolean" },
         animate: { type: "boolean" },
         width: { type: "string" },
@@ -104,7 +106,8 @@ function parse() {
 async function runServe(port, engines) {
   if (!/^\d+$/.test(port) || Number(port) > 65535) fail(BAD_USAGE, message("port", port));
   const overlay = followEngines(siteFiles(), engines, engineVersion());
-  const { url } = await serve({ folder: join(bin, "site"), aliases: siteFiles(), overlay, port: Number(port) }).catch((error) =>
+  // A user's engine is private, so no other site that is open in their browser may read it.
+  const { url } = await serve({ folder: join(bin, "site"), aliases: siteFiles(), overlay, port: Number(port), shared: engines.length === 0 }).catch((error) =>
     fail(FAILED, message("cannotServe", reason(error))),
   );
   if (Number(port) && Number(new URL(url).port || 80) !== Number(port)) console.error(message("portTaken", port));
@@ -120,11 +123,13 @@ function write(files, directory, record) {
   if (lines.length) fail(FAILED, message("conflicts", lines.join("\n")));
 }
 
-/** @type {(directory: string, options: { engine?: string[], students?: boolean }) => Promise<void>} */
-async function runSite(directory, { engine = [], students }) {
+/** @type {(directory: string, options: { engine?: string[], students?: boolean, source?: boolean }) => Promise<void>} */
+async function runSite(directory, { engine = [], students, source = false }) {
+  const refusal = overwriteIn([join(bin, "site"), ...engine.map(engineFolder)], [directory]);
+  if (refusal) fail(BAD_USAGE, refusal);
   /** @type {Map<string, string | Buffer>} */
   const site = students ? studentSite(siteFiles()) : siteFiles();
-  const files = new Map([...site, ...addEngines(site, engine, engineVersion())]);
+  const files = new Map([...site, ...addEngines(site, engine, engineVersion(), source)]);
   try {
     write(files, directory);
   } catch (error) {
@@ -139,10 +144,11 @@ async function runSite(directory, { engine = [], students }) {
   console.log(message("copied", directory));
 }
 
-/** @type {(crate: string, options: { out?: string, dev?: boolean, "no-source"?: boolean }) => Promise<void>} */
-async function runBuild(crate, { out = join(crate, "target", "engine"), dev = false, "no-source": omitsSource }) {
+/** @type {(crate: string, options: { out?: string, dev?: boolean, source?: boolean, "no-source"?: boolean }) => Promise<void>} */
+async function runBuild(crate, { out = join(crate, "target", "engine"), dev = false, source, "no-source": omitsSource }) {
+  if (source && omitsSource) fail(BAD_USAGE, message("eitherFlag", "source", "no-source"));
   const compiled = compileEngine(crate, dev);
-  const { manifest, files } = await packEngine(omitsSource ? { ...compiled, sourceFolder: undefined } : compiled, engineVersion());
+  const { manifest, files } = await packEngine(source ? compiled : { ...compiled, sourceFolder: undefined }, engineVersion());
   checkNames(siteFiles(), [manifest]);
   write(files, out, ".lamplight-engine.json");
   console.log(message("built", manifest.protocol.name, out));

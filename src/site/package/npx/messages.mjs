@@ -9,6 +9,7 @@ Learn, and host the site:
   lamplight site DIR           Copy them into DIR, for any static host
       --students               With site: leave out answer keys and solutions
       --engine DIR             With serve or site: add an engine of your own (repeatable)
+      --source                 With site --engine: publish the engine's source files too
   Example: npx lamplight site public --students
 
 Put figures in your pages (manual/guides/figures.html):
@@ -32,8 +33,9 @@ Grade a class (manual/guides/teaching.html):
   Example: npx lamplight grade lab/broadcast --class submissions/ > grades.csv
 
 Watch your own Rust protocol (manual/guides/your-protocol.html):
-  lamplight build [CRATE] [--out DIR] [--dev] [--no-source]
+  lamplight build [CRATE] [--out DIR] [--dev] [--source | --no-source]
                                Compile it into an engine (default: CRATE/target/engine)
+      --source                 With build: add your source files, so that the workbench shows the lines that ran
   Example: npx lamplight build && npx lamplight serve --engine target/engine
 
 Commands such as run, check, search and test belong to the native CLI (manual/reference/cli.html#installing).
@@ -93,7 +95,7 @@ For the steps, run \`npx lamplight serve\` and open manual/reference/cli.html#in
   neverHolds: '"{}" does not come true in this run.',
   whichFigure: "Choose one of the figures in {}:\n{}",
   figureOfPage: "--figure needs a Markdown, MDX, reST or HTML file.",
-  noScript: "This figure has no script. Render its scenario or link instead of the page.",
+  notDrawable: "render cannot draw a figure that is computed or has its own engine.",
   noStops: 'This run has no stops. Add a line such as `say "TEXT"` to its script, or use --step or --until.',
   noStop: "The figure's last stop is number {}, so it has no stop {}.",
   stopsNeedOutput: "--stops writes several images. Name them with --output, as in --output story.png.",
@@ -102,7 +104,8 @@ For the steps, run \`npx lamplight serve\` and open manual/reference/cli.html#in
   eitherFlag: "Use either --{} or --{}.",
   notFont: "{} is not a TrueType or OpenType font.",
   noGlyph: "No font has these characters: {}. Add --font with a font file that has them, or write SVG. For Chinese, Noto Sans CJK is found once it is installed (fonts-noto-cjk in Debian).",
-  isSvg: "{} contains SVG, whatever its name says. --stops and --stop write PNG and PDF, and the script editor saves a GIF.",
+  onlySvg: "Cannot write {}, because this picture is SVG. End the name in .svg, or use --stops or --stop for PNG and PDF. The script editor saves a GIF.",
+  someStops: "An animation shows every stop, but this figure's `start` or `end` leaves some out. Remove the attribute, or use --stops.",
   noSource: '"{}" is not a file, a link or a scenario such as raft/calm.',
   integer: "--{} must be an integer from {} to {}.",
   language: 'Unknown language "{}", using English. Choose en or zh.',
@@ -111,7 +114,8 @@ For the steps, run \`npx lamplight serve\` and open manual/reference/cli.html#in
   endsAtStop: "This animation ends at the script's last `say`. Omit --step and --until.",
   noEnd: "Nothing happens before the animation ends. Choose its end with --step or --until.",
   noMoment: "Choose the step to draw with --step or --until, or add --animate or --stops.",
-  ownInput: "{} is the input. Choose another --output.",
+  ownInput: "{} is an input of this command, so nothing was written. Choose another output.",
+  sameOutput: "{} and {} are the same file, so nothing was written. Choose another output.",
   notDirectory: "{} is not a directory.",
   conflicts: "Nothing was copied, because these paths were not written by Lamplight or have been edited. Move them, or choose another directory:\n{}",
 };
@@ -125,6 +129,7 @@ const CHINESE = {
   lamplight site DIR           将它们复制到 DIR，可部署到任意静态托管服务
       --students               用于 site：不包含参考答案和解法
       --engine DIR             用于 serve 或 site：加入你自己的引擎（可重复）
+      --source                 用于 site --engine：同时发布引擎的源文件
   示例：npx lamplight site public --students
 
 在页面中插图（manual/guides/figures.zh.html）：
@@ -148,8 +153,9 @@ const CHINESE = {
   示例：npx lamplight grade lab/broadcast --class submissions/ > grades.csv
 
 演示你自己的 Rust 协议（manual/guides/your-protocol.zh.html）：
-  lamplight build [CRATE] [--out DIR] [--dev] [--no-source]
+  lamplight build [CRATE] [--out DIR] [--dev] [--source | --no-source]
                                将它编译为引擎（默认：CRATE/target/engine）
+      --source                 用于 build：附带源文件，以便工作台显示执行过的代码行
   示例：npx lamplight build && npx lamplight serve --engine target/engine
 
 run、check、search、test 等命令属于原生命令行工具（manual/reference/cli.zh.html#installing）。
@@ -209,7 +215,7 @@ run、check、search、test 等命令属于原生命令行工具（manual/refere
   neverHolds: "“{}”在本次运行中始终不成立。",
   whichFigure: "请选择 {} 中的一张图：\n{}",
   figureOfPage: "--figure 只适用于 Markdown、MDX、reST 或 HTML 文件。",
-  noScript: "这张图没有脚本。请直接渲染它的场景或链接。",
+  notDrawable: "render 无法绘制由代码生成或使用自己的引擎的图。",
   noStops: '这次运行没有讲解点。请在脚本中添加 `say "文字"`，或改用 --step 或 --until。',
   noStop: "这张图只有 {} 个讲解点，没有第 {} 个。",
   stopsNeedOutput: "--stops 会生成多张图片。请用 --output 指定文件名，例如 --output story.png。",
@@ -218,7 +224,8 @@ run、check、search、test 等命令属于原生命令行工具（manual/refere
   eitherFlag: "--{} 和 --{} 只能二选一。",
   notFont: "{} 不是 TrueType 或 OpenType 字体。",
   noGlyph: "没有字体包含这些字符：{}。请用 --font 指定包含它们的字体文件，或改为输出 SVG。对于中文，安装 Noto Sans CJK（Debian 中为 fonts-noto-cjk）后即可自动找到。",
-  isSvg: "{} 的内容是 SVG，与扩展名不符。--stops 和 --stop 可以输出 PNG 和 PDF，脚本编辑器可以保存 GIF。",
+  onlySvg: "无法写入 {}：这张图是 SVG。请让文件名以 .svg 结尾，或用 --stops 或 --stop 输出 PNG 和 PDF。脚本编辑器可以保存 GIF。",
+  someStops: "动画会播放全部讲解点，但这张图的 `start` 或 `end` 排除了其中一些。请去掉该属性，或改用 --stops。",
   noSource: "“{}”不是文件、链接或 raft/calm 这样的场景名。",
   integer: "--{} 应为 {} 到 {} 之间的整数。",
   language: "未知语言“{}”，改用英文。可选 en 或 zh。",
@@ -227,7 +234,8 @@ run、check、search、test 等命令属于原生命令行工具（manual/refere
   endsAtStop: "此动画在脚本的最后一条 `say` 处结束。请去掉 --step 和 --until。",
   noEnd: "动画结束前没有任何事件。请用 --step 或 --until 指定终点。",
   noMoment: "请用 --step 或 --until 指定要绘制的步骤，或加上 --animate 或 --stops。",
-  ownInput: "{} 是输入文件。请换一个 --output。",
+  ownInput: "{} 是这条命令的输入，因此未写入任何文件。请换一个输出位置。",
+  sameOutput: "{} 和 {} 是同一个文件，因此未写入任何文件。请换一个输出位置。",
   notDirectory: "{} 不是目录。",
   conflicts: "未复制任何文件：以下路径不是 Lamplight 写入的，或已被修改。请移走它们，或改用其他目录：\n{}",
 };
