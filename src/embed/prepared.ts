@@ -23,7 +23,7 @@ export interface Prepared {
   posters: Map<string, Poster[]>;
   /** The attributes in each fence's info string, by `textKey`. */
   fences: Map<string, [string, string][]>;
-  /** The path of a copy of each `src`. */
+  /** The path of a copy of each `src`, by its `textKey`. */
   sources: Map<string, string>;
 }
 

@@ -1,6 +1,7 @@
 // The download of the script or scenario file that `src` names.
 
 import { PREPARED, posterUrl } from "./poster-url.js";
+import { textKey } from "./prepared.ts";
 import { say } from "./shell-words.ts";
 
 async function download(url: string | URL, signal: AbortSignal): Promise<string> {
@@ -34,7 +35,7 @@ export class SourceFile {
     try {
       this.text = await download(this.src, signal).catch(async (error) => {
         // Most site generators do not publish a file beside its page.
-        const path = PREPARED?.sources.get(this.src);
+        const path = PREPARED?.sources.get(textKey(this.src));
         const copy = path && (await posterUrl(path));
         if (!copy) throw error;
         return download(copy, signal);

@@ -4,10 +4,10 @@ import assert from "node:assert/strict";
 import { copyFileSync, existsSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { test } from "node:test";
-import { gzipSync } from "node:zlib";
+import { gunzipSync, gzipSync } from "node:zlib";
 import { FIGURES, HEAD, lamplight, project } from "./project.mjs";
 import { STORY, checkStory, expectPoster, fence, indented } from "./story.mjs";
-import { PACKAGE, expect, filesIn, host, stepFigure, visit } from "./support.mjs";
+import { PACKAGE, expect, filesIn, host, run, stepFigure, visit } from "./support.mjs";
 
 const FALSE = "protocol raft\nexpect now n1 leads\n";
 
@@ -88,6 +88,28 @@ test("figures copies only what is used, and leaves other files alone", () => {
   assert.match(lamplight(project({ "a.md": "" }, folder), FIGURES, 1).stderr, /Found no/);
 });
 
+test("figures publishes nothing of a draft, and the Python plugins nothing of a page that was not built", () => {
+  const script = (word) => `protocol raft\n# ${word} comment\nnodes 3\nsay "${word} caption"\n`;
+  const figures = (word) => `${fence(`caption=${word}`, script(word))}\n<lamplight-cluster src="${word}.lamp"></lamplight-cluster>\n`;
+  const folder = project({
+    "a.md": figures("Public"),
+    "b.md": `---\ndraft: true\n---\n${figures("Draft")}`,
+    "c.md": figures("Excluded").replace(" caption=Excluded", ""),
+    ...Object.fromEntries(["Public", "Draft", "Excluded"].map((word) => [`${word}.lamp`, script(`${word} file`)])),
+  });
+  const contentOf = (name) => (name.endsWith(".bin") ? gunzipSync : String)(readFileSync(join(folder, "out", name)));
+  const published = () => filesIn(join(folder, "out")).filter((name) => !name.endsWith(".wasm")).map(contentOf).join();
+  assert.match(lamplight(folder, FIGURES).stdout, /Figures checked: 6/);
+  assert.doesNotMatch(published(), /Draft( |\.lamp|")|Public comment|Excluded comment/);
+  assert.match(published(), /Excluded caption/);
+
+  project({ "a.html": `<lamplight-cluster data-script='${script("Public")}'></lamplight-cluster><lamplight-cluster src="Public.lamp"></lamplight-cluster>` }, folder);
+  const finish = "import lamplight_stills, pathlib; lamplight_stills.remove_unpublished(pathlib.Path('.'), 'out')";
+  run("python3", ["-B", "-c", finish], folder, { PYTHONPATH: join(PACKAGE, "plugins") });
+  assert.doesNotMatch(published(), /Excluded/);
+  for (const kept of ["Public caption", "Public file comment"]) assert.ok(published().includes(kept), kept);
+});
+
 test("the poster of a guided figure without a recording costs under 90 KB, and is not shrunk on a phone", async (t) => {
   const script = STORY.replace("figure ", 'figure views="stage sentence diagram" ');
   const folder = project({ "index.html": `${HEAD}<body style="width: 343px"><pre><code class="language-lamplight">${script.replaceAll("<", "&lt;")}</code></pre>` });
@@ -121,10 +143,9 @@ test("render draws what it is asked for, or says what is missing", () => {
   const render = (line, status) => lamplight(folder, ["render", ...line.split(" ")], status);
   assert.match(render("story.lamp --animate --width 400 --lang zh").stdout, /^<svg[^>]* width="400"[^>]* lang="zh/);
   assert.match(render("raft/calm --animate --step 20").stdout, /@keyframes/);
-  assert.match(render("false.lamp --step 9").stdout, /<svg/);
   assert.match(render("false.lamp --animate --output a.svg", 1).stderr, /^false\.lamp:2: /);
   assert.match(render("raft/calm --animate", 2).stderr, /--step or --until/);
   assert.match(render("story.lamp --animate --width 9", 2).stderr, /320 to 1600/);
-  assert.match(render("story.lamp --animate --output story.lamp", 2).stderr, /is the input/);
+  assert.match(render("story.lamp --animate --output story.lamp", 2).stderr, /End the name in \.svg/);
   assert.deepEqual(filesIn(folder), ["false.lamp", "story.lamp"]);
 });

@@ -11,6 +11,7 @@ const MKDOCS = "mkdocs==1.6.1";
 const BY_SRC = '\n<lamplight-cluster src="story.lamp"></lamplight-cluster>\n';
 /** The examples use this name. Both packages have the plugins. */
 const PLUGINS = `lamplight-figures@file:${tarball()}`;
+const SECRET = 'protocol raft\nname n1 "Embargoed"\nsay "Embargoed until Monday."\n';
 const CAPTIONS = ["east leads, and its term is < 2.", "多数节点已保存这次写入。", "Another node takes over."];
 
 /** What a page gives a reader without JavaScript, and a search index. */
@@ -38,8 +39,10 @@ const TOOLS = {
   mkdocs: {
     files: "docs/lamplight",
     story: ["docs/index.md", fence() + BY_SRC],
+    unpublished: ["docs/unpublished.md", fence("", SECRET)],
     build(folder) {
       pipInstall(npmInstall(folder, PLUGINS), MKDOCS);
+      appendFileSync(join(folder, "mkdocs.yml"), "draft_docs: unpublished.md\n");
       run("venv/bin/mkdocs", ["build", "--quiet"], folder);
     },
     out: "site",
@@ -48,9 +51,10 @@ const TOOLS = {
   sphinx: {
     files: "_static/lamplight",
     story: ["index.rst", `\n.. code-block:: lamplight\n    :linenos:\n\n${indented(STORY)}\n.. raw:: html\n${indented(BY_SRC)}`],
+    unpublished: ["unpublished.rst", `.. code-block:: lamplight\n\n${indented(SECRET)}`],
     build(folder) {
       pipInstall(npmInstall(folder, PLUGINS), "sphinx==9.0.4");
-      const options = ["-q", "-W", "-D", "exclude_patterns=node_modules,venv,site"];
+      const options = ["-q", "-W", "-D", "exclude_patterns=node_modules,venv,site,unpublished.rst"];
       run("venv/bin/sphinx-build", [...options, ".", "site"], folder);
       run("venv/bin/sphinx-build", [...options, "-b", "text", ".", "text"], folder);
       assert.match(readFileSync(join(folder, "text/index.txt"), "utf8"), /^3\. Another node takes over\.$/m);
@@ -61,6 +65,7 @@ const TOOLS = {
   docusaurus: {
     files: "static/lamplight",
     story: ["docs/index.md", fence("controls=faults") + BY_SRC],
+    unpublished: ["docs/unpublished.md", `---\ndraft: true\n---\n${fence("", SECRET)}`],
     build(folder) {
       run("npm", ["install", "--no-fund", "--no-audit", "--loglevel=error", PLUGINS], folder);
       run("node_modules/.bin/docusaurus", ["build"], folder);
@@ -84,13 +89,15 @@ const TOOLS = {
   },
 };
 
-for (const [name, { files, story: [path, markup], build, out, index }] of Object.entries(TOOLS)) {
+for (const [name, { files, story: [path, markup], unpublished, build, out, index }] of Object.entries(TOOLS)) {
   test(`${name} example`, async (t) => {
     const folder = temporary(`docs/embedding/${name}`);
     appendFileSync(join(folder, path), markup);
     writeFileSync(join(folder, dirname(path), "story.lamp"), STORY);
+    if (unpublished) writeFileSync(join(folder, unpublished[0]), unpublished[1]);
     prepare(folder, ".", files);
     build?.(folder);
+    assert.deepEqual(filesIn(join(folder, out)).filter((file) => readFileSync(join(folder, out, file)).includes("Embargoed")), []);
     const url = await host(t, join(folder, out), "/docs/");
     if (build) await checkStatic(url, join(folder, out), index);
     await visit(url, async (page) => {

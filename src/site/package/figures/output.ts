@@ -16,6 +16,9 @@ interface FenceStill {
   zh: string;
 }
 
+/** Names a script, a `src` or a link in `stills.json` without revealing it. The plugins compute the same. */
+const digestOf = (text: string) => createHash("sha256").update(text.trim().replace(/\s+/g, " ")).digest("hex");
+
 export class Output {
   readonly prepared: Prepared = { recordings: new Map(), posters: new Map(), fences: new Map(), sources: new Map() };
   readonly protocols = new Set<string>();
@@ -23,12 +26,14 @@ export class Output {
   needsAll = false;
   needsEditor = false;
   readonly #files = new Map<string, Buffer>();
-  /** By script, with each run of white space as one space. */
+  /** By the digest of the script. */
   readonly #stills = new Map<string, FenceStill>();
+  /** The digests of the figures that need each file, so that a plugin can remove the files of pages that it has not built. */
+  readonly #owners = new Map<string, Set<string>>();
 
   /** The first language also serves a page in the other one, for a figure that sets its own. */
   addStill(script: string, attributes: [string, string][], lang: string, html: string): void {
-    const key = script.trim().replace(/\s+/g, " ");
+    const key = digestOf(script);
     const still = this.#stills.get(key) ?? { attributes: Object.fromEntries(attributes), en: html, zh: html };
     this.#stills.set(key, { ...still, [/^zh/i.test(lang) ? "zh" : "en"]: html });
   }
@@ -38,6 +43,20 @@ export class Output {
     const path = `figures/${createHash("sha256").update(content).digest("hex").slice(0, 16)}.${extension}`;
     this.#files.set(path, Buffer.from(content));
     return path;
+  }
+
+  /** Records that a figure needs these files. `source` is its `src`, link or script, and is empty for a built-in scenario. */
+  addOwner(source: string, files: { path: string }[]): void {
+    for (const { path } of files) this.#owners.set(path, (this.#owners.get(path) ?? new Set<string>()).add(digestOf(source)));
+  }
+
+  /** Takes only what lets an author preview the figures of drafts, which is their engines. */
+  addDrafts(drafts: Output): void {
+    for (const protocol of drafts.protocols) this.protocols.add(protocol);
+    this.needsAll ||= drafts.needsAll;
+    this.needsEditor ||= drafts.needsEditor;
+    // The element warns of a block that has no entry.
+    for (const key of drafts.prepared.fences.keys()) this.prepared.fences.set(key, this.prepared.fences.get(key) ?? []);
   }
 
   files(): Map<string, Buffer> {
@@ -51,7 +70,8 @@ export class Output {
     }
     const tables = Object.entries(this.prepared).map(([name, table]) => `  ${name}: new Map(${JSON.stringify([...table])}),\n`);
     const locator = String(this.#files.get("poster-url.js")).replace("PREPARED = undefined", () => `PREPARED = {\n${tables.join("")}}`);
-    const stills = { modules: firstModules((name) => String(this.#files.get(name))), fences: Object.fromEntries(this.#stills) };
+    const owners = Object.fromEntries([...this.#owners].map(([path, digests]) => [path, [...digests]]));
+    const stills = { modules: firstModules((name) => String(this.#files.get(name))), fences: Object.fromEntries(this.#stills), owners };
     return new Map([...this.#files, ["poster-url.js", Buffer.from(locator)], ["stills.json", Buffer.from(JSON.stringify(stills))]]);
   }
 

@@ -7,6 +7,7 @@ import { posterKey, recordingKey, textKey } from "../../../embed/prepared.ts";
 import { isTour } from "../../../embed/script-source.ts";
 import { message } from "../npx/messages.mjs";
 import { type Problems, type Text, checkAttributes, checkRun, checkText } from "./check.ts";
+import { isDraft } from "./drafts.ts";
 import type { Found } from "./found.ts";
 import { isFile, located, readText, reason } from "./input.ts";
 import { Output } from "./output.ts";
@@ -19,7 +20,7 @@ import { stillOf } from "./still.ts";
 import { pictureDefects, repeatedStops, stepsAndStops } from "./stops.ts";
 
 class Site {
-  readonly problems: Problems = { errors: new Set(), warnings: new Set() };
+  readonly problems: Problems;
   readonly output = new Output();
   count = 0;
   /** The directories that may become the site's root. */
@@ -29,13 +30,14 @@ class Site {
 
   readonly #printsSteps: boolean;
 
-  constructor(roots: string[], printsSteps: boolean) {
+  constructor(roots: string[], printsSteps: boolean, problems: Problems) {
+    this.problems = problems;
     this.#roots = roots;
     this.#printsSteps = printsSteps;
   }
 
-  async addPage(path: string): Promise<void> {
-    for (const found of figuresIn(path)) {
+  async addPage(path: string, figures: Found[]): Promise<void> {
+    for (const found of figures) {
       this.count += 1;
       const at = { path, line: found.line };
       const warn = (text: string) => void this.problems.warnings.add(located(at, text));
@@ -77,6 +79,9 @@ class Site {
         const moving = hasStops ? { from: span.from } : span;
         await this.#addPosters(run, variant, () => (isAtFirstStop ? drawGuidedPosters(run, variant.controls === "faults") : drawPosters(run, moving, variant.drawing, warnOfStill)));
       }
+      const { recordings, posters } = this.output.prepared;
+      const files = variants.flatMap((variant) => [...(recordings.get(recordingKey(variant)) ?? []), ...(posters.get(posterKey(variant)) ?? [])]);
+      this.output.addOwner(src || (desired.run.link ?? found.inline?.text ?? ""), files);
     } finally {
       run.close();
     }
@@ -89,9 +94,11 @@ class Site {
     const { sources } = this.output.prepared;
     // Some hosts refuse an extension that they do not know.
     const copy = this.output.add(text, "txt");
-    if (!this.#sources.has(src)) sources.set(src, copy);
-    else if (sources.get(src) !== copy) {
-      sources.delete(src);
+    this.output.addOwner(src, [{ path: copy }]);
+    const key = textKey(src);
+    if (!this.#sources.has(src)) sources.set(key, copy);
+    else if (sources.get(key) !== copy) {
+      sources.delete(key);
       warn(message("sameSource", src));
     }
     this.#sources.add(src);
@@ -145,18 +152,29 @@ function showProgress(text: string): void {
 export async function prepareFigures(docs: string[], out: string, printsSteps = false): Promise<{ count: number; files: Map<string, Buffer> }> {
   const missing = docs.find((path) => !existsSync(path));
   if (missing !== undefined) throw new Error(message("noDocs", missing));
-  const site = new Site([dirname(out), ...docs.map((path) => (isFile(path) ? dirname(path) : path))], printsSteps);
-  const { errors, warnings } = site.problems;
+  const roots = [dirname(out), ...docs.map((path) => (isFile(path) ? dirname(path) : path))];
+  const problems: Problems = { errors: new Set(), warnings: new Set() };
+  const { errors, warnings } = problems;
+  const site = new Site(roots, printsSteps, problems);
+  // A draft is checked like any page, but `out` is published.
+  const drafts = new Site(roots, printsSteps, problems);
   const seen = new Set<string>();
   const pages = docs.flatMap((path) => pagesIn(path, seen));
   for (const [index, page] of pages.entries()) {
     if (!printsSteps) showProgress(message("progress", String(index + 1), String(pages.length), page));
-    await site.addPage(page).catch((error) => errors.add(reason(error)));
+    try {
+      const figures = figuresIn(page);
+      if (figures.length) await (isDraft(page) ? drafts : site).addPage(page, figures);
+    } catch (error) {
+      errors.add(reason(error));
+    }
   }
   showProgress("");
   for (const text of warnings) console.error(message("warning", text));
+  const count = site.count + drafts.count;
   // A wrong directory must not remove the posters of an earlier run.
-  if (!site.count && !errors.size) errors.add(message("noFigures", docs.join(", ")));
+  if (!count && !errors.size) errors.add(message("noFigures", docs.join(", ")));
   if (errors.size) throw new Error([...errors, message("nothingWritten")].join("\n"));
-  return { count: site.count, files: site.output.files() };
+  site.output.addDrafts(drafts.output);
+  return { count, files: site.output.files() };
 }

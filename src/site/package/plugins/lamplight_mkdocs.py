@@ -7,7 +7,7 @@ from html import escape, unescape
 from pathlib import Path
 from typing import Any
 
-from lamplight_stills import Stills
+from lamplight_stills import Stills, remove_unpublished
 from mkdocs.config.config_options import ExtraScriptValue
 from mkdocs.exceptions import PluginError
 from mkdocs.utils import get_relative_url
@@ -41,3 +41,7 @@ def on_page_content(html: str, page: Any, config: Any, **_others: object) -> str
         raise PluginError(str(error)) from error
     figures = BLOCK.sub(lambda block: stills.element(unescape(block[1])) or block[0], html)
     return figures + stills.preloads(get_relative_url(OUT, page.url))
+
+
+def on_post_build(config: Any) -> None:
+    remove_unpublished(Path(config.site_dir), OUT)

@@ -8,7 +8,7 @@ from pathlib import Path
 from typing import Any
 
 from docutils import nodes
-from lamplight_stills import Stills
+from lamplight_stills import Stills, remove_unpublished
 
 OUT = "_static/lamplight"
 CAPTION = re.compile(r'<span role="listitem">(.*?)</span>')
@@ -33,8 +33,14 @@ def _replace_blocks(app: Any, doctree: Any, page: str) -> None:
         doctree += nodes.raw("", stills.preloads("../" * depth + OUT), format="html")
 
 
+def _finish(app: Any, _error: object) -> None:
+    if getattr(app.builder, "out_suffix", "").endswith("html"):
+        remove_unpublished(Path(app.outdir), OUT)
+
+
 def setup(app: Any) -> dict[str, bool]:
     app.add_js_file("lamplight/lamplight.js", type="module")
     app.add_css_file("lamplight/lamplight.css")
     app.connect("doctree-resolved", _replace_blocks)
+    app.connect("build-finished", _finish)
     return {"parallel_read_safe": True, "parallel_write_safe": True}

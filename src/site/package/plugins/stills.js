@@ -1,6 +1,7 @@
 // @ts-check
 // Reads what `npx lamplight figures` has prepared for the code blocks of a site. `lamplight_stills.py` does the same in Python.
 
+import { createHash } from "node:crypto";
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 
@@ -18,7 +19,7 @@ import { join } from "node:path";
  */
 export function elementOf(script, { out, lang = "en" }) {
   const { fences } = JSON.parse(readFileSync(join(out, "stills.json"), "utf8"));
-  const key = script.trim().replace(/\s+/g, " ");
+  const key = createHash("sha256").update(script.trim().replace(/\s+/g, " ")).digest("hex");
   if (!Object.hasOwn(fences, key)) return undefined;
   const { attributes, en, zh } = fences[key];
   return { attributes: Object.entries({ ...attributes, "data-script": script }), content: /^zh/i.test(lang) ? zh : en };
