@@ -14,7 +14,6 @@ import { bundleEmbed } from "./embed.mjs";
 import { siteEngines } from "../../scripts/families.mjs";
 import { rootPreview } from "./first-page.mjs";
 import { addHistory } from "./history.mjs";
-import { siteUrl } from "./html.mjs";
 import { placeLabEngine } from "./labs/engine.mjs";
 import { addLabPanel } from "./labs/panel.mjs";
 import { lessonLinks } from "./lessons/lesson-pages.mjs";
@@ -107,7 +106,7 @@ const courses = await buildLessons(staging, { families: values.tours ? [] : fami
 });
 const links = lessonLinks(courses) + questionLinks(readQuestions()) + (await addTours(staging, families, cached));
 writeFileSync(page, readFileSync(page, "utf8").replace("</head>", () => `${families.includes("raft") ? rootPreview() : ""}${links}</head>`));
-if (siteUrl()) addDiscovery(staging, siteUrl());
+if (process.env.SITE_URL) addDiscovery(staging, process.env.SITE_URL.replace(/\/*$/, "/"));
 
 // Without a service worker, no browser stores a partial site. The packager recognizes one by this file.
 if (chosen.length || values["reuse-runs"]) writeFileSync(join(staging, "partial.json"), JSON.stringify({ families }));

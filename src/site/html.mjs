@@ -32,13 +32,9 @@ export function languageLink(lang, href) {
   return `<a lang="${tag(other)}" data-lang="${tag(other)}" href="${href}">${other === "zh" ? "中文" : "English"}</a>`;
 }
 
-/** The address of a published site, with a final slash. */
-export const siteUrl = () => process.env.SITE_URL && process.env.SITE_URL.replace(/\/*$/, "/");
-
-/** What a chat program shows for a link. Most need the image's full URL, so a site that is published sets `SITE_URL`. */
+/** What a chat program shows for a link. Most need the image's full URL, which `discovery.mjs` puts in. */
 export function preview({ title, summary, root, image }) {
-  const site = siteUrl() || root;
-  const tags = Object.entries({ title, description: summary, image: site + image });
+  const tags = Object.entries({ title, description: summary, image: root + image });
   return `${tags.map(([name, content]) => `  <meta property="og:${name}" content="${escape(content)}">\n`).join("")}  <meta name="twitter:card" content="summary_large_image">\n`;
 }
 

@@ -1,13 +1,15 @@
 // @ts-check
 // Adds the site and the `lamplight` command to the package, under `bin/`.
 
-import { chmodSync, cpSync, existsSync, readFileSync, readdirSync, statSync, writeFileSync } from "node:fs";
-import { join, posix, sep } from "node:path";
+import { chmodSync, cpSync, existsSync, mkdirSync, readFileSync, readdirSync, statSync, writeFileSync } from "node:fs";
+import { dirname, join, posix, sep } from "node:path";
 import { gzipSync } from "node:zlib";
+import { withoutDiscovery } from "../discovery.mjs";
 import { engineVersion } from "../engine-version.mjs";
 import { bundle, tools } from "../labs/bundle.mjs";
 import { labIds, readLab } from "../labs/content.mjs";
 import { IMAGE_FILES } from "./figures/image-files.mjs";
+import { contentOf } from "./npx/copy-site.mjs";
 
 /**
  * The engines and posters that the package already has are not stored again. `bin/site.json` maps each path of the site to its
@@ -19,18 +21,19 @@ export function packSite(dist, out) {
   const bin = join(out, "bin");
   /** @type {Record<string, string>} */
   const files = {};
-  for (const name of readdirSync(dist, { recursive: true, encoding: "utf8" }).sort()) {
-    const source = join(dist, name);
-    if (!statSync(source).isFile()) continue;
-    const path = name.replaceAll(sep, "/");
+  const names = readdirSync(dist, { recursive: true, encoding: "utf8" }).sort().filter((name) => statSync(join(dist, name)).isFile());
+  for (const [path, source] of withoutDiscovery(new Map(names.map((name) => [name.replaceAll(sep, "/"), join(dist, name)])))) {
+    const content = contentOf(source);
     const packaged = path
       .replace(/^engine-(.+)-[0-9a-f]{16}_bg/, "engines/$1_bg")
       .replace(/^engine-/, "engines/engine-")
       .replace(/^embed\/posters\//, "posters/");
     const shared = posix.join("..", packaged);
-    const isShared = existsSync(join(bin, shared)) && readFileSync(join(bin, shared)).equals(readFileSync(source));
+    const isShared = existsSync(join(bin, shared)) && readFileSync(join(bin, shared)).equals(content);
     files[path] = isShared ? shared : `site/${path}`;
-    if (!isShared) cpSync(source, join(bin, "site", name));
+    if (isShared) continue;
+    mkdirSync(dirname(join(bin, "site", path)), { recursive: true });
+    writeFileSync(join(bin, "site", path), content);
   }
   writeFileSync(join(bin, "site.json"), JSON.stringify(files));
   for (const name of readdirSync("src/site/package/npx")) {
