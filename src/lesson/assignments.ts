@@ -36,6 +36,11 @@ export function assignments(form: HTMLFormElement): void {
     status.value = say("done");
   }
 
+  const describe = () => form.querySelector(".variety")?.replaceChildren(select.selectedOptions.item(0)?.dataset.variety ?? "");
+  select.addEventListener("change", describe);
+  // A browser restores the choice after a reload without a change event.
+  addEventListener("pageshow", describe);
+  describe();
   form.hidden = false;
   form.addEventListener("submit", (event) => {
     event.preventDefault();

@@ -35,17 +35,25 @@ export function linkedVariant(number, student) {
   return Number.isInteger(seed) && seed - (seed % SEEDS_PER_STUDENT) === firstSeed(student) ? { seed } : undefined;
 }
 
-/** @type {(cluster: Cluster, task: Task) => Promise<boolean>} */
-async function solves(cluster, task) {
+/**
+ * When the reference solution acts and when it wins. Undefined if it does not win.
+ * @param {Cluster} cluster
+ * @param {import("./goals.js").Goals & Pick<Task, "solution">} task
+ */
+export async function playReference(cluster, task) {
+  const now = () => ({ step: cluster.state().place.step, timeUs: cluster.state().place.now_us });
+  const moves = [];
   try {
     for (const { place, action } of task.solution) {
       await goTo(cluster, place);
+      moves.push(now());
       await perform(cluster, action);
     }
   } catch {
-    return false;
+    return undefined;
   }
-  return (await judge(cluster, task, cluster.state().place.step + AHEAD_STEPS)).solvedAt !== undefined;
+  const { solvedAt } = await judge(cluster, task, cluster.state().place.step + AHEAD_STEPS);
+  return solvedAt === undefined ? undefined : { moves, solved: now() };
 }
 
 /**
@@ -60,7 +68,7 @@ export async function findVariant(clusters, task, student) {
   try {
     for (let seed = first; seed < first + SEEDS_PER_STUDENT; seed += 1) {
       await cluster.load({ scenario, seed, settings: { ...setup, ...settings, ...chosen } });
-      if (!(await solves(cluster, task))) continue;
+      if (!(await playReference(cluster, task))) continue;
       const key = await cluster.link();
       await cluster.load({ scenario, seed, settings: { ...setup, ...settings } });
       if ((await judge(cluster, task, start + GRADED_STEPS)).solvedAt === undefined) return { seed, key };

@@ -2,6 +2,7 @@
 
 import assert from "node:assert/strict";
 import { test } from "node:test";
+import { checkNumerals, fillQuotes } from "../../src/site/lessons/lesson-numbers.mjs";
 import { play } from "../../src/site/lessons/lesson-play.mjs";
 import { readLesson } from "../../src/site/lessons/lesson-text.mjs";
 import { isInTier } from "../tier.mjs";
@@ -10,8 +11,10 @@ const { Cluster } = await import(new URL(`../../${process.env.PAGE || "dist"}/em
 
 const needs = (...families) => ({ skip: !isInTier(...families) && "runs in another tier" });
 
+const lessonOf = (scenario, lines) => readLesson("a.en.md", ["---", "title: T", "summary: S", `scenario: ${scenario}`, "minutes: 1", "source: S", "---", ...lines].join("\n"));
+
 async function played(scenario, ...lines) {
-  const lesson = readLesson("a.en.md", ["---", "title: T", "summary: S", `scenario: ${scenario}`, "minutes: 1", "source: S", "---", ...lines].join("\n"));
+  const lesson = lessonOf(scenario, lines);
   await play(lesson, Cluster);
   return lesson.parts.at(-1).found;
 }
@@ -51,4 +54,21 @@ test("playback toward a step cannot start after it", needs("raft"), async () => 
   const step = (from) => played("raft/first-election", "@at step 12", `@from ${from}`);
   assert.equal((await step("step 9")).fromStep, 9);
   for (const wrong of ["step 13", "soon"]) await assert.rejects(step(wrong), /N at most 12/);
+});
+
+test("a step's numbers come from its run, or are checked against it", needs("raft"), async () => {
+  async function textOf(...lines) {
+    const lesson = lessonOf("raft/first-election", ["@at until n1 leads", ...lines]);
+    await play(lesson, Cluster);
+    for (const part of lesson.parts) Object.assign(part, part.found);
+    checkNumerals(lesson);
+    fillQuotes(lesson);
+    return lesson.parts[1].text;
+  }
+  assert.equal(await textOf("Term {n1.term}, {三 = n1.voters}, {1 = picture}, {setup.options.heartbeat_interval_us} ms."), "Term 1, 三, 1, 50 ms.");
+  assert.equal(await textOf("n1 leads term 1.", "@claim n1.term = 1"), "n1 leads term 1.");
+  await assert.rejects(textOf("n1 leads term 2.", "@claim n1.term = 1"), /a.en.md:9: Nothing checks the number 2/);
+  await assert.rejects(textOf("{Four = n1.voters} vote."), /is false: the run has 3/);
+  await assert.rejects(textOf("{99 = picture} keys."), /is false/);
+  await assert.rejects(textOf("{n1.trem}"), /has no value/);
 });

@@ -8,10 +8,12 @@ import { goTo } from "../../lesson/solution.js";
 import { trySettings } from "../package/figures/settings.mjs";
 import { checkChallenge } from "./lesson-challenges.mjs";
 import { resolveControls } from "./lesson-controls.mjs";
+import { snapshotOf } from "./lesson-numbers.mjs";
 import { mentionsOf, resolvePanel } from "./lesson-panels.mjs";
 import { leastHeight, offeredParts, partNames, resolveParts } from "./lesson-parts.mjs";
 import { LessonError } from "./lesson-text.mjs";
 import { challengeRun } from "./lesson-timed.mjs";
+import { varietyOf } from "./lesson-variants.mjs";
 
 /** @import { Challenge } from "./lesson-challenges.mjs" */
 /** @import { Drawable } from "./lesson-panels.mjs" */
@@ -187,7 +189,11 @@ class Player {
     if (!Number.isSafeInteger(seed)) throw new Error(`a challenge needs a seed up to ${Number.MAX_SAFE_INTEGER}`);
     const { controls, allowed } = await resolveControls(part.allow, (await this.open(scenario)).cluster);
     const { start, key } = await checkChallenge({ ...part, controls }, (chosen) => this.#engines.open(sourceOf(scenario, chosen)), refuse, isQuick);
-    return { scenario: shown, graded: scenario, file, seed, start, key, controls, allowed, mentions: await mentionsOf(cluster, false), views: await viewsOf(cluster, [...new Set(["stage", ...(part.show ?? [])])]) };
+    const settings = { ...Object.fromEntries(part.settings.map(({ path, first }) => [path, first])), ...part.chosen };
+    const openVariant = (/** @type {number} */ other) => this.#engines.open(sourceOf({ ...scenario, seed: String(other) }, settings));
+    // A script fixes its times, so it has no variants.
+    const variety = file ? undefined : await varietyOf({ ...part, controls, start }, openVariant);
+    return { scenario: shown, graded: scenario, file, variety, seed, start, key, controls, allowed, mentions: await mentionsOf(cluster, false), views: await viewsOf(cluster, [...new Set(["stage", ...(part.show ?? [])])]) };
   }
 
   /** A reader who goes back must find the same run. */
@@ -229,7 +235,9 @@ export async function play({ file, head, parts }, engines, isQuick = false) {
         if (!(await run.cluster.holds(part.condition))) throw new Error(`at step ${placeOf(run).step} of ${run.scenario.id}, this condition does not hold: ${part.condition}`);
       }
       const choice = choices[staged.indexOf(part)];
-      if (!choice || (part.is === "place" && part.tried)) continue;
+      if (!staged.includes(part) || (part.is === "place" && part.tried)) continue;
+      part.found = { ...part.found, snapshot: await snapshotOf(player.run().cluster, choice) };
+      if (!choice) continue;
       part.found = { ...part.found, choice, height: await leastHeight(player.run().cluster, choice) };
       for (const run of [player.run(), player.beside]) {
         for (const name of run ? await offeredParts(run.cluster, choice) : []) offered.add(name);

@@ -10,7 +10,7 @@ import { page } from "./lesson-pages.mjs";
 /** @import { CourseMap } from "../course/map.mjs" */
 /**
  * @typedef {"en" | "zh"} Lang
- * @typedef {{ is: "challenge", file?: object, number: number, task: string[], key: string, chosen: Record<string, number>, settings: { path: string, label: string }[],
+ * @typedef {{ is: "challenge", file?: object, variety?: import("./lesson-variants.mjs").Variety, number: number, task: string[], key: string, chosen: Record<string, number>, settings: { path: string, label: string }[],
  *   hints: string[], solution: import("../../lesson/solution.js").Move[] }} Challenge
  * @typedef {{ is: "predict", question: string, options: { isRight: boolean, answer: string, reply: string }[],
  *   history?: import("./lesson-history.mjs").Operation[] }} Prediction
@@ -35,9 +35,13 @@ const say = speaker({
   minutes: ["{0} minutes", "约 {0} 分钟"],
   assignments: ["Assignments", "布置作业"],
   variants: [
-    "A variant is a challenge under a seed that follows from a student's name or number. The idea stays the same but the timing differs, and a copied link does not pass. This page checks that each variant can be solved. The list stays in your browser.",
-    "专属题目就是换了种子的同一项挑战，种子由学生的姓名或学号决定。思路不变，但时序不同，抄来的链接无法通过。本页会验证每道题都有解。名单只保留在你的浏览器中。",
+    "A variant is a challenge under a seed that follows from a student's name or number. A copied link does not pass. Whether the timing differs too depends on the challenge. This page checks that each variant can be solved. The list stays in your browser.",
+    "专属题目就是换了种子的同一项挑战，种子由学生的姓名或学号决定。抄来的链接无法通过；时序是否也不同，则因挑战而异。本页会验证每道题都有解。名单只保留在你的浏览器中。",
   ],
+  moves: ["In sample variants of this challenge, the timing differs, and the solution acts at different steps.", "在这项挑战的抽样题目中，时序各不相同，参考解法出手的步数也不同。"],
+  timing: ["In sample variants of this challenge, the timing differs, but the same moves at the same steps solve them all.", "在这项挑战的抽样题目中，时序各不相同，但在相同的步数做相同的操作都能过关。"],
+  nothing: ["Sample variants of this challenge all have the same timing, so students can copy each other's moves.", "这项挑战的抽样题目时序完全相同，学生可以互相照搬操作。"],
+  unknown: ["This challenge's solution fails under most seeds, so a student may get no variant.", "这项挑战的参考解法在多数种子下不成立，可能有学生分不到专属题目。"],
   challenge: ["Challenge", "挑战"],
   students: ["Names or numbers, one on each line", "姓名或学号，每行一个"],
   site: ["Address of the students' site, if it is not this one", "学生站点的网址（使用本站则留空）"],
@@ -121,13 +125,14 @@ function assignmentForm(courses, lang) {
   const groups = courses.map((course) => {
     const options = course.lessons.flatMap((lesson) => {
       const { head, parts } = lesson.texts[lang];
-      const numbers = parts.flatMap((part) => (part.is === "challenge" && !part.file ? [part.number] : []));
-      return numbers.map((number) => `<option value="${course.id}/${lesson.slug}#${number}" data-href="${addressOf(lesson, lang)}#challenge-${number}">${escape(head.title)} (${number})</option>`);
+      const varied = parts.flatMap((part) => (part.is === "challenge" && part.variety ? [{ number: part.number, variety: part.variety }] : []));
+      return varied.map(({ number, variety }) => `<option value="${course.id}/${lesson.slug}#${number}" data-variety="${t(variety)}" data-href="${addressOf(lesson, lang)}#challenge-${number}">${escape(head.title)} (${number})</option>`);
     });
     return options.length ? `<optgroup label="${escape(course[lang].title)}">${options.join("")}</optgroup>` : "";
   });
   return `<form class="assign" hidden ${["key", "working", "done", "many", "twin", "none"].map((key) => `data-${key}="${t(key)}"`).join(" ")}>
 <p><label>${t("challenge")} <select>${groups.join("")}</select></label></p>
+<p class="variety" aria-live="polite"></p>
 <p><label>${t("students")} <textarea rows="5" required spellcheck="false"></textarea></label></p>
 <p><label>${t("site")} <input type="url" pattern="https?://.+" spellcheck="false"></label></p>
 <p><button>${t("create")}</button> <output></output></p>

@@ -122,7 +122,7 @@ export function readLesson(file, text) {
       if ((last?.is !== "place" && last?.is !== "term") || parts.findLast(({ is }) => is === "place")?.tried) throw new LessonError(file, line, `@${word} must follow an @at`);
       parts.findLast(({ is }) => is === "place")[word] = value.split(/\s+/);
     } else if (word === "claim") parts.push({ is: "claim", line, condition: unprefixed, isBeside });
-    else if (word === "unchecked") parts.push({ is: "unchecked", line });
+    else if (word === "unchecked") parts.push({ is: "unchecked", line, text: value });
     else if (word === "term") parts.push({ is: "term", line, id: value.split("/").at(-1), from: value.split("/").at(-2) });
     else if (word === "note") {
       if (!last) throw new LessonError(file, line, "a @note stands below what it is about");

@@ -9,6 +9,7 @@ import { createRequire } from "node:module";
 import { basename, dirname, join, resolve } from "node:path";
 import { fileURLToPath, pathToFileURL } from "node:url";
 import { guessable, misusedTerm, tooManyChanges, untaught } from "./lesson-course.mjs";
+import { checkNumerals, fillQuotes } from "./lesson-numbers.mjs";
 import { LANGS, play } from "./lesson-play.mjs";
 import { LessonError, readGlossary, readLesson, skeleton } from "./lesson-text.mjs";
 import { challengesText, goalsText, sheetPage } from "./lesson-sheet.mjs";
@@ -26,6 +27,7 @@ import { labScenarios } from "../labs/content.mjs";
 import { writeFirstPage } from "../first-page.mjs";
 import { writeGames } from "../games.mjs";
 import { suffix } from "../html.mjs";
+import { MAIN_PROTOCOLS } from "../main-protocols.mjs";
 import { questionHref, writeQuestions } from "../questions/question-pages.mjs";
 import { readQuestions } from "../questions/questions.mjs";
 import { lessonPage } from "./lesson-pages.mjs";
@@ -115,12 +117,18 @@ function checkCourse({ folder, lessons, teaches = [], retired = [] }, glossary, 
   const isLive = ({ id, number }) =>
     lessons.some(({ course, slug, texts }) => id === `${course}/${slug}` && texts[langs[0]].parts.some((part) => part.number === number));
   const problems = [
-    ...langs.flatMap((lang) => guessable(partsIn(lang).flatMap(({ options }) => (options ? [options] : []))).map((text) => `${text} (${lang})`)),
     ...untaught(teaches, partsIn(langs[0]), glossary.values()),
     ...tooManyChanges(lessons.map(({ texts }) => texts[langs[0]].parts)),
     ...lessons.filter(({ texts }) => !texts[langs[0]].parts.some(({ is }) => is === "note")).map(({ slug }) => `${slug} has no @note for teachers`),
     ...retired.filter(isLive).map(({ id, number }) => `${id}#${number} is retired, so no lesson may use its number`),
   ];
+  if (problems.length) throw new LessonError(join(folder, "course.json"), 1, problems.join("; "));
+}
+
+/** The length of an answer is known only once its numbers are filled in. */
+function checkAnswers({ folder, lessons }, langs) {
+  const optionsIn = (lang) => lessons.flatMap(({ texts }) => texts[lang].parts).flatMap(({ options }) => (options ? [options] : []));
+  const problems = langs.flatMap((lang) => guessable(optionsIn(lang)).map((text) => `${text} (${lang})`));
   if (problems.length) throw new LessonError(join(folder, "course.json"), 1, problems.join("; "));
 }
 
@@ -180,9 +188,12 @@ export async function buildLessons(folder, { writesChallenges = false, only = ""
         await play(text, Cluster, isQuick);
         return text.parts.filter(({ is }) => is !== "prose").map((part) => part.found);
       });
+      const isMainCore = MAIN_PROTOCOLS.some(({ family }) => family === course.id) && corePath(map).some(({ id }) => id === `${course.id}/${lesson.slug}`);
       for (const lang of langs) {
         // The places are the same; they were found once.
         for (const [index, part] of lesson.texts[lang].parts.filter(({ is }) => is !== "prose").entries()) Object.assign(part, found[index]);
+        if (isMainCore) checkNumerals(lesson.texts[lang]);
+        fillQuotes(lesson.texts[lang]);
         const own = questions.filter((question) => question.lesson === `${course.id}/${lesson.slug}`);
         const asked = own.map((question) => ({ href: questionHref(question, lang), title: question.texts[lang].title }));
         const page = lessonPage({ map, course, lesson, lang, glossary: glossaries[lang], render, questions: asked });
@@ -193,6 +204,7 @@ export async function buildLessons(folder, { writesChallenges = false, only = ""
       }
       for (const { is } of lesson.texts[LANGS[0]].parts) if (is in count) count[is] += 1;
     }
+    if (!only.split("/")[1]) checkAnswers(course, langs);
   }
   const outages = readOutages();
   if (!only) await writeOutages({ map, courses, outages, families, langs, Cluster, cached, render, write });

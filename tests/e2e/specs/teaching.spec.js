@@ -105,7 +105,10 @@ test("a challenge offers only its own controls, and rejects a run that uses anot
 
 test("a teacher's link opens the student's variant, whose key the command line accepts", async ({ page }) => {
   await openPage(page, "./learn/teach.html");
-  await page.locator(".assign select").selectOption("raft/1-an-election#2");
+  for (const [challenge, variety] of [["commit/1-the-promise#1", "all have the same timing"], ["raft/2-a-write#2", "acts at different steps"], ["raft/1-an-election#2", "the timing differs"]]) {
+    await page.locator(".assign select").selectOption(challenge);
+    await expect(page.locator(".variety")).toContainText(variety);
+  }
   await page.locator(".assign textarea").fill("42\n<b>学生甲</b>\n");
   await page.locator(".assign button").press("Enter");
   await expect(page.locator("output")).toContainText("Done");
