@@ -17,9 +17,9 @@ function runOf(challenge) {
 
 /**
  * `figure` shows the run; `begin(data)` opens the run of a challenge and leaves it to the reader; `isShown(data)` is
- * whether that run is there, which `opened()` waits for.
+ * whether that run is there, which `opened()` waits for. `solved()` follows each solution.
  */
-export function challenges({ id, figure, site, begin, opened, isShown }) {
+export function challenges({ id, figure, site, begin, opened, isShown, solved }) {
   const all = [...document.querySelectorAll(".challenge")];
   const part = (challenge, name) => challenge.querySelector(name);
 
@@ -69,6 +69,7 @@ export function challenges({ id, figure, site, begin, opened, isShown }) {
     part(challenge, ".verdict").textContent = text;
     challenge.classList.add("solved");
     hand.hidden = false;
+    solved();
   }
 
   // The goals are ticked off while the reader plays or steps. One review runs at a time, and the last step is never left out.

@@ -19,6 +19,7 @@ import { stopsOf } from "./stops.ts";
 import { terms } from "./terms.js";
 import { TextScroller } from "./text-scroller.ts";
 import { views } from "./views.ts";
+import { restoreVisit, saveVisit } from "./visit.ts";
 
 /** After a change of run, so many steps before the event are played. */
 const LEAD_IN_STEPS = 30;
@@ -46,6 +47,8 @@ function lesson() {
   const isPaged = matchMedia("screen and (width <= 34rem), screen and (width <= 60rem) and (height > 30rem)");
   const panels = views(figure, aside.querySelector(".tabs"), isNarrow, isPaged);
   const comparison = new Comparison(figure, aside);
+  // First, so that an answer is marked by the time that the visit is saved.
+  article.querySelectorAll(".predict").forEach((prediction, at) => markAnswers(prediction, id, String(at + 1)));
   const questions = predictions(article, () => writeWalk());
   const places = [...document.querySelectorAll(".place")];
   const walk = document.querySelector(".walk");
@@ -58,6 +61,8 @@ function lesson() {
   const pager = new Pager(article, aside, stops, isPaged);
   const text = () => (isPaged.matches ? pager : scroller);
   const begun = new Set();
+  const seen = new Set();
+  const remember = () => saveVisit(article, { stop, seen: [...seen] });
   let stop = 0;
   let current = -1;
   let isTouched = false;
@@ -67,7 +72,6 @@ function lesson() {
   let pointed = "";
   let wishes = Promise.resolve();
   walk.hidden = false;
-  article.querySelectorAll(".predict").forEach((prediction, at) => markAnswers(prediction, id, String(at + 1)));
 
   const runOf = ({ scenario, seed, settings }) => `${scenario} ${seed ?? ""} ${settings ?? ""}`;
 
@@ -86,8 +90,10 @@ function lesson() {
     current = at;
     if (stops[stop].place !== at) stop = stopOf(place);
     places.forEach((one, index) => one.classList.toggle("current", index === at));
+    seen.add(at);
     questions.skipTo(place);
-    if (at === places.length - 1) progress.add(id, { read: true });
+    // A link may lead straight to the end, and a reader who scrolls may pass over a step.
+    if (seen.has(places.length - 1) && seen.size > places.length / 2) progress.add(id, { read: true });
     move(async () => {
       if (current !== at) return;
       await open(place.dataset);
@@ -162,6 +168,7 @@ function lesson() {
     writeNext();
     // The narration of a step often says what follows from it.
     aside.classList.toggle("predicting", Boolean(questions.before(places[current + 1] ?? article.querySelector(".source"))));
+    remember();
   }
 
   /** The lesson's own run, without what the reader did to it. */
@@ -253,9 +260,6 @@ function lesson() {
     if (!stops[at]) return;
     arrive(at);
     text().goTo(stops[at], at === 0);
-    // A browser restores a scroll position after Back or a reload, but not a page.
-    const anchor = at > 0 && (stops[at].last.id || places[current]?.id);
-    if (isPaged.matches) history.replaceState(null, "", anchor ? `#${anchor}` : location.pathname + location.search);
     writeWalk();
   }
 
@@ -311,10 +315,12 @@ function lesson() {
     figure,
     opened: () => wishes,
     site,
+    solved: remember,
     isShown: (data) => aside.classList.contains("solving") && runOf(data) === shown,
     begin(data) {
       begun.add(data.number);
       stop = stopOf(document.getElementById(`challenge-${data.number}`));
+      remember();
       setTouched(true);
       // The run is the reader's from here on.
       move(() => open(data));
@@ -337,6 +343,11 @@ function lesson() {
     return true;
   }
   addEventListener("hashchange", follow);
+  const visit = restoreVisit(article, questions);
+  if (visit && stops[visit.stop]) {
+    for (const at of visit.seen) seen.add(at);
+    return go(visit.stop);
+  }
   if (follow()) return;
   if (isPaged.matches) pager.goTo(stops[0]);
   if (places.length) show(0);

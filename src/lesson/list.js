@@ -15,6 +15,7 @@ export function list() {
   function write() {
     const any = showProgress();
     for (const name of ["save", "clear"]) button(name).hidden = !any;
+    button("undo").hidden = !progress.canRestore();
   }
 
   // A partial site has nothing to download.
@@ -28,7 +29,13 @@ export function list() {
     progress.clear();
     write();
     status.textContent = kept.dataset.cleared;
-    button("take").focus();
+    button("undo").focus();
+  });
+  button("undo").addEventListener("click", () => {
+    progress.restore();
+    write();
+    status.textContent = kept.dataset.restored;
+    button("save").focus();
   });
   button("save").addEventListener("click", () => {
     const href = URL.createObjectURL(new Blob([progress.file()], { type: "application/json" }));

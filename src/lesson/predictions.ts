@@ -3,6 +3,8 @@
 export interface Predictions {
   /** The unanswered prediction that withholds this element, if any. */
   before(element: Element): HTMLElement | undefined;
+  /** Treats these predictions as answered. */
+  close(closed: HTMLElement[]): void;
   /** Skips every prediction before this element. */
   skipTo(element: Element): void;
 }
@@ -38,6 +40,7 @@ export function predictions(article: HTMLElement, changed: () => void): Predicti
   write();
   return {
     before: (element) => [...open].find((prediction) => precedes(prediction, element)),
+    close,
     skipTo: (element) => close(all.filter((prediction) => precedes(prediction, element))),
   };
 }

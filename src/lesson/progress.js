@@ -3,6 +3,8 @@
 import { passedDrafts } from "../lab/panel/drafts.ts";
 
 const KEY = "lamplight.lessons";
+/** In sessionStorage, so that an undo survives a reload, and a shared computer keeps nothing once the tab is closed. */
+const CLEARED_KEY = "lamplight.lessons.cleared";
 
 /** The version of the file. */
 const FORMAT = 1;
@@ -18,6 +20,7 @@ const DEED = /^(read|(challenge|missed|corrected)-[1-9]\d?)$/;
 
 /** Where the browser keeps nothing, this page remembers until it is closed. */
 let here = {};
+let clearedHere = {};
 
 const isObject = (value) => typeof value === "object" && value !== null && !Array.isArray(value);
 
@@ -41,9 +44,27 @@ function stored() {
   }
 }
 
-/** The stored progress with this added. */
-function merged(lessons) {
-  const all = { ...stored() };
+/** What this tab has cleared, and can restore. */
+function cleared() {
+  try {
+    return JSON.parse(sessionStorage.getItem(CLEARED_KEY)) ?? clearedHere;
+  } catch {
+    return clearedHere;
+  }
+}
+
+function keepCleared(all) {
+  clearedHere = all;
+  try {
+    sessionStorage.setItem(CLEARED_KEY, JSON.stringify(all));
+  } catch {
+    // The undo then lasts as long as the page.
+  }
+}
+
+/** The earlier progress with this added. */
+function merged(lessons, earlier = stored()) {
+  const all = { ...earlier };
   for (const [id, deeds] of Object.entries(lessons)) all[id] = { ...(isObject(all[id]) && all[id]), ...deeds };
   return all;
 }
@@ -74,7 +95,25 @@ export const progress = {
     return this.write(merged({ [id]: what }));
   },
 
+  /** The stored progress on top of what was cleared. The mark that hides a cleared lab does not replace its pass. */
+  withCleared() {
+    const earlier = cleared();
+    const labs = [...Object.keys(earlier).filter((id) => earlier[id]?.passed === true), ...this.labs()];
+    return merged(labFlags(labs, true), merged(stored(), earlier));
+  },
+
+  canRestore() {
+    return Object.keys(cleared()).length > 0;
+  },
+
+  /** Undoes every `clear` of this tab, and keeps what was done since. */
+  restore() {
+    this.write(this.withCleared());
+    keepCleared({});
+  },
+
   clear() {
+    keepCleared(this.withCleared());
     here = {};
     try {
       localStorage.removeItem(KEY);

@@ -7,6 +7,7 @@ import { escape, speaker } from "../html.mjs";
 
 const say = speaker({
   clear: ["Clear my progress", "清除我的进度"],
+  undo: ["Undo clearing", "撤销清除"],
   progress: ["Your progress", "你的进度"],
   kept: [
     "Your progress is stored only on this device. Export it to move it to another one.",
@@ -23,7 +24,8 @@ const say = speaker({
     "这不是 Lamplight 的进度文件。请选择用“导出为文件”得到的文件。没有作任何改动。",
   ],
   later: ["This file was made by a later version of Lamplight. Nothing was changed.", "这个文件来自更新版本的 Lamplight。没有作任何改动。"],
-  cleared: ["Progress cleared.", "已清除。"],
+  cleared: ["Progress cleared. You can undo that until you close this tab.", "进度已清除。关闭此标签页之前都可以撤销。"],
+  restored: ["Progress restored.", "进度已恢复。"],
   offline: ["Offline use", "离线使用"],
   offlineIntro: [
     "Pages that you have visited work without a network. You can also store all lessons, all protocols and the workbench in this browser.",
@@ -66,11 +68,11 @@ export function offlineSection(lang) {
 
 /** @param {Lang} lang */
 export function progressSection(lang) {
-  const sentences = ["taken", "passing", "large", "foreign", "later", "cleared"];
+  const sentences = ["taken", "passing", "large", "foreign", "later", "cleared", "restored"];
   return `<section class="kept" hidden ${sentences.map((key) => `data-${key}="${escape(say(lang, key))}"`).join(" ")}>
 <h2>${escape(say(lang, "progress"))}</h2>
 <p>${escape(say(lang, "kept"))}</p>
-<p class="acts">${["save", "take", "clear"].map((key) => `<button type="button" data-act="${key}">${escape(say(lang, key))}</button>`).join(" ")}</p>
+<p class="acts">${["save", "take", "clear", "undo"].map((key) => `<button type="button" data-act="${key}">${escape(say(lang, key))}</button>`).join(" ")}</p>
 <input type="file" accept="application/json,.json" aria-label="${escape(say(lang, "file"))}" hidden>
 <p role="status"></p>
 </section>`;

@@ -109,6 +109,9 @@ test("a lab passed in an earlier release counts and is exported, and clearing ke
   await page.reload();
   await expect(passed).toHaveCount(0);
   expect(await page.evaluate(() => JSON.parse(localStorage.getItem("lamplight.lab.echo")))).toEqual(draft);
+  await page.getByRole("button", { name: "Undo clearing" }).click();
+  await expect(passed).toHaveText(["Lab Echo"]);
+  await page.getByRole("button", { name: "Clear my progress" }).click();
   await page.locator(".kept input").setInputFiles(await saved.path());
   await expect(passed).toHaveText(["Lab Echo"]);
 });

@@ -111,7 +111,10 @@ test.describe("by touch", () => {
     await expectScrubs(figure, "touch");
     await toLastMilestone(figure);
     await expect(figure.locator("[part=sentence]")).toContainText("This run has no more milestones.");
+    await button(page, "Check").tap();
+    await expect(page.locator("#challenge-1 .verdict")).toContainText("Not yet");
     await button(page, "Hints").tap();
+    await expect(page.locator("#challenge-1").getByText("Hint").last()).toBeInViewport({ ratio: 1 });
     await page.locator("#challenge-1").getByText("Hint").first().tap();
     await expect(page.getByText("The coordinator must crash after")).toBeVisible();
     await button(page, "Hints").tap();
@@ -129,6 +132,11 @@ test.describe("by touch", () => {
     await button(figure, "Undo").tap();
     await expect(solved).toHaveCount(0);
     await expectNoAxeViolations(page, "aside");
+    const link = page.locator("#challenge-1 .hand input");
+    const solution = await link.inputValue();
+    await page.reload();
+    await expect(link).toBeVisible();
+    await expect(link).toHaveValue(solution);
   });
 
   test("a low window shows the text, the nodes that it names, and the controls together", async ({ page }) => {

@@ -49,7 +49,7 @@ test("on a phone, Next shows every paragraph, starts the challenge, and leads to
   await expect(page).not.toHaveURL(/1-an-election/);
 });
 
-test("on a phone, a challenge can be skipped, and the browser's Back returns to it", async ({ page }) => {
+test("on a phone, a challenge can be skipped, and the browser's Back returns to it, while the lesson stays unread", async ({ page }) => {
   await page.setViewportSize({ width: 375, height: 667 });
   await openPage(page, "./learn/commit/2-in-doubt.html#challenge-1");
   await button(page, "Skip").click();
@@ -58,6 +58,9 @@ test("on a phone, a challenge can be skipped, and the browser's Back returns to 
   await expect(page).toHaveURL(/5-write-first/);
   await page.goBack();
   await expect(page.locator("#challenge-2")).toBeVisible();
+  await page.goto("./learn/index.html");
+  await expect(page.locator(".kept")).toBeVisible();
+  await expect(page.locator('[data-lesson="commit/2-in-doubt"]')).not.toHaveClass(/is-done/);
 });
 
 test("a part appears when it is introduced, and the nodes stay in place", async ({ page }) => {

@@ -60,6 +60,31 @@ test("a lesson is walked to its end and back, and ends at the byte at which it b
   await page.reload();
   await expect(page.getByRole("heading", { level: 1 })).toHaveText(/^Distributed systems in/);
   await expect(page.locator(".done:visible")).toHaveCount(0);
+  await page.getByRole("button", { name: "Undo clearing" }).press("Enter");
+  await expect(page.locator('[data-lesson="raft/1-an-election"] .done')).toBeVisible();
+  await expect(page.getByRole("button", { name: "Export to a file" })).toBeFocused();
+});
+
+test("a reload keeps the reader's place and answers", async ({ page }) => {
+  await page.setViewportSize({ width: 1366, height: 650 });
+  await page.emulateMedia({ reducedMotion: "reduce" });
+  await openPage(page, LESSON);
+  await settled(page);
+  while (!(await page.getByRole("button", { name: "Skip", exact: true }).count())) await next(page).click();
+  await page.locator("#predict-1 summary").first().click();
+  await page.locator("#predict-1 summary").nth(1).click();
+  await next(page).click();
+  await next(page).click();
+  await expect(current(page)).toHaveId("p6");
+  await page.reload();
+  await expect(current(page)).toHaveId("p6");
+  await expect(current(page)).toBeInViewport();
+  await settled(page);
+  await expect(page.locator("#predict-1 .tried")).toHaveCount(2);
+  await expect(page.locator("#predict-1 details[open]")).toContainText("No rival");
+  await expect(page.locator("#p9")).toBeHidden();
+  // The right answer was the second try, so the question still counts as missed.
+  expect(await page.evaluate(() => JSON.parse(localStorage.getItem("lamplight.lessons"))["raft/1-an-election"])).toEqual({ "missed-1": true, "corrected-1": false });
 });
 
 test("scrolling brings the run along, and whoever touches the run finds the way back", async ({ page }) => {
