@@ -62,7 +62,8 @@ export async function offerClaims(engine: Module, { opening, stop }: Moment, nam
   await act({ open: {} });
   const [now, later] = [await trueAt(stop), await trueAt(stop + 1)];
   const [old, already] = [stop ? await holding(stop - 1, now) : [], await holding(stop, later)];
-  const isUnwritten = (claim: string) => !opening.split(/^\s*say\b/m).at(-2)?.includes(claim);
+  const sinceLastStop = opening.split(/^[ \t]*say\b/m).at(-2);
+  const isUnwritten = (claim: string) => !sinceLastStop?.includes(claim);
   return {
     // Of what has not changed, only the roles and the faults are worth saying.
     now: [...now.filter((claim) => !old.includes(claim)), ...old.filter((claim) => !claim.includes("="))].filter(isUnwritten).slice(0, OFFERS_MAX),

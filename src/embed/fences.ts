@@ -23,7 +23,7 @@ function codeOf(node: Node): string {
   if (!(node instanceof Element)) return node instanceof Text ? node.data : "";
   if (node.matches("button, .buttons, nav, .linenos, .lineno, .ln, code ~ code")) return "";
   const text = [...node.childNodes].map(codeOf).join("");
-  return node.matches("br, div, tr, .token-line") ? `${text.replace(/\n+$/, "")}\n` : text;
+  return node.matches("br, div, tr, .token-line") ? `${text.replace(/(?<!\n)\n+$/, "")}\n` : text;
 }
 
 function createFigure(script: string, block: HTMLElement): HTMLElement {

@@ -6,8 +6,9 @@ import { scriptProtocol } from "./script-source.ts";
 
 /** A text without the indentation of the markup around it. */
 export function dedented(indented: string): string {
-  const text = indented.replace(/^\s*\n/, "").trimEnd();
-  return text.replace(new RegExp(`^${/^[ \t]*/.exec(text)?.[0]}`, "gm"), "");
+  const text = indented.replace(/^\s*[\r\n]/, "").trimEnd();
+  const [indent] = text.split(/[^ \t]/, 1);
+  return text.replace(/^[ \t]+/gm, (spaces) => (spaces.startsWith(indent) ? spaces.slice(indent.length) : spaces));
 }
 
 export function inlineProgram(element: HTMLElement): string | undefined {
