@@ -8,6 +8,19 @@ try {
   // A browser that refuses storage has remembered nothing.
 }
 
+// A link may have passed through a mail or a sentence, which adds percent-encoding and final punctuation. These are the links
+// that name a scenario or a tour. One that holds a whole run or script is repaired where it is decoded.
+for (const [part, shape] of [["hash", /^#[\w-]+\/[\w-]+(\?[\w=&]+)?$/], ["search", /^\?((tour|rev|stop|whatif|view|explain|protocol|lang)=[\w/-]+(&|$))+$/]]) {
+  try {
+    let plain = location[part];
+    for (let round = 0; round < 4; round += 1) plain = decodeURIComponent(plain);
+    plain = plain.replace(/[\p{P}>\s]{1,8}$/u, "");
+    if (plain !== location[part] && shape.test(plain)) history.replaceState(history.state, "", Object.assign(new URL(location.href), { [part]: plain }));
+  } catch {
+    // It is not one of those links.
+  }
+}
+
 // Who comes for the first time, and by no link, is asked what for. In a frame somebody else has chosen already, and where
 // nothing can be remembered nobody is asked each time anew.
 const { welcome, engines, home, chinese, forward } = document.currentScript.dataset;

@@ -1,5 +1,7 @@
 // What the tools know about the page, and what they can ask of it. The other side is `src/ui/analysis.rs`.
 
+import { addressWith } from "../embed/address.ts";
+
 /** The run that is open in the workbench. */
 export interface Run {
   protocol: string;
@@ -52,4 +54,4 @@ export function playRun(link: string) {
 export const openDialog = () => request();
 
 /** The URL of a run. It drops the query, which may name a challenge that does not apply to that run. */
-export const urlOf = (link: string) => new URL(`${location.pathname}#${link}`, location.href).href;
+export const urlOf = (link: string) => addressWith({ search: "", hash: link });

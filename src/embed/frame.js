@@ -6,6 +6,7 @@
 import "./lamplight.js";
 import { ATTRIBUTES, warn } from "./desired.ts";
 import { PROTOCOL_NAME } from "./engine-manifest.js";
+import { plainLink } from "./link-text.ts";
 
 /** The version of the messages. */
 const VERSION = 1;
@@ -42,10 +43,11 @@ sheet.replaceSync(`
 document.adoptedStyleSheets = [sheet];
 
 const hash = location.hash.slice(1);
-const asked = new URLSearchParams(hash.startsWith("run=") ? "" : hash);
+const [first, ...rest] = hash.split("&");
+const isLink = plainLink(first).startsWith("run=");
 const element = document.createElement("lamplight-cluster");
-if (hash.startsWith("run=")) element.setAttribute("link", `#${hash.split("&")[0]}`);
-const after = hash.startsWith("run=") ? new URLSearchParams(hash.slice(hash.indexOf("&") + 1 || hash.length)) : asked;
+if (isLink) element.setAttribute("link", `#${plainLink(first)}`);
+const after = new URLSearchParams(isLink ? rest.join("&") : hash);
 for (const name of ATTRIBUTES) if (after.has(name) && name !== "engine" && name !== "src") element.setAttribute(name, after.get(name));
 if (after.has("src")) warn("Ignoring src: a frame does not fetch URLs from its address. Send the script with `load`.");
 // Anyone can write this address, so it names an engine that the site has, and never a URL.

@@ -3,6 +3,7 @@
 
 import { letters, resolveAlias } from "./aliases.ts";
 import { ENGINES } from "./engines.js";
+import { decodeBase64, plainLink } from "./link-text.ts";
 import { scriptProtocol } from "./script-source.ts";
 
 /** More than any link or scenario file that an engine opens. */
@@ -23,19 +24,8 @@ export const protocolAdvice = () => `Use one of: ${protocols().join(", ")}.${ENG
 /** The protocol of this name or alias, whatever its case and word separators; undefined if there is none. */
 export const knownProtocol = (name) => Object.keys(ENGINES).find((protocol) => letters(protocol) === letters(resolveAlias(name)));
 
-/** How many times a link may have been percent-encoded, as in `src/scenario/link.rs`. */
-const ENCODINGS_MAX = 4;
-
 /** The first link version whose protocol name is not compressed. */
 const PLAIN_NAME_VERSION = 3;
-
-/** A link without what mail programs add: percent-encoding and line breaks. */
-function plainLink(text) {
-  for (let round = 0; round < ENCODINGS_MAX; round += 1) {
-    text = text.replace(/%([2-7][\da-f])/gi, (_, code) => String.fromCharCode(parseInt(code, 16)));
-  }
-  return text.replace(/\s/g, "");
-}
 
 /** Inflates raw DEFLATE data. Node before 20.12 lacks "deflate-raw", so there the data gets a zlib header and no checksum. */
 function inflate(bytes) {
@@ -56,9 +46,7 @@ async function startOfLink(text) {
   if (!version) return "";
   let start = "";
   try {
-    // A single character after the last group of four is not base64.
-    const whole = packed.length % 4 === 1 ? packed.slice(0, -1) : packed;
-    const binary = atob(whole.replaceAll("-", "+").replaceAll("_", "/"));
+    const binary = decodeBase64(packed);
     if (Number(version) >= PLAIN_NAME_VERSION) return binary;
     const bytes = Uint8Array.from(binary, (one) => one.charCodeAt(0));
     const reader = inflate(bytes).getReader();

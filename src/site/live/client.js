@@ -25,7 +25,7 @@
   const engineOf = (protocol, page = document) => page.getElementById(`engine-${protocol}`)?.getAttribute("href");
   /** @type {(path: string) => Promise<import("./site.mjs").Status>} */
   const ask = async (path) => (await fetch(new URL(path, script.src))).json();
-  const fetchPage = async () => new DOMParser().parseFromString(await (await fetch(location.pathname)).text(), "text/html");
+  const fetchPage = async () => new DOMParser().parseFromString(await (await fetch(location.href)).text(), "text/html");
   /** This page before its scripts changed it. */
   const original = fetchPage().catch(() => undefined);
 
