@@ -96,7 +96,7 @@ const editorText = existsSync(join(dist, EDITOR)) ? readFileSync(join(dist, EDIT
 const isEditor = (name) => name === EDITOR || editorText.includes(`import("${name.replace("embed/", "./")}")`);
 const isEmbed = (name) => name.startsWith("embed/") && name.endsWith(".js");
 /** Those that a figure never fetches. */
-const others = new Set([...withImports("embed/frame.js"), ...withImports("embed/gallery.js")].filter((name) => !loader.has(name)));
+const others = new Set([...withImports("embed/frame.js"), ...withImports("embed/gallery.js"), "embed/copy-figure.js", "embed/inline.js"].filter((name) => !loader.has(name)));
 
 const parts = [
   { part: "page, without an engine", budget: PAGE_ALARM, holds: isPage, lists: true },

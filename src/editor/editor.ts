@@ -32,18 +32,23 @@ export class Editor {
   /** Whether the notes are complete, and nothing has been edited since. */
   #isReviewed = false;
   #isReader = false;
+  /** The script after the latest edit. */
+  #text: string;
   #drawn = Promise.resolve();
   /** The script after the author has sent a command from the figure, and the client's name in it. */
   #sent: { script: string; client: string } | undefined;
 
-  constructor(script: string, onEdit: (script: string) => void) {
+  constructor(script: string, onEdit: (script: string, before: string) => void) {
     const update = () => queueMicrotask(() => this.#update());
     const edited = () => {
       this.#isReviewed = false;
-      onEdit(this.field.value);
+      const before = this.#text;
+      this.#text = this.field.value;
+      onEdit(this.#text, before);
       update();
     };
     this.field = new ScriptField(byId("script", HTMLElement), script, { onEdit: edited, onMove: update, onRun: () => this.addStop() });
+    this.#text = this.field.value;
     this.picture = new Picture(byId("figure", HTMLElement) as LamplightCluster, {
       onAction: (actions, stage) => this.#write(actions, stage),
       onStop: (stop) => this.field.moveTo(stopLines(this.field.value).at(stop) ?? this.field.cursorLine),
@@ -58,6 +63,15 @@ export class Editor {
     const moment = momentAt(value, cursorLine, this.picture.stop, unsaid);
     const written = this.#isReader && moment.sayLine === undefined ? stopLines(value).at(Math.max(moment.stop - 1, 0)) : undefined;
     return written === undefined ? moment : momentAt(value, written, this.picture.stop, unsaid);
+  }
+
+  /** Shows another script, which is not an edit. */
+  open(script: string): void {
+    this.field.open(script);
+    this.#text = this.field.value;
+    this.#isReviewed = false;
+    // In the header, the figure would stay at the stop of the previous script.
+    this.field.moveTo(stopLines(this.#text).at(0) ?? 0);
   }
 
   /** On a statement, the stop goes right below it. */

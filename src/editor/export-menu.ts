@@ -1,13 +1,15 @@
 // The Export menu: the figure as text for a page, and as images.
 
 import { download, wholeNumber } from "../analysis/controls.ts";
-import { ModuleError, Stopped } from "../analysis/module.ts";
+import { ModuleError, Stopped, importScript } from "../analysis/module.ts";
 import { lang, say } from "../analysis/page.ts";
 import { html } from "../embed/dom.ts";
+import { downloadDrafts } from "../lab/panel/draft-archive.ts";
 import { Engines, knownProtocol, ownEngine, siteUrl } from "./engines.ts";
 import { type StillFormat, archiveOf, drawAnimation, drawSlides, gifOf, printSlides, stillOf } from "./images.ts";
+import { drafts } from "./library.ts";
 import { editorPage, fragmentOf } from "./link.ts";
-import { asHtml, asMarkdown } from "./markup.ts";
+import { ENGINE_FOLDER, asHtml, asMarkdown, withOwnEngine } from "./markup.ts";
 import { stopLines } from "./outline.ts";
 import { byId } from "./parts.ts";
 import { runNotes } from "./review.ts";
@@ -15,6 +17,7 @@ import { runNotes } from "./review.ts";
 /** As in `src/scene/animation.rs`. */
 const WIDTHS = [320, 1600] as const;
 const TYPES: Record<string, string> = { svg: "image/svg+xml", png: "image/png", gif: "image/gif", zip: "application/zip", lamp: "text/plain" };
+const DRAFTS_FILE = "lamplight-drafts.zip";
 
 /** What is being exported. */
 export interface Subject {
@@ -45,7 +48,7 @@ export class ExportMenu {
     this.#cancel();
     const { signal } = (this.#cancellation = new AbortController());
     try {
-      if (what === "text") await this.#exportText(format, subject.script);
+      if (what === "text") await this.#exportText(format, subject.script, signal);
       else await this.#exportImage(what, format, subject, signal);
     } catch (error) {
       if (error instanceof Stopped) return;
@@ -59,26 +62,52 @@ export class ExportMenu {
     this.#status.textContent = say(`Saved ${name}.`, `已保存 ${name}。`);
   }
 
-  async #exportText(format: string, script: string) {
-    const protocol = knownProtocol(script) ?? "script";
-    if (format === "lamp") return this.#save(`${protocol}.lamp`, script);
-    const texts: Record<string, () => string> = {
-      markdown: () => asMarkdown(script.trim(), ownEngine(protocol)),
-      html: () => asHtml(script.trim(), siteUrl("embed/lamplight.js"), ownEngine(protocol)),
-      link: () => siteUrl(editorPage(lang) + fragmentOf(script)),
-    };
-    const field = html("textarea", { value: texts[format](), readOnly: true, rows: 3, ariaLabel: say("Text to copy", "要复制的文本") });
+  async #exportText(format: string, script: string, signal: AbortSignal) {
+    const protocol = knownProtocol(script);
+    if (format === "lamp") return this.#save(`${protocol ?? "script"}.lamp`, script);
+    if (format === "drafts") return this.#saveDrafts(script);
+    // A link is a way to share a draft, but a page would show the mistake to its readers.
+    if (format === "link") return this.#copy(siteUrl(editorPage(lang) + fragmentOf(script)));
+    if (format === "markdown") await this.#copyMarkdown(script.trim(), protocol);
+    else if (protocol) await this.#copyHtml(script.trim(), protocol, signal);
+    const problem = await this.#problem(script).catch(() => undefined);
+    if (problem && !signal.aborted) this.#status.append(html("p", { className: "wrong" }, problem));
+  }
+
+  /** The script in the field is among them even if it has not been edited. */
+  #saveDrafts(script: string) {
+    const stored = drafts();
+    const all = stored.includes(script) ? stored : [script, ...stored];
+    downloadDrafts(DRAFTS_FILE, all.map((text, index) => [`${String(all.length - index)}-${knownProtocol(text) ?? "script"}.lamp`, text]));
+    this.#status.textContent = say(`Saved ${DRAFTS_FILE}.`, `已保存 ${DRAFTS_FILE}。`);
+  }
+
+  async #copy(value: string) {
+    const field = html("textarea", { value, readOnly: true, rows: 3, ariaLabel: say("Text to copy", "要复制的文本") });
     try {
-      await navigator.clipboard.writeText(field.value);
+      await navigator.clipboard.writeText(value);
       this.#status.replaceChildren(say("Copied.", "已复制。"), field);
     } catch {
       this.#status.replaceChildren(say("The browser blocked clipboard access. Copy the selected text yourself.", "浏览器不允许复制，请手动复制已选中的文本。"), field);
       field.focus();
       field.select();
     }
-    // A link is a way to share a draft, but a page would show the mistake to its readers.
-    const problem = format === "link" ? undefined : await this.#problem(script).catch(() => undefined);
-    if (problem && field.isConnected) field.after(html("p", { className: "wrong" }, problem));
+  }
+
+  async #copyMarkdown(script: string, protocol = "") {
+    if (!ownEngine(protocol)) return this.#copy(asMarkdown(script));
+    await this.#copy(withOwnEngine(script));
+    this.#status.append(say(`Put your engine's folder beside the page, as ${ENGINE_FOLDER}.`, `请把引擎目录放在页面旁边，并命名为 ${ENGINE_FOLDER}。`));
+  }
+
+  async #copyHtml(script: string, protocol: string, signal: AbortSignal) {
+    this.#status.textContent = say("Copying…", "正在复制…");
+    const failure = say("The simulator could not be loaded. Check your connection.", "无法加载模拟器。请检查网络连接。");
+    // Only the element's own modules know where the engines are.
+    const { copyFigure } = await importScript<typeof import("../embed/copy-figure.ts")>(siteUrl("embed/copy-figure.js"), failure);
+    const outcome = await copyFigure(asHtml(script), protocol, lang);
+    signal.throwIfAborted();
+    this.#status.textContent = outcome;
   }
 
   async #problem(script: string) {

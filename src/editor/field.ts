@@ -1,6 +1,6 @@
 // The script's text field. Lines count from 0.
 
-import { EditorState } from "@codemirror/state";
+import { EditorState, type Extension } from "@codemirror/state";
 import { EditorView } from "@codemirror/view";
 import { lang, say } from "../analysis/page.ts";
 import { type Listener, basicSetup, createView } from "../lab/editor/setup.ts";
@@ -19,22 +19,22 @@ const scrollsAlone = EditorView.scrollHandler.of((view, { head }) => {
 
 export class ScriptField {
   readonly #view: EditorView;
+  readonly #extensions: Extension;
 
   constructor(host: HTMLElement, doc: string, listener: Listener & { onMove(): void }) {
     const moves = EditorView.updateListener.of(({ selectionSet, docChanged }) => selectionSet && !docChanged && listener.onMove());
-    const extensions = [basicSetup(say("Script", "脚本"), lang, listener), scriptLanguage, lineMarks, moves, scrollsAlone];
+    this.#extensions = [basicSetup(say("Script", "脚本"), lang, listener), scriptLanguage, lineMarks, moves, scrollsAlone];
     this.#view = createView(host);
-    this.#view.setState(EditorState.create({ doc, extensions }));
+    this.open(doc);
   }
 
   get value() {
     return this.#view.state.doc.toString();
   }
 
-  /** It counts as an edit, which the user can undo. */
-  set value(insert: string) {
-    const changes = { from: 0, to: this.#view.state.doc.length, insert };
-    this.#view.dispatch({ changes, selection: { anchor: 0 }, effects: notes.effect.of([]), scrollIntoView: true });
+  /** Shows another script. The undo history starts again, or Undo would turn one draft into another. */
+  open(doc: string) {
+    this.#view.setState(EditorState.create({ doc, extensions: this.#extensions }));
   }
 
   get cursorLine() {

@@ -2,8 +2,8 @@
 
 import { say } from "../analysis/page.ts";
 import { html } from "../embed/dom.ts";
-import { scriptProtocol } from "../embed/script-source.ts";
-import { loadDraft, saveDraft } from "./drafts.ts";
+import { linesOf, scriptProtocol, stopTexts } from "../embed/script-source.ts";
+import { Draft, entriesBelow } from "../lab/panel/drafts.ts";
 import { knownProtocol, protocols } from "./engines.ts";
 
 interface Entry {
@@ -14,57 +14,51 @@ interface Entry {
 /** The files of `docs/scripts/`. Defined by `src/site/editor-page.mjs`. */
 declare const EXAMPLE_SCRIPTS: Entry[];
 
-/** The key under which the protocol of the latest draft is stored. No protocol has such a name. */
-const LATEST = ".latest";
+const DRAFTS_KEY = "lamplight.scripts";
+/** Releases up to 0.5.0 stored plain text under this and `PROTOCOL` or `PROTOCOL.previous`. */
+const EARLIER_PREFIX = "lamplight.script.";
+/** Their entry with the protocol of the latest draft. */
+const EARLIER_LATEST = ".latest";
+/** How much of a draft's first caption the list shows. */
+const CAPTION_CHARS_MAX = 48;
 
 const isUsable = ({ text }: Entry) => knownProtocol(text) !== undefined;
 
 /** They are the reference's examples. */
 const templates = (): Entry[] => [...document.querySelectorAll("#reference details")].map((example) => ({ name: example.firstElementChild?.textContent ?? "", text: example.querySelector("pre")?.textContent ?? "" })).filter(isUsable);
 
-/** A draft of 0.4.0 may lack its first line, which the workbench supplied. */
-function draftOf(protocol: string, key = protocol): string | undefined {
-  const text = loadDraft(key);
-  return !text?.trim() ? undefined : scriptProtocol(text) || /^\s*(protocol|scenario)\b/im.test(text) ? text : `protocol ${protocol}\n${text}`;
+/** These entries are only read, because an older copy of the site on this origin may still use them. */
+function draftsOfEarlierReleases(): string[] {
+  const entries = entriesBelow(EARLIER_PREFIX);
+  const latest = entries.get(EARLIER_LATEST);
+  const stored = [...entries].filter(([key, text]) => key !== EARLIER_LATEST && text.trim());
+  stored.sort(([one], [other]) => Number(other === latest) - Number(one === latest));
+  // A draft of 0.4.0 may lack its first line, which the workbench supplied.
+  const hasProtocol = (text: string) => scriptProtocol(text) !== undefined || linesOf(text).some((line) => /^\s*(protocol|scenario)\b/i.test(line));
+  return stored.map(([key, text]) => (hasProtocol(text) ? text : `protocol ${key.split(".")[0]}\n${text}`));
 }
 
-const drafts = (): Entry[] =>
-  protocols().flatMap((protocol) =>
-    [
-      { name: protocol, text: draftOf(protocol) ?? "" },
-      { name: say(`${protocol}, the draft before`, `${protocol}（上一份草稿）`), text: draftOf(protocol, `${protocol}.previous`) ?? "" },
-    ].filter(({ text }) => text),
-  );
+/** Every script that the author has edited, newest first. */
+export const drafts = () => [...new Set([...Draft.at(DRAFTS_KEY).texts, ...draftsOfEarlierReleases()])];
 
-/** Keeps one draft for each protocol, and the one that it has replaced. */
-export class Drafts {
-  /** The text before the edit that is being saved. */
-  #text = "";
-  #protocol = loadDraft(LATEST) ?? protocols()[0];
+/** Saves an edit of `from`, and returns whether the browser has stored it. */
+export function saveDraft(text: string, from: string): boolean {
+  const draft = Draft.at(DRAFTS_KEY);
+  draft.save(text, { from });
+  return draft.isSaved;
+}
 
-  /** The script to open if the URL has none. */
-  first(protocol: string | null): string {
-    const isWanted = ({ text }: Entry) => !protocol || knownProtocol(text) === protocol;
-    const draft = draftOf(protocol ?? this.#protocol) ?? drafts().find(isWanted)?.text;
-    return draft ?? templates().find(isWanted)?.text ?? `protocol ${protocol ?? this.#protocol}\nformat 2\n\nwait 500ms\n`;
-  }
+/** The script to open if the URL has none. */
+export function firstScript(protocol: string | undefined): string {
+  const scripts = [...drafts(), ...templates().map(({ text }) => text)];
+  return scripts.find((text) => !protocol || knownProtocol(text) === protocol) ?? `protocol ${protocol ?? protocols()[0]}\nformat 2\n\nwait 500ms\n`;
+}
 
-  /** A script that was only opened displaces no draft. */
-  opened(text: string): void {
-    this.#text = text;
-    this.#protocol = knownProtocol(text) ?? this.#protocol;
-  }
-
-  /** Returns how long the text is kept, or undefined if it is no edit. */
-  save(text: string): ReturnType<typeof saveDraft> | undefined {
-    if (text === this.#text) return undefined;
-    this.#protocol = knownProtocol(text) ?? this.#protocol;
-    const displaced = loadDraft(this.#protocol);
-    if (displaced?.trim() && displaced !== this.#text) saveDraft(`${this.#protocol}.previous`, displaced);
-    this.#text = text;
-    saveDraft(LATEST, this.#protocol);
-    return saveDraft(this.#protocol, text);
-  }
+/** As in "2. raft: east wins the election." The oldest draft has the number 1. */
+function draftEntry(text: string, index: number, all: string[]): Entry {
+  const caption = [...(stopTexts(text).at(0) ?? "").replace(/[*`]/g, "")];
+  const summary = caption.length > CAPTION_CHARS_MAX ? `${caption.slice(0, CAPTION_CHARS_MAX).join("")}…` : caption.join("");
+  return { name: `${String(all.length - index)}. ${[scriptProtocol(text), summary].filter(Boolean).join(say(": ", "："))}`, text };
 }
 
 /** Fills the list whenever it is about to open, because the drafts change. */
@@ -73,7 +67,7 @@ export function offerScripts(list: HTMLSelectElement, open: (text: string) => vo
   const fill = () => {
     const groups: [string, Entry[]][] = [
       [say("Templates", "模板"), templates()],
-      [say("Your drafts", "你的草稿"), drafts()],
+      [say("Your drafts", "你的草稿"), drafts().map(draftEntry)],
       [say("More examples", "更多示例"), EXAMPLE_SCRIPTS.filter(isUsable)],
     ];
     const filled = groups.filter(([, entries]) => entries.length);

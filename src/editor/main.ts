@@ -2,57 +2,57 @@
 
 import { Module, ModuleError } from "../analysis/module.ts";
 import { lang, readRun, say } from "../analysis/page.ts";
+import { addressWith } from "../embed/address.ts";
 import { languages } from "../lesson/languages.js";
 import { Editor } from "./editor.ts";
 import { protocols } from "./engines.ts";
 import { ExportMenu } from "./export-menu.ts";
-import { Drafts, offerScripts } from "./library.ts";
+import { firstScript, offerScripts, saveDraft } from "./library.ts";
 import { fragmentOf, scriptIn } from "./link.ts";
-import { stopLines } from "./outline.ts";
 import { byId } from "./parts.ts";
 
 /** The URL follows the script this long after a key, in ms. Browsers limit how often a page may change it. */
 const LINK_MS = 500;
 
 readRun(document.documentElement);
-const drafts = new Drafts();
 const notice = byId("notice", HTMLElement);
 const switchOf = (name: string) => byId(name, HTMLInputElement);
 let linkTimer: ReturnType<typeof setTimeout> | undefined;
 
 /** The workbench sends its run as `?protocol=NAME#run=…`. Without a usable script, the URL leads to a draft or a template. */
 async function scriptOfUrl(): Promise<string> {
-  const protocol = protocols().find((name) => name === new URLSearchParams(location.search).get("protocol")) ?? null;
+  const protocol = protocols().find((name) => name === new URLSearchParams(location.search).get("protocol"));
   try {
-    if (location.hash.length < 2) return drafts.first(protocol);
+    if (location.hash.length < 2) return firstScript(protocol);
     if (!protocol || location.hash.startsWith("#script")) return scriptIn(location.hash);
     const checker = Module.checker(protocol);
     return await checker.call<string>("script", location.hash.slice(1), lang).finally(() => checker.stop());
   } catch (error) {
     notice.textContent = error instanceof ModuleError ? error.message : say("The link is incomplete, so its script could not be opened.", "链接不完整，无法打开其中的脚本。");
-    return drafts.first(protocol);
+    return firstScript(protocol);
   }
 }
 
-function keep(script: string): void {
-  const keptIn = drafts.save(script);
-  if (keptIn) notice.textContent = keptIn === "browser" ? "" : say("The browser cannot store your draft. Keep this page's link, or download the script.", "浏览器无法保存草稿。请保留本页的链接，或下载脚本。");
-  // Until the link is up to date, a reload must find the draft instead.
-  if (keptIn && keptIn !== "page" && (location.hash || location.search)) history.replaceState(null, "", location.pathname);
+function writeLinkSoon(script: string): void {
   clearTimeout(linkTimer);
-  linkTimer = setTimeout(() => history.replaceState(null, "", location.pathname + fragmentOf(script)), LINK_MS);
+  linkTimer = setTimeout(() => history.replaceState(null, "", addressWith({ search: "", hash: fragmentOf(script) })), LINK_MS);
+}
+
+function keep(script: string, before: string): void {
+  const isSaved = saveDraft(script, before);
+  notice.textContent = isSaved ? "" : say("The browser cannot store your draft. Keep this page's link, or download the script.", "浏览器无法保存草稿。请保留本页的链接，或下载脚本。");
+  // Until the link is up to date, a reload must find the draft instead.
+  if (isSaved && (location.hash || location.search)) history.replaceState(null, "", addressWith({ search: "", hash: "" }));
+  writeLinkSoon(script);
 }
 
 const first = await scriptOfUrl();
 await customElements.whenDefined("lamplight-cluster");
-drafts.opened(first);
 const editor = new Editor(first, keep);
 
 function open(script: string): void {
-  drafts.opened(script);
-  editor.field.value = script;
-  // In the header, the figure would stay at the stop of the previous script.
-  editor.field.moveTo(stopLines(script).at(0) ?? 0);
+  editor.open(script);
+  writeLinkSoon(script);
 }
 
 function showSwitches(): void {

@@ -1,6 +1,7 @@
 // Ten figures that people need most, each with the text that makes it, to be copied in one click.
 
 import "./lamplight.js";
+import { copyFigure } from "./copy-figure.ts";
 
 const lang = /^zh/i.test(new URLSearchParams(location.search).get("lang") ?? navigator.language) ? "zh" : "en";
 const say = ([en, zh]) => (lang === "zh" ? zh : en);
@@ -30,15 +31,14 @@ const html = (name, properties = {}, ...children) => {
 const main = html("main", {});
 main.append(html("h1", { textContent: document.title }));
 const intro = say([
-  "Each is one element. Copy its text into a page that loads the script.",
-  "每个图示都是一个元素。把它的代码复制到已加载脚本的页面中即可。",
+  "Copy HTML includes the simulator, so the figure works in any page that allows scripts. If your site already loads Lamplight, the element is enough.",
+  "复制的 HTML 自带模拟器，粘贴到任何允许脚本的页面即可运行。如果你的网站已经加载了 Lamplight，只需复制元素。",
 ]);
 const toEditor = html("a", { href: lang === "zh" ? "./editor.zh.html" : "./editor.html", textContent: say(["Or write your own.", "也可以自己写一张。"]) });
 main.append(html("p", {}, intro, " ", toEditor));
-const script = `<script type="module" src="${new URL("./lamplight.js", import.meta.url)}"></script>`;
 
-function code(text) {
-  const copy = html("button", { type: "button", textContent: say(["Copy", "复制"]) });
+function code(text, protocol) {
+  const copy = html("button", { type: "button", textContent: say(["Copy element", "复制元素"]) });
   copy.addEventListener("click", async () => {
     try {
       await navigator.clipboard.writeText(text);
@@ -49,15 +49,20 @@ function code(text) {
     }
   });
   const shown = html("code", { textContent: text });
-  return html("div", { className: "code" }, html("pre", { tabIndex: 0 }, shown), copy);
+  const status = html("p", { role: "status" });
+  const copyHtml = html("button", { type: "button", textContent: say(["Copy HTML", "复制 HTML"]) });
+  copyHtml.addEventListener("click", async () => {
+    status.textContent = say(["Copying…", "正在复制…"]);
+    status.textContent = await copyFigure(text, protocol, lang);
+  });
+  return html("div", { className: "code" }, html("pre", { tabIndex: 0 }, shown), copyHtml, copy, status);
 }
 
-main.append(code(script));
 for (const [en, zh, attributes] of FIGURES) {
   const element = document.createElement("lamplight-cluster");
   for (const [name, value] of Object.entries(attributes)) element.setAttribute(name, value);
   const words = Object.entries(attributes).map(([name, value]) => `${name}="${value}"`);
   const text = `<lamplight-cluster ${words.join(" ")}></lamplight-cluster>`;
-  main.append(html("h2", { textContent: say([en, zh]) }), element, code(text));
+  main.append(html("h2", { textContent: say([en, zh]) }), element, code(text, attributes.scenario.split("/")[0]));
 }
 document.body.append(main);

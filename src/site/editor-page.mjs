@@ -39,6 +39,9 @@ const say = speaker({
   script: ["Script", "脚本"],
   link: ["Copy link", "复制链接"],
   lamp: ["Download", "下载"],
+  kept: ["Drafts", "草稿"],
+  drafts: ["Download all", "全部下载"],
+  storage: ["Drafts stay in this browser. Safari can clear them after a week.", "草稿只保存在此浏览器中，Safari 可能在一周后将其清除。"],
   stop: ["This stop", "当前讲解点"],
   stops: ["All stops", "全部讲解点"],
   animation: ["Animation", "动图"],
@@ -76,6 +79,8 @@ function exportMenu(lang) {
 ${row("live", "text", ["markdown", "html"])}
 <a href="./manual/guides/figures${suffix(lang)}#in-markdown" target="_blank">${say(lang, "setup")}</a>
 ${row("script", "text", ["link", "lamp"])}
+${row("kept", "text", ["drafts"])}
+<p class="aside">${say(lang, "storage")}</p>
 ${row("stop", "stop", ["png", "svg"])}
 ${row("stops", "stops", ["png", "svg", "pdf"])}
 ${row("animation", "animation", ["gif", "svg"])}

@@ -74,7 +74,7 @@ export const readFile = async (url) => (await import(/* webpackIgnore: true */ /
  * is where the page is, as an expression, for the link "Open in Lamplight". The modules in `external` stay imports, and the
  * caller writes them.
  */
-export async function bundleEmbed({ outdir, engines: places, site, entries = ["lamplight", "cluster", "engine-worker", "frame", "gallery"], minify = true, external = /** @type {string[]} */ ([]), hasSourceMaps = minify }) {
+export async function bundleEmbed({ outdir, engines: places, site, entries = ["lamplight", "cluster", "engine-worker", "frame", "gallery", "copy-figure"], minify = true, external = /** @type {string[]} */ ([]), hasSourceMaps = minify }) {
   const { build } = createRequire(join(process.env.NODE_TOOLS_DIR, "package.json"))("esbuild");
   await import("../embed/words.js");
   const engines = enginesModule(places, site);
@@ -111,6 +111,8 @@ export async function bundleEmbed({ outdir, engines: places, site, entries = ["l
       OWN_SOURCE_MAPS,
     ],
   });
+  // `copy-figure.ts` puts this file into other pages, where it has no address from which to start a worker.
+  if (entries.includes("copy-figure")) await bundleWhole({ entry: "lamplight", outfile: join(outdir, "inline.js"), engines: "export const ORIGIN = undefined, startWorker = undefined;" });
 }
 
 /**
@@ -128,7 +130,6 @@ export async function bundleWorker({ outdir }) {
  * a page a single file. It is a classic script, so that it also works where pages are opened from a disk.
  */
 export async function bundleSingle({ outfile, protocol, script, wasm }) {
-  const { build } = createRequire(join(process.env.NODE_TOOLS_DIR, "package.json"))("esbuild");
   const [, first] = firstScenarios().find(([name]) => name === protocol);
   const text = (value) => JSON.stringify(value);
   // Compressed, because text in base64 compresses badly, and is large on a disk. Node 20.9 cannot unpack "deflate-raw".
@@ -138,16 +139,26 @@ export async function bundleSingle({ outfile, protocol, script, wasm }) {
       const bytes = Uint8Array.from(atob(${text(packed)}), (one) => one.charCodeAt(0));
       return new Response(new Blob([bytes]).stream().pipeThrough(new DecompressionStream("deflate"))).arrayBuffer();
     };
-    // Several such files on a page share their engines, because only the first one defines the element.
-    export const ENGINES = (globalThis[Symbol.for("lamplight.engines")] ??= {});
     ENGINES[${text(protocol)}] ??= { first: ${text(first)}, script: () => import(${text(resolve(script))}), wasm: unpack };
     export const ORIGIN = new URL(import.meta.url).origin;
-    export const readFile = undefined;
     export const startWorker = () => new Worker(import.meta.url);
+  `;
+  // Only the labs' file carries the editor.
+  await bundleWhole({ entry: "single", outfile, engines, hasEditor: protocol === "lab" });
+}
+
+/** Writes the element as one classic script. `engines` is the rest of the source that replaces `src/embed/engines.js`. */
+async function bundleWhole({ entry, outfile, engines, hasEditor = false }) {
+  const { build } = createRequire(join(process.env.NODE_TOOLS_DIR, "package.json"))("esbuild");
+  const contents = `
+    // Several such files on a page share their engines, because only the first one defines the element.
+    export const ENGINES = (globalThis[Symbol.for("lamplight.engines")] ??= {});
+    export const readFile = undefined;
     export const SITE = undefined;
+    ${engines}
   `;
   await build({
-    entryPoints: ["src/embed/single.js"],
+    entryPoints: [`src/embed/${entry}.js`],
     nodePaths: nodePaths(),
     outfile,
     bundle: true,
@@ -165,9 +176,8 @@ export async function bundleSingle({ outfile, protocol, script, wasm }) {
       {
         name: "engines",
         setup(build) {
-          build.onLoad({ filter: ENGINES_SCRIPT }, () => ({ contents: engines, loader: "js" }));
-          // Only the labs' file carries the editor.
-          if (protocol !== "lab") build.onLoad({ filter: /src\/embed\/editor\.ts$/ }, () => ({ contents: "export let ProgramEditor;", loader: "js" }));
+          build.onLoad({ filter: ENGINES_SCRIPT }, () => ({ contents, loader: "js" }));
+          if (!hasEditor) build.onLoad({ filter: /src\/embed\/editor\.ts$/ }, () => ({ contents: "export let ProgramEditor;", loader: "js" }));
           build.onLoad({ filter: /src\/embed\/poster-url\.js$/ }, () => ({ contents: "export const posterUrl = async () => {}, PREPARED = undefined;", loader: "js" }));
         },
       },

@@ -1,5 +1,6 @@
 // The Code and Files tabs. The editor has the learner's draft, or another program that is only read.
 
+import { download } from "../../analysis/controls.ts";
 import { say } from "../../analysis/page.ts";
 import { html } from "../../embed/dom.ts";
 import { progress } from "../../lesson/progress.js";
@@ -7,11 +8,9 @@ import { Editor } from "../editor/editor.ts";
 import type { Listener } from "../editor/setup.ts";
 import { FILE_BYTES_MAX, decodeSource } from "../runtime/source-file.ts";
 import type { Lab } from "../runtime/types.ts";
-import { Draft } from "./drafts.ts";
+import { downloadDrafts } from "./draft-archive.ts";
+import { type Change, Draft } from "./drafts.ts";
 import { language } from "./reading.ts";
-
-/** How long the browser may take to start a download. */
-const DOWNLOAD_MS = 60_000;
 
 export const button = (text: string, onclick: () => unknown, className = "boxed") => html("button", { type: "button", className, onclick }, text);
 
@@ -46,7 +45,7 @@ export class Code {
   /** Shows the draft, unless the run has a program that is not the learner's own. */
   follow(lab: Lab, program: string) {
     if (lab === this.#lab && program === this.editor.text) return;
-    const [wasDraft, draft] = [lab === this.#lab && this.isDraft, Draft.of(lab.id)];
+    const [wasDraft, draft] = [lab === this.#lab && this.isDraft, Draft.ofLab(lab.id)];
     [this.#lab, this.#draft] = [lab, draft];
     const own = draft.value ? [draft.value.source, draft.value.ran] : [lab.text.en.starter, lab.text.zh.starter];
     this.#other = !program.trim() || own.includes(program) ? undefined : program;
@@ -81,9 +80,9 @@ export class Code {
     return this.#other ?? this.#draft?.value?.source ?? this.#lab?.text[language()].starter ?? "";
   }
 
-  #save(options?: { replaces?: boolean; ran?: string; passed?: string }) {
+  #save(change?: Change) {
     // Before the first edit, the run has the starter.
-    this.#draft?.save(this.editor.text, { ran: this.#draft.value ? undefined : this.#text, ...options });
+    this.#draft?.save(this.editor.text, { from: this.#text, ran: this.#draft.value ? undefined : this.#text, ...change });
     this.#renderAround();
   }
 
@@ -101,7 +100,7 @@ export class Code {
 
   #renderAround() {
     const adopt = () => {
-      this.#save({ replaces: true, ran: this.editor.text });
+      this.#save({ from: undefined, ran: this.editor.text });
       this.#other = undefined;
       this.render();
       this.editor.focus();
@@ -129,20 +128,22 @@ export class Code {
       if (typeof source === "string") this.#switchTo(source);
       else error.textContent = source[language()];
     };
-    const download = () => {
-      const href = URL.createObjectURL(new Blob([this.editor.text], { type: "text/javascript" }));
-      html("a", { download: `${id}.js`, href }).click();
-      setTimeout(() => URL.revokeObjectURL(href), DOWNLOAD_MS);
+    const exportCode = () => download(`${id}.js`, "text/javascript", this.editor.text);
+    const earlier = this.#draft?.value?.earlier ?? [];
+    const exportDrafts = () => {
+      const files: [string, string][] = earlier.map((source, index) => [`${id}-earlier-${String(earlier.length - index)}.js`, source]);
+      if (this.passed) files.push([`${id}-passed.js`, this.passed]);
+      downloadDrafts(`${id}-drafts.zip`, [[`${id}.js`, this.#draft?.value?.source ?? text[language()].starter], ...files]);
     };
     const others: [string, string?][] = [
       [say("The starter code", "初始代码"), text[language()].starter],
       [say("The reference solution", "参考答案"), reference],
       [say("Your last program that passed", "你最近一次通过检查的程序"), this.passed],
-      ...(this.#draft?.value?.earlier ?? []).map((source, index, all): [string, string] => [say(`Earlier draft ${all.length - index}`, `较早的草稿 ${all.length - index}`), source]),
+      ...earlier.map((source, index, all): [string, string] => [say(`Earlier draft ${all.length - index}`, `较早的草稿 ${all.length - index}`), source]),
     ];
     this.files.replaceChildren(
-      html("p", {}, say("Your draft is saved in this browser as you type.", "草稿会自动保存在此浏览器中。")),
-      html("p", {}, button(say("Export the code", "导出代码"), download), " ", button(say("Import a file", "导入文件"), () => input.click()), input),
+      html("p", {}, say("Your draft is saved in this browser as you type. Download what you want to keep, because Safari can clear it after a week without a visit.", "草稿会自动保存在此浏览器中。Safari 可能在一周未访问后清除草稿，需要长期保留的请下载。")),
+      html("p", {}, button(say("Export the code", "导出代码"), exportCode), " ", button(say("Download all drafts", "下载全部草稿"), exportDrafts), " ", button(say("Import a file", "导入文件"), () => input.click()), input),
       error,
       html("p", {}, say("Open another program. Your draft stays as it is.", "打开其他程序，你的草稿保持不变。")),
       html("ul", {}, ...others.filter(([, source]) => source).map(([name, source]) => html("li", {}, button(name, () => this.#switchTo(source), "link-like")))),

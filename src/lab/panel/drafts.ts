@@ -1,8 +1,11 @@
-// A learner's drafts in localStorage, one key for each lab. docs/guides/LABS.md describes the format.
+// Drafts in localStorage: one entry for each lab, and one for the script editor. docs/guides/LABS.md describes the format.
+//
+// Only an edit of a text removes that text. The browser's quota is the only bound, and reaching it fails a save visibly.
 
-const KEY_PREFIX = "lamplight.lab.";
+const LAB_PREFIX = "lamplight.lab.";
 const FORMAT = 1;
-const EARLIER_MAX = 20;
+/** An edit that removes no more characters than this never counts as replacing the text. */
+const SMALL_EDIT_CHARS = 40;
 
 interface Stored {
   format: typeof FORMAT;
@@ -15,6 +18,11 @@ interface Stored {
   earlier: string[];
 }
 
+export interface Change extends Pick<Stored, "ran" | "passed"> {
+  /** The text that the new one is an edit of. Without it, every text is kept. */
+  from?: string;
+}
+
 function parse(text: string): Stored {
   try {
     const stored = JSON.parse(text);
@@ -22,19 +30,34 @@ function parse(text: string): Stored {
   } catch {
     // Kept below.
   }
-  // A damaged entry, or one of a later format, may still hold the learner's work.
+  // A damaged entry, or one of a later format, may still hold someone's work.
   return { format: FORMAT, source: text, earlier: [text] };
 }
 
-/** The labs whose draft has passed every check, such as `lab/echo`. */
-export function passedDrafts(): string[] {
+const textsOf = (stored?: Stored) => (stored ? [stored.source, ...stored.earlier] : []);
+
+/** Whether one edit has removed most of a text, as pasting over all of it does. */
+function isReplacement(before: string, after: string): boolean {
+  const shorter = Math.min(before.length, after.length);
+  let start = 0;
+  while (start < shorter && before[start] === after[start]) start += 1;
+  let end = 0;
+  while (start + end < shorter && before.at(-1 - end) === after.at(-1 - end)) end += 1;
+  return before.length - start - end > Math.max(SMALL_EDIT_CHARS, before.length / 2);
+}
+
+/** The stored entries whose keys have this prefix, by the rest of their keys. */
+export function entriesBelow(prefix: string): Map<string, string> {
   try {
-    const keys = Object.keys(localStorage).filter((key) => key.startsWith(KEY_PREFIX) && parse(localStorage.getItem(key) ?? "").passed);
-    return keys.map((key) => `lab/${key.slice(KEY_PREFIX.length)}`);
+    const keys = Object.keys(localStorage).filter((key) => key.startsWith(prefix));
+    return new Map(keys.sort().map((key) => [key.slice(prefix.length), localStorage.getItem(key) ?? ""]));
   } catch {
-    return [];
+    return new Map();
   }
 }
+
+/** The labs whose draft has passed every check, such as `lab/echo`. */
+export const passedDrafts = (): string[] => [...entriesBelow(LAB_PREFIX)].filter(([, text]) => parse(text).passed).map(([lab]) => `lab/${lab}`);
 
 export class Draft {
   static #open = new Map<string, Draft>();
@@ -46,19 +69,29 @@ export class Draft {
   /** The stored text as this tab last saw it. */
   #seen: string | null = null;
 
-  private constructor(lab: string) {
-    this.#key = KEY_PREFIX + lab;
+  private constructor(key: string) {
+    this.#key = key;
   }
 
-  static of(lab: string) {
-    const draft = Draft.#open.get(lab) ?? new Draft(lab);
-    Draft.#open.set(lab, draft);
+  /** The draft under a storage key, with what other tabs have saved there. */
+  static at(key: string) {
+    const draft = Draft.#open.get(key) ?? new Draft(key);
+    Draft.#open.set(key, draft);
     if (draft.isSaved) draft.#value = draft.#readChange() ?? draft.#value;
     return draft;
   }
 
+  static ofLab(lab: string) {
+    return Draft.at(LAB_PREFIX + lab);
+  }
+
   get value(): Readonly<Stored> | undefined {
     return this.#value;
+  }
+
+  /** The present text and the earlier ones, newest first. */
+  get texts(): string[] {
+    return [...new Set(textsOf(this.#value))].filter((text) => text.trim());
   }
 
   /** What another tab has stored in the meantime. */
@@ -72,16 +105,20 @@ export class Draft {
     }
   }
 
-  /** `replaces` keeps the present text among the earlier ones. Another tab's text is always kept. */
-  save(source: string, { replaces = false, ran = this.#value?.ran, passed = this.#value?.passed } = {}) {
+  /** Makes `source` the present text. An empty `passed` withdraws the pass. */
+  save(source: string, { from, ran, passed }: Change = {}) {
     const other = this.#readChange();
-    const kept = [other?.source, replaces && this.#value?.source, ...(other?.earlier ?? []), ...(this.#value?.earlier ?? [])];
-    const earlier = [...new Set(kept.filter((text) => typeof text === "string"))].slice(0, EARLIER_MAX);
-    this.#value = { format: FORMAT, source, ran, passed: passed || undefined, earlier };
+    // The other tab has seen all that this one has stored.
+    const texts = [...textsOf(other), ...(other && this.isSaved ? [] : textsOf(this.#value))];
+    const edited = from === undefined || isReplacement(from, source) ? -1 : texts.indexOf(from);
+    const earlier = [...new Set(texts.filter((text, index) => index !== edited && text.trim()))];
+    const latest = other ?? this.#value;
+    this.#value = { format: FORMAT, source, ran: ran ?? this.#value?.ran, passed: (passed ?? latest?.passed) || undefined, earlier };
     try {
       const text = JSON.stringify(this.#value);
       localStorage.setItem(this.#key, text);
-      [this.#seen, this.isSaved] = [text, true];
+      this.#seen = text;
+      this.isSaved = true;
     } catch {
       this.isSaved = false;
     }

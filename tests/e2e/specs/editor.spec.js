@@ -2,7 +2,8 @@
 
 import { readFile } from "node:fs/promises";
 import { deflateRawSync } from "node:zlib";
-import { openMarkup } from "../support/host-pages.js";
+import { unzipped } from "../support/downloads.js";
+import { openPasted } from "../support/host-pages.js";
 import { chooseMore, expect, expectNoAxeViolations, openPage, test } from "../support/lamplight.js";
 
 const STORY = `protocol raft
@@ -31,7 +32,19 @@ async function openEditor(page, script = STORY, name = "editor.html") {
   return partsOf(page);
 }
 
-const draftOf = (page, protocol = "raft") => page.evaluate((key) => localStorage.getItem(key), `lamplight.script.${protocol}`);
+const draftOf = (page) => page.evaluate(() => JSON.parse(localStorage.getItem("lamplight.scripts"))?.source);
+
+async function openListed(page, label) {
+  await page.locator("#open").focus();
+  await page.locator("#open").selectOption({ label });
+  await partsOf(page).field.focus();
+}
+
+/** The texts under “Your drafts”. */
+async function listedDrafts(page) {
+  await page.locator("#open").focus();
+  return page.locator('optgroup[label="Your drafts"] option').evaluateAll((all) => all.map(({ value }) => value));
+}
 
 test("typing in a line with a note changes only that line, and the stops above an error stay in reach", async ({ page }) => {
   const script = `${STORY}\ncrash east west from\nwait 1s\nsay "Later."`;
@@ -140,11 +153,7 @@ test("drafts survive a reload, a link and a template, and those of 0.4.0 open", 
   await page.reload();
   await expect(field).toContainText("Typed.");
 
-  const open = async (label) => {
-    await page.locator("#open").focus();
-    await page.locator("#open").selectOption({ label });
-    await field.focus();
-  };
+  const open = (label) => openListed(page, label);
   for (const [template, text] of [["Raft", "election"], ["Two-phase commit", "prepared"], ["Consistent hashing", "token 30"], ["Paxos", "chosen"]]) {
     await open(template);
     await expect(field).toContainText(text);
@@ -157,11 +166,11 @@ test("drafts survive a reload, a link and a template, and those of 0.4.0 open", 
   await expect(page.locator(".holds")).toHaveCount(2);
   await expect(caption).toContainText("so it is chosen");
   await field.press("ControlOrMeta+Home");
-  expect(await draftOf(page, "paxos")).toContain("Typed.");
+  expect(await draftOf(page)).toContain("Typed.");
   await page.keyboard.insertText("# Mine.\n");
   await expect(page).toHaveURL(/#script1=/);
   const link = page.url();
-  await open("paxos, the draft before");
+  await open("2. paxos: From 0.4.0.");
   await expect(field).toContainText("Typed.");
   await page.evaluate(() => localStorage.clear());
   await page.goto("about:blank");
@@ -178,6 +187,61 @@ test("drafts survive a reload, a link and a template, and those of 0.4.0 open", 
   await expectNoAxeViolations(page);
   await page.goto(link.slice(0, -40));
   await expect(page.getByRole("alert")).toContainText("The link is incomplete");
+});
+
+test("no example, other tab, paste or Undo removes a draft, and all drafts download", async ({ page, context }) => {
+  const append = async (tab, text) => {
+    await partsOf(tab).field.press("ControlOrMeta+End");
+    await tab.keyboard.insertText(text);
+  };
+  const { field, button } = await openEditor(page);
+  await append(page, "\n# Mine.");
+  const mine = `${STORY}\n# Mine.`;
+  for (const text of ["\n# First example.", "\n# Second example."]) {
+    await openListed(page, "Raft");
+    await append(page, text);
+  }
+  expect(await listedDrafts(page)).toEqual([expect.stringContaining("# Second example."), expect.stringContaining("# First example."), mine]);
+
+  // Each tab continues its own draft, however often they take turns.
+  const other = await context.newPage();
+  await openEditor(other, 'protocol raft\nsay "Other."');
+  await openListed(page, "1. raft: It leads.");
+  for (const turn of ["1", "2", "3"]) {
+    await append(other, `\n# ${turn}`);
+    await append(page, turn);
+  }
+  const all = await listedDrafts(page);
+  expect(all).toEqual([`${mine}123`, 'protocol raft\nsay "Other."\n# 1\n# 2\n# 3', expect.stringContaining("# Second example."), expect.stringContaining("# First example.")]);
+
+  await openListed(page, "Paxos");
+  await openListed(page, "4. raft: It leads.");
+  await field.press("ControlOrMeta+z");
+  await field.press("ControlOrMeta+a");
+  await page.keyboard.insertText("protocol paxos");
+  await page.reload();
+  await expect(field).toHaveText("protocol paxos");
+  expect(await listedDrafts(page)).toEqual(["protocol paxos", ...all]);
+
+  await button("Export").click();
+  const [download] = await Promise.all([page.waitForEvent("download"), button("Download all").click()]);
+  expect(Object.values(await unzipped(download)).sort()).toEqual(["protocol paxos", ...all].sort());
+
+  await test.step("a full storage is reported, and removes nothing", async () => {
+    await page.keyboard.press("Escape");
+    await page.evaluate(() => {
+      for (let size = 2 ** 23; size >= 1; size /= 2) {
+        try {
+          localStorage.setItem(`filler-${size}`, "x".repeat(size));
+        } catch {
+          // A smaller one may fit.
+        }
+      }
+    });
+    await append(page, `\n# ${"long ".repeat(20)}`);
+    await expect(page.getByRole("alert")).toContainText("cannot store your draft");
+    expect(await listedDrafts(other)).toEqual(["protocol paxos", ...all]);
+  });
 });
 
 test("the menu gives the text and every image, with the captions intact", async ({ page, context }) => {
@@ -222,12 +286,18 @@ test("the menu gives the text and every image, with the captions intact", async 
 
   const copy = async (format) => {
     await choose("Live figure", format);
-    await expect(status.getByRole("textbox")).toHaveValue(format === "HTML" ? /^<script/ : /^`/);
+    await expect(status).toContainText(format === "HTML" ? "Copied the figure" : "Copied.");
     return page.evaluate(() => navigator.clipboard.readText());
   };
   expect(await copy("Markdown")).toBe(["````lamplight", script, "````\n"].join("\n"));
-  await openMarkup(page, await copy("HTML"));
-  await expect(page.locator("lamplight-cluster").getByText(CAPTION).filter({ visible: true }).first()).toBeVisible();
+  const copied = await copy("HTML");
+  await page.evaluate(() => (navigator.clipboard.write = () => Promise.reject(new DOMException("Blocked.", "NotAllowedError"))));
+  expect(await save("Live figure", "HTML")).toBe(copied);
+  await openPasted(page, copied);
+  const pasted = page.locator("lamplight-cluster");
+  await expect(pasted.getByText(CAPTION).filter({ visible: true }).first()).toBeVisible();
+  await pasted.getByRole("button", { name: "Next", exact: true }).click();
+  await expect(pasted.locator(".captions > :last-child")).toHaveText("It is stored.");
 });
 
 test("the other pages lead to the editor", async ({ page }) => {

@@ -5,6 +5,7 @@ import { pathToFileURL } from "node:url";
 import { serve } from "../../../src/site/serve.mjs";
 import { openInFirefox } from "../support/firefox.js";
 import { FIGURES, figures, serveDocs, stepAll } from "../support/docs.js";
+import { openPasted, placeOf } from "../support/host-pages.js";
 import { axeFor, expect, expectNoAxeViolations, folder, frames, isSoak, test } from "../support/lamplight.js";
 
 /** Every figure runs its own scenario, and none moves another. */
@@ -548,11 +549,21 @@ test.describe("the gallery", () => {
     await expect(figures).toHaveCount(10);
     await page.evaluate(() => Promise.all([...document.querySelectorAll("lamplight-cluster")].map((one) => one.ready())));
     await expect(figures.locator(".failure")).toHaveCount(0);
-    await page.getByRole("button", { name: "Copy", exact: true }).nth(1).click();
+    await page.getByRole("button", { name: "Copy element" }).first().click();
     expect(await page.evaluate(() => navigator.clipboard.readText())).toBe(
       '<lamplight-cluster scenario="raft/calm" until="any node leads"></lamplight-cluster>',
     );
     await expectNoAxeViolations(page);
+
+    // Two protocols share a page.
+    let pasted = "";
+    for (const at of [0, 4]) {
+      await page.getByRole("button", { name: "Copy HTML" }).nth(at).click();
+      await expect(page.locator(".code").nth(at)).toContainText("Copied the figure");
+      pasted += await page.evaluate(() => navigator.clipboard.readText());
+    }
+    await openPasted(page, pasted);
+    expect([(await placeOf(figures.first())).protocol, (await placeOf(figures.last())).protocol]).toEqual(["raft", "paxos"]);
   });
 });
 

@@ -2,6 +2,7 @@
 
 import { readFileSync } from "node:fs";
 import { pathToFileURL } from "node:url";
+import { unzipped } from "../support/downloads.js";
 import { openInFirefox } from "../support/firefox.js";
 import { LOADER, openMarkup } from "../support/host-pages.js";
 import { expect, expectNoAxeViolations, folder, stepBy, test } from "../support/lamplight.js";
@@ -135,8 +136,21 @@ test("an endless loop names its line, and no link, file or other tab loses the d
   await tab(page, "Files").click();
   const [download] = await Promise.all([page.waitForEvent("download"), button(page, "Export the code").click()]);
   expect(readFileSync(await download.path(), "utf8")).toBe("// newer");
-  await button(page, "Earlier draft 2").click();
+  // This tab has gone on with "// mine", so only the other tab's text is an earlier draft.
+  await button(page, "Earlier draft 1").click();
   await expect(editor(page)).toHaveText("// imported");
+
+  await test.step("neither the oldest draft nor another tab's pass makes room", async () => {
+    const earlier = Array.from({ length: 30 }, (_, at) => `// number ${at}`);
+    const stored = { format: 1, source: "// theirs", passed: "// passed", earlier };
+    await other.evaluate((text) => localStorage.setItem("lamplight.lab.echo", text), JSON.stringify(stored));
+    await expect.poll(() => draft(page)).toEqual(stored);
+    await button(page, "Edit a copy").click();
+    expect(await draft(page)).toMatchObject({ source: "// imported", passed: "// passed", earlier: ["// theirs", ...earlier] });
+    await tab(page, "Files").click();
+    const [archive] = await Promise.all([page.waitForEvent("download"), button(page, "Download all drafts").click()]);
+    expect(Object.values(await unzipped(archive)).sort()).toEqual(["// imported", "// passed", "// theirs", ...earlier].sort());
+  });
 });
 
 test.describe("on a phone, in Chinese", () => {

@@ -1,7 +1,8 @@
 // Pages of other authors that embed the element. They are served beside the site, so the engine runs in a worker.
 
-import { readFileSync } from "node:fs";
-import { fileURLToPath } from "node:url";
+import { readFileSync, writeFileSync } from "node:fs";
+import { fileURLToPath, pathToFileURL } from "node:url";
+import { test } from "@playwright/test";
 
 /** The path of a file in tests/e2e/hosts/. */
 export const hostFile = (path) => fileURLToPath(new URL(`../hosts/${path}`, import.meta.url));
@@ -13,6 +14,14 @@ export async function openMarkup(page, markup, options) {
   const body = `<!doctype html><meta charset="utf-8"><link rel="icon" href="data:,">${markup}`;
   await page.route("**/host.html", (route) => route.fulfill({ contentType: "text/html", body }));
   await page.goto("./host.html", options);
+}
+
+/** Opens a page from disk that has only this markup, and from which no server can be reached. */
+export async function openPasted(page, markup) {
+  const file = test.info().outputPath("pasted.html");
+  writeFileSync(file, `<!doctype html><meta charset="utf-8">${markup}`);
+  await page.route(/^https?:/, (route) => route.abort());
+  await page.goto(pathToFileURL(file).href);
 }
 
 /** Opens a file of tests/field/widget/, which finds the element in `lamplight/` and reveal.js in `reveal/`. */
