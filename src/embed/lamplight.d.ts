@@ -215,7 +215,7 @@ export class Cluster {
   circle(): Promise<string>;
   /** The exact run, as the fragment of a link. */
   link(): Promise<string>;
-  /** The scenario's name with its seed and step if the run is unchanged, and otherwise `link()`. */
+  /** The scenario's name with its seed and step if the run is unchanged, and otherwise `link()` with the run's script and other branches. */
   address(): Promise<string>;
   /** The exact run, as a scenario file. */
   file(): Promise<string>;

@@ -4,6 +4,7 @@
 //! full stop for the end of the link, and opens the same run with addresses for names.
 
 use base64::Engine;
+use serde::de::DeserializeOwned;
 use serde::{Deserialize, Serialize};
 
 use crate::envelope;
@@ -44,10 +45,7 @@ pub struct Place {
 impl Attachment {
     /// The link with this attachment, or without it if both together would be too long to open.
     pub fn appended_to(&self, link: String) -> String {
-        // An envelope leaves its first line uncompressed.
-        let packed = envelope::seal(&format!("\n{}", crate::json::text_of(self)));
-        let whole = format!("{link}{MARKER}{}", BASE64.encode(packed));
-        if whole.len() <= LINK_CHARS_MAX { whole } else { link }
+        appended(link, MARKER, self)
     }
 
     /// The attachment of a link, if it has one.
@@ -55,11 +53,24 @@ impl Attachment {
     /// # Errors
     /// Characters of it are missing or were changed.
     pub fn of(text: &str) -> Result<Option<Attachment>, LinkError> {
-        // Mail breaks long lines.
-        let joined: String = link::fragment_of(text).unwrap_or_default().split_ascii_whitespace().collect();
-        let Some((_, body)) = joined.split_once(MARKER) else { return Ok(None) };
-        let whole = envelope::open(&link::decode(body), ENVELOPE_VERSION).filter(|(_, is_whole)| *is_whole);
-        let json = whole.and_then(|(bytes, _)| String::from_utf8(bytes).ok());
-        json.and_then(|json| serde_json::from_str(&json).ok()).ok_or(LinkError::Damaged)
+        attached(text, MARKER)
     }
+}
+
+/// The link with a marker and a value after it, or the link alone if that would be too long to open.
+pub(crate) fn appended(link: String, marker: &str, value: &impl Serialize) -> String {
+    // An envelope leaves its first line uncompressed.
+    let packed = envelope::seal(&format!("\n{}", crate::json::text_of(value)));
+    let whole = format!("{link}{marker}{}", BASE64.encode(packed));
+    if whole.len() <= LINK_CHARS_MAX { whole } else { link }
+}
+
+/// The value that follows a marker in a link, if the link has that marker.
+pub(crate) fn attached<T: DeserializeOwned>(text: &str, marker: &str) -> Result<Option<T>, LinkError> {
+    // Mail breaks long lines.
+    let joined: String = link::fragment_of(text).unwrap_or_default().split_ascii_whitespace().collect();
+    let Some((_, body)) = joined.split_once(marker) else { return Ok(None) };
+    let whole = envelope::open(&link::decode(body), ENVELOPE_VERSION).filter(|(_, is_whole)| *is_whole);
+    let json = whole.and_then(|(bytes, _)| String::from_utf8(bytes).ok());
+    json.and_then(|json| serde_json::from_str(&json).ok()).ok_or(LinkError::Damaged)
 }

@@ -26,6 +26,8 @@ use crate::sorted::SortedMap;
 pub mod aliases;
 #[doc(hidden)]
 pub mod attachment;
+#[doc(hidden)]
+pub mod branches;
 mod compat;
 pub mod condition;
 mod envelope;

@@ -133,6 +133,8 @@ pub mod draw {
 
 /// What to run, as data: built-in scenarios, scenario files and links.
 pub mod scenario {
+    #[doc(hidden)]
+    pub use lamplight_scenario::branches;
     #[cfg(feature = "schema")]
     pub use lamplight_scenario::schema;
     pub use lamplight_scenario::{

@@ -37,6 +37,7 @@ use crate::scenario::{About, Scenario, json, link};
 use crate::sim::recording::{Flags, StepInfo};
 use crate::sim::{Address, Cluster, Digest, History, Problem, Recording};
 use crate::sorted::SortedMap;
+use lamplight_scenario::branches::SavedBranches;
 use lamplight_scenario::saved::{Differences, Evidence};
 
 /// The longest chain of causes that is told; from its end one can ask on.
@@ -920,6 +921,21 @@ impl<P: Portray> Workbench for OpenRun<P> {
 
     fn restore(&mut self, branch: u32) -> bool {
         self.history.restore(branch as usize)
+    }
+
+    fn with_branches(&self, link: String) -> String {
+        match SavedBranches::of(&self.history) {
+            Some(branches) => branches.appended_to(link),
+            None => link,
+        }
+    }
+
+    fn open_branches(&mut self, link: &str) -> Result<(), link::LinkError> {
+        let Some(branches) = SavedBranches::in_link(link)? else { return Ok(()) };
+        branches.restore(&self.to_scenario(), &mut self.history)?;
+        // Opening has described the step at the cursor, under the number that its branch had then.
+        self.detail = None;
+        Ok(())
     }
 
     fn compare(&mut self, other: u32, lang: Lang) -> Option<Comparison> {

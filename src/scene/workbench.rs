@@ -509,6 +509,21 @@ pub trait Workbench {
     /// Brings a deleted branch back.
     fn restore(&mut self, branch: u32) -> bool;
 
+    /// Appends the other branches, if there are any, to a link to this run.
+    #[doc(hidden)]
+    fn with_branches(&self, link: String) -> String {
+        link
+    }
+
+    /// The inverse of [`Workbench::with_branches`], for the run that this link has just opened.
+    ///
+    /// # Errors
+    /// The link's branches are damaged. The run is unchanged then.
+    #[doc(hidden)]
+    fn open_branches(&mut self, _link: &str) -> Result<(), crate::scenario::link::LinkError> {
+        Ok(())
+    }
+
     /// Compares the branch that is shown with another one, at the moment of the cursor.
     fn compare(&mut self, other: u32, lang: Lang) -> Option<Comparison>;
 

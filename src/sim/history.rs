@@ -52,6 +52,18 @@ impl<P: Watched + Commands> History<P> {
         History { branches: vec![first], current: 0, cursor }
     }
 
+    /// A history of these branches, with the cursor at the start of one. `None` if that one is missing or deleted, or if
+    /// a branch's parent is missing or descends from it.
+    #[doc(hidden)]
+    pub fn of_branches(branches: Vec<Branch<P>>, current: usize) -> Option<Self> {
+        let has_root = |first: usize| {
+            let lineage = std::iter::successors(branches.get(first), |branch| branches.get(branch.parent?));
+            lineage.take(branches.len()).any(|branch| branch.parent.is_none())
+        };
+        let cursor = branches.get(current).filter(|branch| !branch.deleted)?.recording.at(0);
+        (0..branches.len()).all(has_root).then_some(History { branches, current, cursor })
+    }
+
     /// An independent copy. If it has few places for branches left, the copy has only the branch that is shown.
     #[doc(hidden)]
     pub fn copy(&self) -> Self {

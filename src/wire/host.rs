@@ -377,11 +377,12 @@ impl Host {
         loop {
             match run.go_on(OPENING_STEPS) {
                 Progress::There(Ok(bench)) => {
-                    let bench = match &text {
+                    let mut bench = match &text {
                         Some(text) => begun(bench, text),
                         None => bench,
                     };
-                    return match Attachment::of(text.as_deref().unwrap_or_default()) {
+                    let link = text.as_deref().unwrap_or_default();
+                    return match bench.open_branches(link).and_then(|()| Attachment::of(link)) {
                         Ok(attachment) => {
                             let opened = self.show(bench, slowdown);
                             attachment.into_iter().for_each(|it| self.attach(it, lang));

@@ -361,7 +361,7 @@ impl Remote {
         self.call(Call::ResumeMoves(place)).await.unwrap_or_default()
     }
 
-    /// [`Remote::link`] with the run's script, if that has names, groups or stops.
+    /// [`Remote::link`] with the run's script, if that has names, groups or stops, and with its other branches.
     #[doc(hidden)]
     pub async fn shared_link(&self) -> String {
         self.call(Call::SharedLink).await.unwrap_or_default()

@@ -14,8 +14,13 @@ impl Host {
         self.player.as_ref()?.script_source().or(self.former_script.as_ref())
     }
 
-    /// The run's link, with its script if that adds anything to the picture. The script's comments stay private.
+    /// The run's link, with its script and its other branches.
     pub(super) fn shared_link(&self) -> Option<String> {
+        Some(self.player.as_ref()?.bench().with_branches(self.link_with_script()?))
+    }
+
+    /// The run's link, with its script if that adds anything to the picture. The script's comments stay private.
+    fn link_with_script(&self) -> Option<String> {
         let player = self.player.as_ref()?;
         let link = player.bench().link();
         let Some(ScriptSource { text, seed, slots, edition, .. }) =

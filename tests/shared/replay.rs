@@ -27,3 +27,23 @@ fn it_comes_to_the_same_run_however_many_steps_it_makes_at_a_time() {
         assert_eq!((recording.steps(), digest(&recording)), (900, digest(&whole)), "{steps}");
     }
 }
+
+#[test]
+fn saved_branches_must_form_a_tree_that_has_the_shown_one() {
+    use lamplight_sim::history::{Branch, History};
+    let scenario = Scenario::<Raft>::of_setup((Raft::preset("calm").unwrap().setup)(), 7);
+    let is_accepted = |parents: &[Option<usize>], shown| {
+        let branch = |parent: &Option<usize>| Branch {
+            name: String::new(),
+            parent: *parent,
+            forked_at: 0,
+            recording: scenario.record().ok().unwrap(),
+            deleted: false,
+        };
+        History::of_branches(parents.iter().map(branch).collect(), shown).is_some()
+    };
+    assert!(is_accepted(&[None, Some(2), Some(0)], 1));
+    assert!(!is_accepted(&[None, Some(2), Some(1)], 0), "a cycle");
+    assert!(!is_accepted(&[None, Some(2)], 0), "a missing parent");
+    assert!(!is_accepted(&[None, Some(0)], 2), "a missing shown branch");
+}

@@ -351,3 +351,39 @@ fn an_exported_stage_has_the_picture_its_key_and_its_true_size() {
         assert!(text.contains(part), "{part}");
     }
 }
+
+#[test]
+fn a_shared_link_restores_every_branch_and_refuses_damaged_ones() {
+    use lamplight_scene::scenario::branches::without_branches;
+    let apply = |remote: &Remote, command| now(remote.apply(command, false, false, Lang::En)).unwrap();
+    let pause = |node| Command::Act(Intervention::Pause { node: lamplight_protocol::NodeId(node) });
+    let sender = remote();
+    open_in(&sender, "raft/calm");
+    assert_eq!(now(sender.shared_link()), now(sender.link()));
+    apply(&sender, Command::SeekTo(80));
+    for (node, step) in [(0, 60), (1, 40), (2, 20)] {
+        apply(&sender, Command::SeekTo(step));
+        apply(&sender, pause(node));
+    }
+    for command in [Command::Rename(1, "崩溃".to_owned()), Command::Delete(2), Command::Switch(1)] {
+        apply(&sender, command);
+    }
+    let link = now(sender.shared_link());
+    assert_eq!(without_branches(&link), now(sender.link()));
+
+    let receiver = remote();
+    open_in(&receiver, &format!("https://example.org/#{link}."));
+    assert_eq!(now(receiver.digest()), now(sender.digest()));
+    assert_eq!(now(receiver.branches()), now(sender.branches()));
+    for branch in [0, 3] {
+        let [sent, received] = [&sender, &receiver].map(|remote| {
+            apply(remote, Command::Switch(branch));
+            apply(remote, Command::SeekTo(100));
+            now(remote.digest())
+        });
+        assert_eq!(sent, received);
+    }
+
+    let cut = Source::Text(link[..link.len() - 9].to_owned());
+    assert!(now(receiver.open(cut, None, None, Lang::En)).unwrap_err().can_be_salvaged);
+}

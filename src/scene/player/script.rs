@@ -176,6 +176,7 @@ impl Player {
         let Some(link) = &saved.link else { return self.bench.copy() };
         let script = self.script.as_ref()?;
         let mut bench = source::finish(source::begin(script.source.as_ref()?.protocols, link, None)).ok()?;
+        bench.open_branches(link).ok()?;
         bench.name_after(&script.guide);
         Some(bench).filter(|it| it.protocol() == self.bench.protocol())
     }
@@ -190,8 +191,9 @@ impl Player {
         };
         let (bench, parked) = before.map_or((&self.bench, &self.parked), |it| (&it.bench, &it.parked));
         let is_shown = shown == Shown::Own;
+        let own_bench = parked.as_ref().unwrap_or(bench);
         let saved = |own: &OwnRun| SavedRun {
-            link: Some(parked.as_ref().unwrap_or(bench).link()),
+            link: Some(own_bench.with_branches(own_bench.link())),
             from: own.from,
             origin: own.origin,
             is_shown,
