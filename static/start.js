@@ -4,6 +4,7 @@
 // `src/site/build-site.mjs` bundles these imports.
 import "../src/analysis/loader.ts";
 import "../src/history/page/element.ts";
+import { addressWith } from "../src/embed/address.ts";
 import { previewTour } from "../src/embed/tour-preview.ts";
 import { deliverDroppedFile } from "../src/lesson/dropped-file.ts";
 import { workOffline } from "../src/offline/page.ts";
@@ -11,8 +12,8 @@ import { workOffline } from "../src/offline/page.ts";
 // Whoever is on the way to the first page (`early.js`) needs nothing of this one.
 if (document.documentElement.dataset.start === "elsewhere") await new Promise(() => {});
 
-// The workbench opens the tour in any case.
-previewTour().catch(() => {});
+// The workbench opens the tour in any case. If it cannot, it leaves the recording in place (`src/ui/static/browser.js`).
+globalThis.lamplightTourPreview = previewTour().catch(() => false);
 
 const address = (id) => document.getElementById(id).href;
 
@@ -29,7 +30,7 @@ function arm(message) {
         } catch {
           // Then there is nothing that would be opened again.
         }
-        history.replaceState(null, "", location.pathname + location.search);
+        history.replaceState(null, "", addressWith({ hash: "" }));
       }
       location.reload();
     });
@@ -70,6 +71,7 @@ try {
   shown().then(deliverDroppedFile).catch(() => {});
   if (/[?&](challenge|goal)=/.test(location.search)) import("./learn/goal-bar.js").catch(() => {});
 } catch (error) {
+  await globalThis.lamplightTourPreview;
   const stage = document.querySelector(".skeleton-stage");
   if (stage) stage.replaceWith(arm(failure));
   else document.body.append(arm(failure));

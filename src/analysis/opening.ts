@@ -14,7 +14,7 @@ export function openControls(link: string, hasFailure: boolean) {
       button(say("Open in the workbench", "在工作台中打开"), () => openRun(link), hasFailure ? "boxed" : "strong"),
       html("a", { className: "boxed", href: urlOf(link), target: "_blank" }, say("Open in a new tab", "在新标签页中打开")),
     ),
-    hint(say("The browser's Back button returns to your own run. To keep its other branches too, use a new tab.", "浏览器的后退按钮可以回到你自己的运行。若还要保留它的其他分支，请使用新标签页。")),
+    hint(say("The browser's Back button returns to your own run.", "浏览器的后退按钮可以回到你自己的运行。")),
     shareRow(urlOf(link)),
   );
 }

@@ -81,20 +81,20 @@ class TourPreview {
   }
 }
 
-/** Does nothing unless the URL asks for a recorded stop of a tour, and the workbench is still loading when the recording arrives. */
-export async function previewTour(): Promise<void> {
+/** Resolves to whether it shows a recording. It does if the URL asks for a recorded stop of a tour, and the workbench is still loading by then. */
+export async function previewTour(): Promise<boolean> {
   const url = new URL(location.href);
   const query = url.searchParams;
   const link = [...document.querySelectorAll<HTMLElement>("link[rel=tour]")].find(({ dataset }) => dataset.name === query.get("tour"));
   const { recordings, revision = "1" } = link?.dataset ?? {};
   const first = Number(query.get("stop") ?? 1) - 1;
-  if (!recordings || [...query.keys()].some((name) => OTHER_RUN.test(name)) || (first && (query.get("rev") ?? "1") !== revision)) return;
+  if (!recordings || [...query.keys()].some((name) => OTHER_RUN.test(name)) || (first && (query.get("rev") ?? "1") !== revision)) return false;
   const lang = document.documentElement.dataset.loading ?? "en";
   const files = (JSON.parse(recordings) as Record<string, RecordingFile[]>)[lang];
   const file = files.find(({ width }) => width <= 1.1 * innerWidth) ?? files.at(-1);
   const recording = file && (await unpack(await fetch(file.path)));
   const status = document.querySelector(".skeleton-loading");
-  if (!file || !recording?.stops[first] || !status) return;
+  if (!file || !recording?.stops[first] || !status) return false;
 
   let named = first;
   const preview = new TourPreview(recording, file, status, (stop) => {
@@ -117,4 +117,5 @@ export async function previewTour(): Promise<void> {
   document.addEventListener("keydown", ({ key, altKey, ctrlKey, metaKey }) => {
     if (!altKey && !ctrlKey && !metaKey && (key === "ArrowLeft" || key === "ArrowRight")) preview.send({ press: key === "ArrowLeft" ? "back" : "next" });
   });
+  return true;
 }

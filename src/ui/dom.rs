@@ -9,11 +9,39 @@ use web_sys::{Document, Element, HtmlElement, Window};
 use yew::prelude::*;
 
 use crate::scene::FILE_BYTES_READ;
+use crate::scene::scenario::branches::without_branches;
 
 #[wasm_bindgen(module = "/static/browser.js")]
 extern "C" {
     #[wasm_bindgen(js_name = full_screen)]
     async fn ask_for_full_screen() -> JsValue;
+
+    #[wasm_bindgen(js_name = retry_above_recording)]
+    async fn ask_to_retry(text: &str, label: &str) -> JsValue;
+
+    #[wasm_bindgen(js_name = copy_figure)]
+    async fn ask_to_copy_figure(markup: &str, protocol: &str, lang: &str) -> JsValue;
+}
+
+/// Shows a failure above a tour's recording, and returns true when the reader asks to try again. Returns false at once
+/// if there is no recording.
+pub(crate) async fn retry_above_recording(text: &str, label: &str) -> bool {
+    ask_to_retry(text, label).await.is_truthy()
+}
+
+/// Copies a figure's markup together with the code that runs it. Returns a sentence that says what came of it, or
+/// `None` if that code could not be loaded.
+pub(crate) async fn copy_figure(markup: &str, protocol: &str, lang: &str) -> Option<String> {
+    ask_to_copy_figure(markup, protocol, lang).await.as_string()
+}
+
+/// Whether only this computer can reach the site.
+pub(crate) fn is_local() -> bool {
+    let host = window().location().hostname().unwrap_or_default();
+    match host.trim_matches(['[', ']']).parse::<std::net::IpAddr>() {
+        Ok(address) => address.is_loopback() || address.is_unspecified(),
+        Err(_) => host.rsplit('.').next() == Some("localhost"),
+    }
 }
 
 /// Fills the screen with the page, or no longer. Returns whether the browser let it.
@@ -115,20 +143,30 @@ pub(crate) fn fragment() -> String {
     hash.strip_prefix('#').unwrap_or(&hash).to_owned()
 }
 
-/// Writes the part of the address after `#`, without a new entry in the history.
-pub(crate) fn set_fragment(fragment: &str) {
+/// The fragment, with the run's other branches if this entry of the history has them.
+pub(crate) fn saved_link() -> String {
+    let fragment = fragment();
+    let saved = window().history().and_then(|history| history.state()).ok().and_then(|it| it.as_string());
+    saved.filter(|link| without_branches(link) == fragment).unwrap_or(fragment)
+}
+
+/// Writes a run's link after `#`, without a new entry in the history. Its other branches go into the entry's state,
+/// which Back and a reload restore, and which nobody shares by copying the address.
+pub(crate) fn replace_link(link: &str) {
     if let Ok(history) = window().history() {
-        let _ = history.replace_state_with_url(&JsValue::NULL, "", Some(&format!("#{fragment}")));
+        let address = address_with(without_branches(link));
+        let _ = history.replace_state_with_url(&link.into(), "", Some(&address));
     }
 }
 
 /// The same as a new entry in the history: the browser's way back leads to what was there before.
-pub(crate) fn push_fragment(fragment: &str) {
-    if fragment == self::fragment() {
+pub(crate) fn push_link(link: &str) {
+    if without_branches(link) == fragment() {
         return;
     }
     if let Ok(history) = window().history() {
-        let _ = history.push_state_with_url(&JsValue::NULL, "", Some(&format!("#{fragment}")));
+        let address = address_with(without_branches(link));
+        let _ = history.push_state_with_url(&link.into(), "", Some(&address));
     }
 }
 
@@ -152,18 +190,16 @@ pub(crate) fn set_query_parameter(name: &str, value: Option<&str>) {
     if query_parameter(name).as_deref() == value {
         return;
     }
-    let location = window().location();
-    let (Ok(search), Ok(path), Ok(hash), Ok(history)) =
-        (location.search(), location.pathname(), location.hash(), window().history())
-    else {
-        return;
-    };
+    // A path that begins with two slashes would be read as a host, so the whole URL is written.
+    let url = window().location().href().and_then(|href| web_sys::Url::new(&href));
+    let (Ok(url), Ok(history)) = (url, window().history()) else { return };
+    let search = url.search();
     let is_kept = |pair: &&str| !pair.is_empty() && pair.split('=').next() != Some(name);
     let added = value.map(|value| format!("{name}={value}"));
     let query =
         search.split(['?', '&']).filter(is_kept).chain(added.as_deref()).collect::<Vec<_>>().join("&");
-    let mark = if query.is_empty() { "" } else { "?" };
-    let _ = history.replace_state_with_url(&JsValue::NULL, "", Some(&format!("{path}{mark}{query}{hash}")));
+    url.set_search(&query);
+    let _ = history.replace_state_with_url(&history.state().unwrap_or_default(), "", Some(&url.href()));
 }
 
 /// The first element that matches a selector.

@@ -172,31 +172,50 @@ pub(crate) fn stopped(again: Wanted, is_given_up: bool, lang: Lang) -> Failure {
     Failure { text: text.to_owned(), salvaged: None, again: Some(again) }
 }
 
+/// The script of one of the site's tours.
+///
+/// # Errors
+/// It could not be fetched.
+pub(crate) async fn tour_script(name: &str, lang: Lang) -> Result<String, Failure> {
+    let failure = || Failure { text: words::no_tour(lang).to_owned(), salvaged: None, again: None };
+    tours::fetch(name).await.ok_or_else(failure)
+}
+
+/// Opens the tour that a visit begins with. While that fails, its recording stays on the screen if it has one.
+async fn open_first_tour(name: &str, cards: &[Card], lang: Lang) -> Result<Rc<Remote>, Failure> {
+    let mut afresh = false;
+    loop {
+        let opened = match tour_script(name, lang).await {
+            Ok(script) => open(Wanted { afresh, ..Wanted::text(script) }, None, cards, lang).await,
+            Err(failure) => Err(failure),
+        };
+        let Err(failure) = &opened else { return opened };
+        if !dom::retry_above_recording(&failure.text, words::try_again(lang)).await {
+            return opened;
+        }
+        afresh = true;
+    }
+}
+
 /// The first run of a visit: the tour or the link in the URL, else the last one, else the first of the catalogue.
 pub(crate) async fn first(cards: &[Card], lang: Lang) -> First {
-    let tour = match tours::requested() {
-        Some(name) => tours::fetch(&name).await,
-        None => None,
+    let link = Some(dom::saved_link()).filter(|link| !link.is_empty());
+    let tour = tours::requested().filter(|name| tours::exists(name));
+    let is_asked_for = tour.is_some() || link.is_some();
+    let opened = match (tour, link.or_else(prefs::last_run)) {
+        (Some(name), _) => Some(open_first_tour(&name, cards, lang).await),
+        (None, Some(link)) => Some(open(Wanted::text(link), None, cards, lang).await),
+        (None, None) => None,
     };
-    let fragment = tour.unwrap_or_else(dom::fragment);
     let mut first = First::default();
-    // An engine that stopped on the way is not asked again.
-    let mut afresh = false;
-    if !fragment.is_empty() {
-        match open(Wanted::text(fragment), None, cards, lang).await {
-            Ok(run) => return First { run: Some(run), failure: None },
-            Err(failure) => {
-                afresh = failure.again.is_some();
-                first.failure = Some(failure);
-            }
-        }
-    } else if let Some(last) = prefs::last_run() {
-        match open(Wanted::text(last), None, cards, lang).await {
-            Ok(run) => return First { run: Some(run), failure: None },
-            // What was remembered and can no longer be opened is not worth a word: nobody asked for it.
-            Err(failure) => afresh = failure.again.is_some(),
-        }
+    match opened {
+        Some(Ok(run)) => return First { run: Some(run), failure: None },
+        // The next run would overwrite the remembered one, which matters only if that can still be opened.
+        Some(Err(failure)) if is_asked_for || failure.again.is_some() => first.failure = Some(failure),
+        _ => {}
     }
+    // An engine that stopped on the way is not asked again.
+    let afresh = first.failure.as_ref().is_some_and(|failure| failure.again.is_some());
     if let Some(card) = cards.first() {
         match open(Wanted { afresh, ..Wanted::text(card.id.to_string()) }, None, cards, lang).await {
             Ok(run) => first.run = Some(run),

@@ -64,7 +64,7 @@ pub(crate) fn requested_place(name: &str) -> TourPlace {
         today.split(' ').nth(index)?.parse::<usize>().ok()?.checked_sub(1)
     };
     let (stop, what_if) = (index(STOP, STOP).unwrap_or(0), index(WHAT_IF, WHAT_IF));
-    let saved = |from, origin, is_shown| SavedRun { link: Some(dom::fragment()), from, origin, is_shown };
+    let saved = |from, origin, is_shown| SavedRun { link: Some(dom::saved_link()), from, origin, is_shown };
     let shown =
         number(FORK).filter(|_| number::<usize>(WHAT_IF).is_none()).map(|from| saved(from, stop, true));
     let kept = number(KEPT_FORK).map(|from| saved(from, index(KEPT_STOP, STOP).unwrap_or(0), false));

@@ -106,9 +106,19 @@ pub(crate) fn fetches_engine(lang: Lang) -> &'static str {
 pub(crate) fn no_engine(lang: Lang) -> &'static str {
     word!(
         lang,
-        "The protocol engine could not be loaded: its file is missing, truncated or blocked. Nothing was lost.",
-        "无法加载协议引擎：文件缺失、不完整或被拦截。你的数据不受影响。"
+        "The protocol engine could not be loaded: its file is missing, truncated or blocked.",
+        "无法加载协议引擎：文件缺失、不完整或被拦截。"
     )
+}
+
+/// Said where a tour's script cannot be fetched.
+pub(crate) fn no_tour(lang: Lang) -> &'static str {
+    word!(lang, "The tour could not be loaded. Check your connection.", "无法加载导览。请检查网络连接。")
+}
+
+/// The button beside a failure that may pass.
+pub(crate) fn try_again(lang: Lang) -> &'static str {
+    word!(lang, "Try again", "再试一次")
 }
 
 /// Said where an engine has stopped.

@@ -28,6 +28,7 @@ mod exports;
 mod frames;
 mod listeners;
 mod page;
+mod retry;
 mod story;
 mod tour;
 mod view;
@@ -97,6 +98,7 @@ pub struct Opening {
 }
 
 /// What happens once a run is open.
+#[derive(Clone)]
 enum Sequel {
     Nothing,
     Story(StoryRequest),

@@ -11,10 +11,12 @@ use yew::prelude::*;
 
 use super::activity::Activity;
 use super::bookmark::requested_place;
+use super::retry::{Retry, requested_sequel};
 use super::story::requested_story;
 use super::tour::requested_tour;
 use super::{App, Entry, Msg, Opening, Post, Sequel};
 use crate::protocol::{ClientId, NodeId};
+use crate::scene::scenario::branches::without_branches;
 use crate::scene::workbench::Layouts;
 use crate::scene::{Command, Lang};
 use crate::sim::Address;
@@ -90,7 +92,7 @@ pub struct Page {
     pub(super) fetching: Option<Timeout>,
     /// The address as it was written or heard of last. Another one means that somebody has gone elsewhere since.
     pub(super) address: String,
-    /// A link to the run as it was saved last. If its engine stops, the run is opened again from this.
+    /// A link to the run as it was saved last, with its other branches. If its engine stops, the run is opened again from this.
     pub(super) link: String,
     /// Whether it was said that its engine has stopped.
     pub(super) is_fault_said: bool,
@@ -136,6 +138,8 @@ pub struct Page {
     pub(super) toasts_shown: u32,
     pub(super) announcement: AttrValue,
     pub(super) failure: Option<Failure>,
+    /// What can be done about it.
+    pub(super) retry: Option<Retry>,
     /// Where the run differs from its link or file. `None` if it does not, or the reader has dismissed them.
     pub(super) notices: Option<Vec<String>>,
     pub(super) story_steps: u32,
@@ -207,7 +211,8 @@ impl Page {
             toasts: Vec::new(),
             toasts_shown: 0,
             announcement: AttrValue::default(),
-            failure,
+            failure: None,
+            retry: None,
             notices: None,
             story_steps: STORY_STEPS,
             pacing: Pacing::default(),
@@ -220,6 +225,9 @@ impl Page {
             is_unsaid: false,
         };
         page.read_colours();
+        if let Some(failure) = failure {
+            page.fail_at_address(failure);
+        }
         if let Some(run) = run {
             page.show(run).await;
             page.report_missing_tour().await;
@@ -283,11 +291,9 @@ impl Page {
                 }
             }
             Msg::AddressChanged => {
-                let fragment = dom::fragment();
-                self.address.clone_from(&fragment);
-                let sequel = requested_story().map(Sequel::Story).or(requested_place().map(Sequel::Place));
-                let sequel = sequel.unwrap_or(Sequel::Nothing);
-                !fragment.is_empty() && self.open_with(Wanted::text(fragment), Entry::Same, sequel).await
+                self.address = dom::fragment();
+                let link = dom::saved_link();
+                !link.is_empty() && self.open_with(Wanted::text(link), Entry::Same, requested_sequel()).await
             }
             Msg::SystemChanged => {
                 self.reduced_motion = self.prefs.movement.is_reduced();
@@ -562,11 +568,7 @@ impl Page {
                     }
                 }
             }
-            Err(failure) => {
-                // Remarks could cover what is said about it.
-                self.toasts.clear();
-                self.failure = Some(failure);
-            }
+            Err(failure) => self.fail(failure, opening.entry, opening.sequel.clone()),
         }
         true
     }
@@ -577,7 +579,6 @@ impl Page {
         if !has_stopped || std::mem::replace(&mut self.is_fault_said, true) || self.failure.is_some() {
             return false;
         }
-        self.toasts.clear();
         self.dialog = None;
         if let Some(run) = &self.run {
             // The page should no longer show it as playing.
@@ -585,7 +586,7 @@ impl Page {
         }
         let again = Wanted { afresh: true, ..Wanted::text(self.link.clone()) };
         let is_given_up = self.run.as_ref().is_some_and(|run| run.is_given_up());
-        self.failure = Some(session::stopped(again, is_given_up, self.ui.lang));
+        self.fail_at_address(session::stopped(again, is_given_up, self.ui.lang));
         true
     }
 
@@ -653,9 +654,13 @@ impl Page {
         if dom::fragment() != self.address {
             return;
         }
+        let link = self.fragment().map(|_| self.link.as_str());
         match entry {
-            Entry::Same => dom::set_fragment(self.fragment().unwrap_or_default()),
-            Entry::New => dom::push_fragment(self.fragment().unwrap_or_default()),
+            Entry::Same => dom::replace_link(link.unwrap_or_default()),
+            Entry::New => dom::push_link(link.unwrap_or_default()),
+        }
+        if let Some(link) = link {
+            prefs::remember_run(link, &run.facts().protocol);
         }
         self.write_story_query();
         self.write_bookmark_query();
@@ -664,14 +669,16 @@ impl Page {
         if self.moves_place.is_some() || self.tour_place.as_ref().is_some_and(|it| it.own_run.is_some()) {
             self.own_run_url = dom::window().location().href().ok().map(AttrValue::from);
         }
-        if let Some(link) = self.fragment() {
-            prefs::remember_run(link, &run.facts().protocol);
-        }
     }
 
-    /// The link to the run, unless the run is too large for one.
+    /// The link to the branch that is shown, or its scenario file if it is too large for a link.
+    pub(super) fn run_link(&self) -> &str {
+        self.fragment().unwrap_or(&self.link)
+    }
+
+    /// The link to the branch that is shown, unless it is too large for one.
     pub(super) fn fragment(&self) -> Option<&str> {
-        Some(self.link.as_str()).filter(|link| !link.starts_with('{'))
+        Some(without_branches(&self.link)).filter(|link| !link.starts_with('{'))
     }
 
     /// Keeps a link to the run as it is now, in case its engine stops. Returns whether there is one: an engine that has

@@ -7,21 +7,31 @@ use crate::scene::control::Adjustment;
 use crate::scene::player::TourPlace;
 use crate::scene::tour::TourView;
 use crate::ui::prefs::Mode;
-use crate::ui::session::Wanted;
+use crate::ui::session::{self, Wanted};
 use crate::ui::tours;
 use crate::{say, word};
 
 /// A tour of the site, and a place in it.
+#[derive(Clone)]
 pub(super) struct TourRequest {
     name: String,
     place: TourPlace,
+    /// See [`Wanted::afresh`].
+    afresh: bool,
+}
+
+impl TourRequest {
+    /// The same in a new engine.
+    pub(super) fn afresh(self) -> TourRequest {
+        TourRequest { afresh: true, ..self }
+    }
 }
 
 /// The tour that the URL asks for.
 pub(super) fn requested_tour() -> Option<TourRequest> {
     let name = tours::requested().filter(|name| tours::exists(name))?;
     let place = tours::requested_place(&name);
-    Some(TourRequest { name, place })
+    Some(TourRequest { name, place, afresh: false })
 }
 
 impl Page {
@@ -47,17 +57,20 @@ impl Page {
     }
 
     pub(super) async fn start_tour(&mut self, name: String) -> bool {
-        self.open_tour(TourRequest { name, place: TourPlace::default() }, Entry::New).await
+        self.open_tour(TourRequest { name, place: TourPlace::default(), afresh: false }, Entry::New).await
     }
 
     pub(super) async fn open_tour(&mut self, request: TourRequest, entry: Entry) -> bool {
-        let Some(script) = tours::fetch(&request.name).await else {
-            let text =
-                word!(self.ui.lang, "The tour could not be loaded. Try again.", "无法加载导览，请重试。");
-            self.toast(text.to_owned());
-            return true;
-        };
-        self.open_with(Wanted::text(script), entry, Sequel::Tour(request)).await
+        match session::tour_script(&request.name, self.ui.lang).await {
+            Ok(script) => {
+                let wanted = Wanted { afresh: request.afresh, ..Wanted::text(script) };
+                self.open_with(wanted, entry, Sequel::Tour(request)).await
+            }
+            Err(failure) => {
+                self.fail(failure, entry, Sequel::Tour(request));
+                true
+            }
+        }
     }
 
     /// Goes to a place in the tour whose script has just been opened.

@@ -47,6 +47,7 @@ use crate::ui::top_bar::TopBar;
 use crate::ui::transport::{SpeedMenu, Transport};
 use crate::ui::watch::onward::Onward;
 use crate::ui::watch::tour_bar::TourBar;
+use crate::ui::words;
 use crate::word;
 
 impl Page {
@@ -89,7 +90,7 @@ impl Page {
                     has_failure={self.has_violation()} shows_story={self.telling.is_some()}
                     has_one_picker={self.layout == Layout::Narrow} way_back={self.way_back()} />
                 { self.failure() }
-                if self.is_lab() { { lab::element(lang, &self.link, self.shot.figures.cursor, &self.shot.spots) } }
+                if self.is_lab() { { lab::element(lang, self.run_link(), self.shot.figures.cursor, &self.shot.spots) } }
                 <main class="columns" aria-label={word!(lang, "Run", "运行")}>
                     { match () {
                         () if self.telling.is_some() => self.story_view(),
@@ -243,9 +244,9 @@ impl Page {
                         { word!(lang, "Open what was recovered", "打开已恢复的部分") }
                     </button>
                 }
-                if failure.again.is_some() {
+                if self.retry.is_some() {
                     <button type="button" class="strong" onclick={ui.on(Ask::Retry)}>
-                        { word!(lang, "Try again", "再试一次") }
+                        { words::try_again(lang) }
                     </button>
                 }
                 <button type="button" class="quiet" aria-label={word!(lang, "Close", "关闭")} onclick={ui.on(Ask::Close)}>{ icon(Icon::Close) }</button>
@@ -336,7 +337,7 @@ impl Page {
     }
 
     fn analysis(&self, view: &'static str) -> Html {
-        analysis::element(view, self.ui.lang, &self.facts(), &self.link, self.shot.figures)
+        analysis::element(view, self.ui.lang, &self.facts(), self.run_link(), self.shot.figures)
     }
 
     /// The form that saves the run as an animated image (`src/analysis/animation/`).
@@ -344,7 +345,7 @@ impl Page {
         let facts = self.facts();
         html! {
             <lamplight-animation lang={self.ui.lang.tag()} protocol={facts.protocol.clone()} scenario={facts.scenario.clone()}
-                link={self.link.clone()} script={self.shot.known.script.clone()}
+                link={self.run_link().to_owned()} script={self.shot.known.script.clone()}
                 end={self.point().unwrap_or(self.shot.figures.recorded).to_string()} />
         }
     }
@@ -363,7 +364,7 @@ impl Page {
         match self.dialog {
             None => Html::default(),
             Some(Dialog::Share) => html! {
-                <Share {ui} address={self.fragment().map(dom::address_with).unwrap_or_default()} digest={self.digest}
+                <Share {ui} protocol={self.facts().protocol.clone()} address={self.fragment().map(dom::address_with).unwrap_or_default()} digest={self.digest}
                     shown={self.diagram.with(|diagram| diagram.steps_shown()).flatten()}
                     cursor={run.state().cursor} recorded={run.state().recorded} animation={self.animation()}
                     status={self.toasts.last().map(|toast| toast.text.clone())} />

@@ -83,13 +83,7 @@ impl Page {
                 Box::pin(self.carry_out(Ask::Dialog(Dialog::History))).await
             }
             Ask::Reopen(seed) => self.reopen(seed).await,
-            Ask::Retry => {
-                let again = self.failure.take().and_then(|failure| failure.again);
-                match again {
-                    Some(wanted) => self.open(wanted, Entry::Same).await,
-                    None => false,
-                }
-            }
+            Ask::Retry => self.try_again().await,
             Ask::Again => self.command(Command::First).await | self.command(Command::Play).await,
             Ask::Rebuild(changes) => {
                 self.command(Command::Pause).await;

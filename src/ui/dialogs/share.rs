@@ -1,5 +1,7 @@
 //! Sharing: the link that is the exact run, the run as a figure in other pages, and as a file.
 
+use std::rc::Rc;
+
 use wasm_bindgen::JsCast;
 use wasm_bindgen_futures::spawn_local;
 use web_sys::HtmlInputElement;
@@ -10,7 +12,7 @@ use super::exports::Exports;
 use crate::ui::ask::{Ask, Ui};
 use crate::ui::dom;
 use crate::ui::export::Export;
-use crate::ui::{history, tours};
+use crate::ui::{history, lab, tours, words};
 use crate::{say, word};
 
 /// What the dialog is drawn from.
@@ -18,6 +20,8 @@ use crate::{say, word};
 pub(crate) struct ShareProps {
     /// Language and wishes.
     pub ui: Ui,
+    /// The run's protocol.
+    pub protocol: String,
     /// The whole address. It is empty if the run is too large for a link.
     pub address: String,
     /// The digest of the run up to the cursor.
@@ -92,10 +96,28 @@ pub(crate) fn Share(props: &ShareProps) -> Html {
         _ => Default::default(),
     };
     // Neither a link nor an address holds what would end an attribute.
-    let element = format!(
-        r##"<script type="module" src="{folder}/embed/lamplight.js"></script><lamplight-cluster link="#{fragment}"{attributes}></lamplight-cluster>"##
-    );
-    let preview = format!("{folder}/embed.html#{fragment}{parameters}");
+    let element = format!(r##"<lamplight-cluster link="#{fragment}"{attributes}></lamplight-cluster>"##);
+    let protocol = &props.protocol;
+    let is_added = dom::find(&format!("link[id=\"engine-{protocol}\"][data-protocol]")).is_some();
+    let engine = if is_added { format!("&engine={protocol}") } else { String::new() };
+    let preview = format!("{folder}/embed.html#{fragment}{parameters}{engine}");
+    // A program runs only in a worker, which needs a file on the page's own origin.
+    let has_html = protocol != lab::PROTOCOL;
+    // Nobody else could load a frame from this computer.
+    let has_frame = !dom::is_local();
+    let html_status = use_state_eq(String::new);
+    let copy_html = {
+        let figure = Rc::new((element.clone(), protocol.clone(), html_status.setter()));
+        Callback::from(move |_: MouseEvent| {
+            let figure = Rc::clone(&figure);
+            spawn_local(async move {
+                let (element, protocol, status) = &*figure;
+                status.set(word!(lang, "Copying…", "正在复制…").to_owned());
+                let outcome = dom::copy_figure(element, protocol, lang.tag()).await;
+                status.set(outcome.unwrap_or_else(|| words::no_engine(lang).to_owned()));
+            });
+        })
+    };
     let frame = format!(r#"<iframe src="{preview}" title="Lamplight" width="100%" height="640"></iframe>"#);
     html! {
         <DialogFrame ui={props.ui.clone()} title={word!(lang, "Share this run", "分享这次运行")}>
@@ -112,9 +134,17 @@ pub(crate) fn Share(props: &ShareProps) -> Html {
             </p>
             { files }
             <h3>{ word!(lang, "Embed in your page", "嵌入你的页面") }</h3>
-            <p>{ word!(lang,
-                "Embed an interactive figure. Use the element if your page allows scripts, or the iframe if it does not.",
-                "嵌入可交互的图示。页面允许脚本时使用元素，否则使用 iframe。") }{ " " }
+            <p>
+                if has_html {
+                    { word!(lang,
+                        "The HTML contains the simulator, so it works in any page that allows scripts. If your site already loads Lamplight, the element is enough.",
+                        "HTML 自带模拟器，粘贴到任何允许脚本的页面即可运行。如果你的网站已经加载了 Lamplight，只需复制元素。") }
+                } else {
+                    { word!(lang,
+                        "To run a lab’s program, the element needs the package lamplight on your site.",
+                        "要运行实验程序，需要先在你的网站上安装 lamplight 包，再使用下面的元素。") }
+                }
+                { " " }
                 <a href={preview} target="_blank" rel="noopener">{ word!(lang, "Preview", "预览") }</a>{ " · " }
                 <a href={format!("{folder}/gallery.html?lang={}", lang.tag())} target="_blank" rel="noopener">{ word!(lang, "Examples", "示例") }</a>
             </p>
@@ -127,10 +157,18 @@ pub(crate) fn Share(props: &ShareProps) -> Html {
                 </div>
                 <p class="hint">{ word!(lang, "Shift-drag in the diagram to select a range.", "在图中按住 Shift 拖动即可选取。") }</p>
             }
+            if has_html {
+                <div class="copy-row">
+                    <button type="button" class="boxed" onclick={copy_html}>{ word!(lang, "Copy HTML", "复制 HTML") }</button>
+                    <p class="hint" role="status">{ (*html_status).clone() }</p>
+                </div>
+            }
             <CopyRow ui={props.ui.clone()} id="share-element" text={element} is_strong=false
                 name={word!(lang, "Element", "元素")} button={word!(lang, "Copy element", "复制元素")} />
-            <CopyRow ui={props.ui.clone()} id="share-frame" text={frame} is_strong=false
-                name={word!(lang, "Iframe", "iframe")} button={word!(lang, "Copy iframe", "复制 iframe")} />
+            if has_frame {
+                <CopyRow ui={props.ui.clone()} id="share-frame" text={frame} is_strong=false
+                    name={word!(lang, "Iframe", "iframe")} button={word!(lang, "Copy iframe", "复制 iframe")} />
+            }
             { exports }
         </DialogFrame>
     }

@@ -10,3 +10,30 @@ export async function full_screen() {
     return false;
   }
 }
+
+/** Shows a failure above a tour's recording (`static/start.js`), and resolves to true when its button is pressed. Resolves to false without a recording. */
+export async function retry_above_recording(text, label) {
+  if (!(await globalThis.lamplightTourPreview)) return false;
+  // After another failure, the same button keeps the focus.
+  if (!document.querySelector(".failure")) {
+    const banner = Object.assign(document.createElement("div"), { className: "failure", role: "alert" });
+    banner.append(document.createElement("p"), Object.assign(document.createElement("button"), { type: "button", className: "strong", textContent: label }));
+    document.querySelector(".preview").before(banner);
+  }
+  const [sentence, button] = document.querySelector(".failure").children;
+  sentence.textContent = text;
+  button.ariaDisabled = null;
+  await new Promise((resolve) => button.addEventListener("click", resolve, { once: true }));
+  button.ariaDisabled = "true";
+  return true;
+}
+
+/** Resolves to the sentence of `copyFigure` in `src/embed/copy-figure.ts`, or to nothing if that cannot be loaded. */
+export async function copy_figure(markup, protocol, lang) {
+  try {
+    const { copyFigure } = await import(new URL("embed/copy-figure.js", document.baseURI).href);
+    return await copyFigure(markup, protocol, lang);
+  } catch {
+    return undefined;
+  }
+}

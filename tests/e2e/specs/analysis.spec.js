@@ -1,7 +1,7 @@
 // The analysis tools: properties, the counterexample search and distributions across seeds.
 
 import { readFile } from "node:fs/promises";
-import { chooseMore, expect, expectNoAxeViolations, openPage, press, settled, stepNow, test } from "../support/lamplight.js";
+import { chooseItem, chooseMore, expect, expectNoAxeViolations, openMenu, openPage, press, settled, stepBy, stepNow, test } from "../support/lamplight.js";
 
 /** Presses Tab until the control has the focus. */
 async function tabTo(control) {
@@ -27,6 +27,12 @@ test("by keyboard, a rule is broken, a counterexample is found, shrunk and share
 
   const { keyboard } = page;
   const dialog = page.getByRole("dialog", { name: "Analyze" });
+  await stepBy(page, "ArrowLeft");
+  await openMenu(page, "n2");
+  await chooseItem(page, "Crash");
+  const branches = page.getByRole("button", { name: "2 branches" });
+  await expect(branches).toBeVisible();
+  await page.evaluate(() => document.activeElement.blur());
   await keyboard.press("a");
   await tabTo(dialog.getByRole("textbox", { name: "Filter the rules" }));
   await expect(dialog.getByRole("group", { name: "Snapshots" }).getByRole("checkbox")).toHaveCount(5);
@@ -55,6 +61,7 @@ test("by keyboard, a rule is broken, a counterexample is found, shrunk and share
   const step = await stepNow(page);
   await page.goBack();
   await expect.poll(() => stepNow(page)).toBe(12);
+  await expect(branches).toBeVisible();
 
   const shared = await context.newPage();
   await openPage(shared, link);

@@ -1,7 +1,8 @@
 // Branches: acting in the past keeps the old future; they can be switched, named, compared, deleted and restored, by
 // pointer and by keyboard, in both languages.
 
-import { chooseItem, expect, goOn, openMenu, openPage, press, stepBy, stepNow, test } from "../support/lamplight.js";
+import { LOADER, openMarkup } from "../support/host-pages.js";
+import { addressWritten, chooseItem, expect, goOn, openMenu, openPage, press, stepBy, stepNow, test } from "../support/lamplight.js";
 
 const words = {
   "en-GB": { crash: "Crash", branches: "2 branches", one: /^\d+ branches$/, show: "Show", name: /^Name of branch/, compare: "Compare",
@@ -74,4 +75,52 @@ test("a branch on the scrubber is switched to by pressing it", async ({ page }) 
   await expect(page.locator("[data-key=n2]")).toHaveClass(/is-down/);
   await page.locator(".tape-branch text").click();
   await expect(page.locator("[data-key=n2]")).not.toHaveClass(/is-down/);
+});
+
+test("branches come from a figure, and survive a reload, another run and a new visit", async ({ page }) => {
+  const expectBranches = async (names) => {
+    await page.getByRole("button", { name: `${names.length} branches` }).click();
+    await expect.poll(() => page.getByRole("textbox", { name: /^Name of branch/ }).evaluateAll((all) => all.map(({ value }) => value))).toEqual(names);
+  };
+  await openMarkup(page, `${LOADER}<lamplight-cluster scenario="raft/calm" start="30"></lamplight-cluster>`);
+  await page.locator("lamplight-cluster").evaluate(async (figure) => {
+    await figure.intervene({ crash: { node: 0 } });
+    await figure.seek(20);
+    await figure.intervene({ crash: { node: 1 } });
+  });
+  const link = page.getByRole("link", { name: "Open in Lamplight" });
+  await link.focus();
+  await expect(link).toHaveAttribute("href", /#run=/);
+  await openPage(page, await link.getAttribute("href"));
+  await expect(page.locator("[data-key=n2]")).toHaveClass(/is-down/);
+  await expectBranches(["original run", "branch 2", "branch 3"]);
+  await page.getByRole("textbox", { name: "Name of branch 2" }).fill("n1 is down");
+  await page.getByRole("button", { name: "Show", exact: true }).last().click();
+  await page.keyboard.press("Escape");
+  await addressWritten(page);
+  expect(page.url(), "a shared address has only the branch that is shown").not.toContain("branches");
+
+  const names = ["original run", "n1 is down", "branch 3"];
+  await page.reload();
+  await expectBranches(names);
+  await page.keyboard.press("Escape");
+  await page.locator(".scenario select").selectOption("raft/minority");
+  await expect(page.getByRole("button", { name: "3 branches" })).toHaveCount(0);
+  await addressWritten(page);
+  await page.goBack();
+  await expectBranches(names);
+  await page.goto("about:blank");
+  await openPage(page, "./");
+  await expectBranches(names);
+
+  await test.step("a tour's own run has them too", async () => {
+    await openPage(page, "./?tour=raft");
+    await page.getByRole("button", { name: "Inspect", exact: true }).click();
+    await openMenu(page, "n2");
+    await chooseItem(page, "Crash");
+    await addressWritten(page);
+    await page.reload();
+    await page.getByRole("button", { name: "Inspect", exact: true }).click();
+    await expectBranches(["original run", "branch 2"]);
+  });
 });

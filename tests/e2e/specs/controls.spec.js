@@ -254,7 +254,7 @@ test("Conditions, Command and Share respond to the mouse", async ({ page }) => {
   expect(await stepAfter(button(dialog, "Send"))).toBeGreaterThan(before);
 
   await button(page, "Share run").click();
-  for (const [name, field] of [["Copy link", "Link"], ["Copy element", "Element"], ["Copy iframe", "Iframe"]]) {
+  for (const [name, field] of [["Copy link", "Link"], ["Copy element", "Element"]]) {
     await button(dialog, name).click();
     await expect.poll(() => clipboard(page)).toBe(await dialog.getByLabel(field, { exact: true }).inputValue());
   }

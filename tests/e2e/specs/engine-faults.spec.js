@@ -89,6 +89,55 @@ test.describe("an engine whose file is missing", () => {
     await again(page).click();
     await expect(failure(page)).toHaveCount(0);
     await expect(page.locator('.scenario option[value^="paxos/"]')).not.toHaveCount(0);
+    await addressWritten(page);
+    await page.goBack();
+    await expect(page.locator(".scenario select")).toHaveValue("raft/calm");
+    expect(await stepNow(page)).toBe(step);
+  });
+
+  test("leaves a tour's recording on the screen, and Try again opens the reader's stop", async ({ page }) => {
+    await page.route("**/engine-raft-*", (route) => route.abort());
+    await page.goto("./?tour=raft");
+    await expect(failure(page)).toContainText("could not be loaded");
+    await page.getByRole("button", { name: "Next" }).click();
+    const caption = page.locator(".preview-caption:not(.is-ahead)");
+    await expect(caption).toContainText("timer runs out first");
+    await expectNoAxeViolations(page);
+    await Promise.all([page.waitForEvent("requestfailed"), again(page).press("Enter")]);
+    await expect(again(page)).toBeEnabled();
+    await expect(again(page)).toBeFocused();
+    await expect(caption).toContainText("timer runs out first");
+    await page.unroute("**/engine-raft-*");
+    await again(page).click();
+    await expect(page.locator(".tour-place")).toContainText("2 of");
+  });
+
+  test("keeps the place in a tour that has no recording, also if its script is missing or its engine stops", async ({ page }) => {
+    const place = page.locator(".tour-place");
+    await openPage(page, "./?tour=raft/leader-crash");
+    await page.locator(".tour-next").click();
+    await expect(page).toHaveURL(/stop=2/);
+    await addressWritten(page);
+    const script = await page.locator('link[rel=tour][data-name="raft/leader-crash"]').evaluate(({ href }) => href);
+    for (const file of ["**/engine-raft-*", script]) {
+      await page.route(file, (route) => route.abort());
+      await page.reload();
+      await expect(failure(page)).toContainText("could not be loaded");
+      await page.unroute(file);
+      await again(page).click();
+      await expect(place).toContainText("2 of");
+      await addressWritten(page);
+    }
+    await inEngine(page, "raft", async (glue) => {
+      const { Engine } = await import(glue);
+      Engine.prototype.ask = () => {
+        throw new WebAssembly.RuntimeError("unreachable");
+      };
+    });
+    await page.locator(".tour-next").click();
+    await again(page).click();
+    await expect(failure(page)).toHaveCount(0);
+    await expect(place).toContainText("2 of");
   });
 });
 

@@ -1,6 +1,7 @@
 // The link: what it says of itself, that it is copied, and that it is the very run; by pointer and by keyboard, in
 // both languages.
 
+import { openPasted, placeOf } from "../support/host-pages.js";
 import { chooseItem, expect, goOn, openMenu, openPage, press, stepNow, test } from "../support/lamplight.js";
 
 const words = {
@@ -71,3 +72,28 @@ test("the link is copied, says how long it is, and opens the very run", { tag: "
     });
   }
 }
+
+test("the dialog's embedding code works in another page, and names no host that only this computer reaches", async ({ page, context, site }) => {
+  await context.grantPermissions(["clipboard-read", "clipboard-write"]);
+  const dialog = page.getByRole("dialog");
+  await openPage(page, "./#raft/leader-crash?step=40");
+  await page.getByRole("button", { name: "Share run" }).click();
+  await expect(dialog.getByLabel("Element", { exact: true })).toHaveValue(/^<lamplight-cluster link="#run=/);
+  await expect(dialog.getByRole("button", { name: "Copy iframe" })).toHaveCount(0);
+  await dialog.getByRole("button", { name: "Copy HTML" }).press("Enter");
+  await expect(dialog).toContainText("Copied the figure");
+  const pasted = await context.newPage();
+  await openPasted(pasted, await page.evaluate(() => navigator.clipboard.readText()));
+  expect(await placeOf(pasted.locator("lamplight-cluster"))).toMatchObject({ scenario: "raft/leader-crash", step: 40 });
+
+  await test.step("a published site offers a frame", async () => {
+    // The test's own server answers for this name.
+    const published = "https://lamplight.example/";
+    await context.route(`${published}**`, async (route) => route.fulfill({ response: await route.fetch({ url: route.request().url().replace(published, site.url) }) }));
+    await openPage(page, `${published}#raft/calm`);
+    await page.getByRole("button", { name: "Share run" }).click();
+    await dialog.getByRole("button", { name: "Copy iframe" }).click();
+    await expect.poll(() => page.evaluate(() => navigator.clipboard.readText())).toContain(`<iframe src="${published}embed.html#run=`);
+    await context.unrouteAll({ behavior: "ignoreErrors" });
+  });
+});
