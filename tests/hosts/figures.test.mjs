@@ -94,14 +94,19 @@ test("figures publishes nothing of a draft, and the Python plugins nothing of a 
   const folder = project({
     "a.md": figures("Public"),
     "b.md": `---\ndraft: true\n---\n${figures("Draft")}`,
+    "book/book.toml": "",
+    "book/src/SUMMARY.md": "- [One](./one.md)\n<!-- - [Two](two.md) -->\n",
+    "book/src/one.md": "{{#include part.md}}",
+    "book/src/part.md": fence("", script("Included")),
+    "book/src/two.md": fence("", script("Draft chapter")),
     "c.md": figures("Excluded").replace(" caption=Excluded", ""),
     ...Object.fromEntries(["Public", "Draft", "Excluded"].map((word) => [`${word}.lamp`, script(`${word} file`)])),
   });
   const contentOf = (name) => (name.endsWith(".bin") ? gunzipSync : String)(readFileSync(join(folder, "out", name)));
   const published = () => filesIn(join(folder, "out")).filter((name) => !name.endsWith(".wasm")).map(contentOf).join();
-  assert.match(lamplight(folder, FIGURES).stdout, /Figures checked: 6/);
+  assert.match(lamplight(folder, FIGURES).stdout, /Figures checked: 8/);
   assert.doesNotMatch(published(), /Draft( |\.lamp|")|Public comment|Excluded comment/);
-  assert.match(published(), /Excluded caption/);
+  for (const word of ["Included", "Excluded"]) assert.ok(published().includes(`${word} caption`), word);
 
   project({ "a.html": `<lamplight-cluster data-script='${script("Public")}'></lamplight-cluster><lamplight-cluster src="Public.lamp"></lamplight-cluster>` }, folder);
   const finish = "import lamplight_stills, pathlib; lamplight_stills.remove_unpublished(pathlib.Path('.'), 'out')";
