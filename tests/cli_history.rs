@@ -122,7 +122,11 @@ fn consistency_models_decide_the_exit_status() {
 fn an_old_tests_folder_has_only_the_text_form() {
     let folder = concat!(env!("CARGO_TARGET_TMPDIR"), "/old-jepsen-test");
     std::fs::create_dir_all(folder).unwrap();
-    std::fs::write(format!("{folder}/history.txt"), "0 :invoke :read nil\n0 :ok :read nil\n").unwrap();
+    std::fs::write(
+        format!("{folder}/history.txt"),
+        "0 :invoke :write 1\n0 :ok :write 1\n0 :invoke :read nil\n0 :ok :read 1\n",
+    )
+    .unwrap();
     assert_eq!(history(&[folder], "").0, 0);
 }
 

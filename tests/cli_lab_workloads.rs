@@ -40,8 +40,9 @@ impl Lab {
     /// The report of one seed. `part` is in the reason for its verdict.
     #[track_caller]
     fn report(&self, flags: &str, program: &str, verdict: &str, part: &str) -> Value {
+        let seeds = if flags.contains("--seeds") { "" } else { "--seeds 1..2" };
         let words = format!(
-            "lab {flags} --time-limit 1 --seeds 1..2 --response-timeout 600 --json --store store --tape t.json -- PYTHON -S {program}"
+            "lab {flags} --time-limit 1 {seeds} --response-timeout 600 --json --store store --tape t.json -- PYTHON -S {program}"
         );
         let done = self.lamplight(&words);
         let report: Value =
@@ -183,6 +184,13 @@ fn transactions_are_judged_by_their_model() {
 fn a_pass_needs_evidence() {
     let lab = Lab::new("evidence");
     lab.expect("lin-kv no-cas", ONE, "undecided", "No cas request succeeded");
+    // Its only delta is 0.
+    lab.expect(
+        "g-counter",
+        "--node-count 1 --rate 1 --seeds 6..7",
+        "undecided",
+        "No read shows that an update was kept",
+    );
     lab.expect("echo silent", ONE, "undecided", "needs every echo");
     lab.expect("unique-ids", "--node-count 3 --rate 2", "undecided", "No request reached n");
     lab.expect(

@@ -1,12 +1,14 @@
 //! Checks histories that other tools recorded. `docs/guides/HISTORIES.md` describes the formats.
 //!
 //! `read` turns a file into operations and faults, and `report` and `timeline` present the result. `verdict` checks
-//! registers, `transactions` isolation, and `aggregate` sets and counters.
+//! registers, `transactions` isolation, and `aggregate` sets and counters. `evidence` says what a pass needs.
 //! The public items serve the CLI, the labs and the page, and are not a released API.
 
 #[doc(hidden)]
 pub mod aggregate;
 mod error;
+#[doc(hidden)]
+pub mod evidence;
 mod history;
 mod options;
 mod read;

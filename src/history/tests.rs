@@ -155,10 +155,10 @@ fn info_may_take_effect_later_and_fail_never_does() {
 fn each_option_changes_the_verdict_that_it_should() {
     let plain = Options::default;
     let strict = Options { strict_cas: true, ..plain() };
-    let failed_cas = "0 :invoke :read nil|0 :ok :read nil|0 :invoke :cas [nil 1]|0 :fail :cas [nil 1]";
+    let failed_cas = "0 :invoke :cas [nil 1]|0 :ok :cas [nil 1]|0 :invoke :read nil|0 :ok :read 1|0 :invoke :cas [1 2]|0 :fail :cas [1 2]";
     assert!(is_valid(failed_cas, &plain()) && !is_valid(failed_cas, &strict));
     assert!(is_valid(&format!("{failed_cas} :no-leader"), &strict));
-    let zero = "0 :invoke :read nil|0 :ok :read 0";
+    let zero = "0 :invoke :read nil|0 :ok :read 0|0 :invoke :write 1|0 :ok :write 1|0 :invoke :read nil|0 :ok :read 1";
     assert!(!is_valid(zero, &plain()) && is_valid(zero, &Options { initial: Some("0".into()), ..plain() }));
     let lost = "0 :invoke :write 1|0 :ok :write 1|0 :invoke :read nil|0 :ok :read nil";
     let (found, lenient) =
@@ -176,7 +176,9 @@ fn each_option_changes_the_verdict_that_it_should() {
 fn a_deleted_key_reads_as_the_empty_string_and_a_lost_append_is_named() {
     let get = "0 :invoke :get nil\n0 :ok :get \"\"";
     assert!(is_valid(
-        &format!("0 :invoke :put 1|0 :ok :put 1|0 :invoke :delete nil|0 :ok :delete nil|{get}"),
+        &format!(
+            "0 :invoke :put 1|0 :ok :put 1|0 :invoke :get nil|0 :ok :get 1|0 :invoke :delete nil|0 :ok :delete nil|{get}"
+        ),
         &Options::default()
     ));
     assert!(
@@ -253,15 +255,42 @@ fn a_count_is_within_bounds_and_a_final_one_is_a_sum() {
     };
     assert_eq!(valid(COUNTER, ""), [2, 3, 4, 5]);
     assert_eq!(valid(COUNTER, r#", "final?": true"#), [2, 5]);
-    assert_eq!(valid(&COUNTER.replace('3', "-3"), ""), [-1, 0, 1, 2]);
+    assert_eq!(valid(&COUNTER.replace('3', "-3"), ""), [-1, 1, 2], "a read of 0 shows no update");
     assert_eq!(valid(&COUNTER.replace("info", "fail"), ""), [2]);
 }
 
 #[test]
-fn a_counter_passes_without_a_result_only_if_no_read_was_tried() {
-    let counter = Options { model: Some(Model::Counter), ..Options::default() };
-    let adds = "0 :invoke :add 1|0 :ok :add 1";
-    assert!(is_valid(adds, &counter) && !is_valid(&format!("{adds}|0 :invoke :read nil"), &counter));
+fn a_history_that_proves_nothing_is_undecided_with_the_reason() {
+    let only_initial = "The reads show only the initial value";
+    let no_final_read = "a successful final read after them";
+    // Each operation is its invocation, and then its completion.
+    for (model, operations, reason) in [
+        (Model::Counter, "add 1>ok :add 1", no_final_read),
+        (Model::Counter, "read nil>ok :read 0|add 1>ok :add 1", no_final_read),
+        (Model::Counter, "add 0>ok :add 0|read nil>ok :read 0", only_initial),
+        (Model::Counter, "add 1>ok :add 1|add -1>ok :add -1|read nil>ok :read 0", only_initial),
+        (Model::Counter, "add 0>ok :add 0|add 1>info :add 1|read nil>ok :read 1", no_final_read),
+        (Model::Set, "add 1>ok :add 1", no_final_read),
+        (Model::Register, "read nil>ok :read nil", only_initial),
+        (Model::Register, "read nil>ok :read nil|write 1>ok :write 1", only_initial),
+        (Model::Register, "cas [nil 1]>ok :cas [nil 1]", only_initial),
+        (Model::Register, "put 1>ok :put 1|delete nil>ok :delete nil|get nil>ok :get \"\"", only_initial),
+        (Model::Kv, "write [1 1]>ok :write [1 1]|read [2 nil]>ok :read [2 nil]", only_initial),
+        (
+            Model::Register,
+            "write 1>ok :write 1|read nil>ok :read 1|cas [1 2]>info :cas [1 2]",
+            "No cas succeeded",
+        ),
+        (Model::ListAppend, "txn [[:append 1 1]]>ok :txn [[:append 1 1]]", "read another's write"),
+    ] {
+        let lines = |(process, operation): (usize, &str)| {
+            format!("{process} :invoke :{}\n", operation.replace('>', &format!("\n{process} :")))
+        };
+        let file = String::from_iter(operations.split('|').enumerate().map(lines));
+        let history = read(file.as_bytes(), &Options { model: Some(model), ..Options::default() }).unwrap();
+        let report = check(&history, BUDGET_DEFAULT, Lang::En).to_string();
+        assert!(report.starts_with("Undecided\n") && report.contains(reason), "{file}{report}");
+    }
 }
 
 #[test]
@@ -338,8 +367,8 @@ fn no_model_passes_if_no_operation_succeeded() {
 fn a_register_passes_only_if_both_its_reads_and_its_writes_worked() {
     for (write, read, part) in [
         (":ok :write 1", ":info :read nil", "No successful read or cas"),
-        (":info :write 1", ":ok :read nil", "No write is known"),
-        (":fail :write 1", ":ok :read nil", "No write is known"),
+        (":info :write 1", ":ok :read nil", "only the initial value"),
+        (":fail :write 1", ":ok :read nil", "only the initial value"),
         (":info :write 1", ":ok :read 1", "Linearizable"),
         (":ok :write 1", ":ok :read 1", "Linearizable"),
     ] {

@@ -5,7 +5,8 @@ use std::collections::BTreeSet;
 use lamplight_lang::{Lang, say};
 
 use super::{Cited, Conclusion, Report};
-use crate::aggregate::{Add, CounterAnomaly, Freshness, Read, SetAnomaly, check_counter, check_set};
+use crate::aggregate::{CounterAnomaly, Freshness, Read, SetAnomaly, check_counter, check_set};
+use crate::evidence::{self, Lack};
 use crate::history::{Aggregate, History};
 use crate::value::Value;
 
@@ -42,16 +43,11 @@ pub(super) fn set(history: &History, set: &Aggregate<Value, BTreeSet<Value>>, la
             );
             set.invalid(history, Some(add), read, text, lang)
         }
-        None => {
-            let last = set.last_fresh_read();
-            let is_kept = |add: &Add<Value>| last.is_some_and(|read| read.value.contains(&add.value));
-            unrefuted(history, set.acknowledged().next().is_some() && set.acknowledged().all(is_kept), lang)
-        }
+        None => unrefuted(history, evidence::of_set(set), lang),
     }
 }
 
 pub(super) fn counter(history: &History, counter: &Aggregate<i64, i64>, lang: Lang) -> Report {
-    let last = counter.last_fresh_read();
     let (read, text) = match check_counter(&counter.adds, &counter.reads) {
         Some(CounterAnomaly::OutOfRange { read, low, high }) => (
             read,
@@ -69,22 +65,10 @@ pub(super) fn counter(history: &History, counter: &Aggregate<i64, i64>, lang: La
                 "已确认的增量之和为 {acknowledged}，其余增量也无法解释最终读取 A 的结果。"
             ),
         ),
-        // Jepsen passes a test that only adds. One whose reads all fail stays undecided.
-        None if counter.adds.len() == history.operations.len() && counter.acknowledged().next().is_some() => {
-            let text = say!(
-                lang,
-                "The test never reads the counter, so this history says little about the system.",
-                "测试从未读取计数器，因此这份历史记录几乎不能说明系统的行为。"
-            );
-            return Report::new(history, Conclusion::Valid, text, lang);
-        }
-        None => {
-            let has_evidence = last.is_some_and(|read| counter.adds.iter().any(|add| read.must_include(add)));
-            return unrefuted(history, has_evidence, lang);
-        }
+        None => return unrefuted(history, evidence::of_counter(&counter.adds, &counter.reads), lang),
     };
     let mut report = counter.invalid(history, None, read, text, lang);
-    if last.is_some_and(|read| read.freshness == Freshness::Current) {
+    if counter.reads.iter().any(|read| read.freshness == Freshness::Current) {
         report.notes.push(say!(
             lang,
             "If the counter is only eventually consistent, mark its final reads with the field `final?`.",
@@ -94,29 +78,12 @@ pub(super) fn counter(history: &History, counter: &Aggregate<i64, i64>, lang: La
     report
 }
 
-fn unrefuted(history: &History, has_evidence: bool, lang: Lang) -> Report {
-    if has_evidence {
-        let text =
-            say!(lang, "The reads show no lost or unexpected add.", "读取结果中没有丢失或多出的 add。");
-        return Report::new(history, Conclusion::Valid, text, lang);
-    }
-    let text = say!(
-        lang,
-        "To detect a loss, the history needs successful adds, and a successful final read after them.",
-        "历史记录中需要有成功的 add，并且之后有一次成功的最终读取，才能判断是否丢失数据。"
-    );
-    Report::new(history, Conclusion::Undecided, text, lang)
+fn unrefuted(history: &History, evidence: Result<(), Lack>, lang: Lang) -> Report {
+    let text = say!(lang, "The reads show no lost or unexpected add.", "读取结果中没有丢失或多出的 add。");
+    Report::unrefuted(history, evidence.map(|()| Conclusion::Valid), text, lang)
 }
 
 impl<A, R> Aggregate<A, R> {
-    fn acknowledged(&self) -> impl Iterator<Item = &Add<A>> {
-        self.adds.iter().filter(|add| add.status.end().is_some())
-    }
-
-    fn last_fresh_read(&self) -> Option<&Read<R>> {
-        self.reads.iter().rfind(|read| read.freshness != Freshness::Stale)
-    }
-
     /// Cites the add, if any, and then the read.
     fn invalid(
         &self,

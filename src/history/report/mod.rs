@@ -13,7 +13,8 @@ use serde::Serialize;
 
 use self::explanation::Explanation;
 use self::transactions::CitedAnomaly;
-use crate::history::{Action, Fault, History, Moment, Operation, Outcome, Workload};
+use crate::evidence::{self, Lack};
+use crate::history::{Fault, History, Moment, Operation, Outcome, Workload};
 use crate::options::Model;
 use crate::transactions::Consistency;
 use crate::value::Value;
@@ -120,15 +121,13 @@ pub fn check(history: &History, budget: u32, lang: Lang) -> Report {
 fn linearizability(history: &History, budget: u32, lang: Lang) -> Report {
     match verdict::decide(history, budget) {
         Verdict::Linearizable => {
-            if let Some(text) = missing_evidence(history, lang) {
-                return Report::new(history, Conclusion::Undecided, text, lang);
-            }
             let text = say!(
                 lang,
                 "Every result fits one order in which each operation takes effect between its invocation and its completion.",
                 "所有结果都符合同一个顺序，其中每个操作都在调用与完成之间生效。"
             );
-            Report::new(history, Conclusion::Linearizable, text, lang)
+            let evidence = evidence::of_registers(history).and_then(|()| evidence::of_functions(history));
+            Report::unrefuted(history, evidence.map(|()| Conclusion::Linearizable), text, lang)
         }
         Verdict::Contradiction(found) => Report::of_contradiction(history, &found, lang),
         Verdict::Undecided { keys, limit } => Report {
@@ -136,43 +135,6 @@ fn linearizability(history: &History, budget: u32, lang: Lang) -> Report {
             ..Report::new(history, Conclusion::Undecided, why_undecided(history, &keys, limit, lang), lang)
         },
     }
-}
-
-/// Why even a broken system would have produced a linearizable history, if that is so.
-fn missing_evidence(history: &History, lang: Lang) -> Option<String> {
-    let operations = || history.operations.iter();
-    if !operations().any(|it| it.outcome == Outcome::Ok) {
-        return Some(say!(
-            lang,
-            "No operation succeeded, so there is nothing to check.",
-            "没有任何操作成功，因此没有可检查的内容。"
-        ));
-    }
-    let is_ignored = |it: &&Operation| history.ignores_nil_reads && it.action == Action::Read(Value::Nil);
-    let seen = || operations().filter(|it| !is_ignored(it)).filter_map(Operation::saw);
-    if seen().next().is_none() {
-        return Some(say!(
-            lang,
-            "No successful read or cas shows what a register held, so a lost write would go unnoticed.",
-            "没有成功的读或 cas 能反映寄存器的值，因此即使写入丢失也无法发现。"
-        ));
-    }
-    // A cas that fails may only have seen another value.
-    let is_write = |it: &&Operation| match it.action {
-        Action::Read(_) => false,
-        Action::Cas { .. } => it.may_write(),
-        _ => true,
-    };
-    let writes = || operations().filter(is_write);
-    let has_written =
-        writes().any(|it| it.outcome == Outcome::Ok) || seen().any(|value| *value != history.initial);
-    (writes().next().is_some() && !has_written).then(|| {
-        say!(
-            lang,
-            "No write is known to have taken effect, so the reads show only the initial value.",
-            "没有任何写入确定已生效，因此读取只反映了初始值。"
-        )
-    })
 }
 
 impl Report {
@@ -203,6 +165,20 @@ impl Report {
             consistency_models: Vec::new(),
             anomalies: Vec::new(),
         }
+    }
+
+    /// The report on a history without an anomaly. `text` explains a pass.
+    fn unrefuted(history: &History, pass: Result<Conclusion, Lack>, text: String, lang: Lang) -> Report {
+        let text = match pass {
+            Ok(conclusion) => return Report::new(history, conclusion, text, lang),
+            Err(lack) if history.operations.iter().any(|it| it.outcome == Outcome::Ok) => lack.text(lang),
+            Err(_) => say!(
+                lang,
+                "No operation succeeded, so there is nothing to check.",
+                "没有任何操作成功，因此没有可检查的内容。"
+            ),
+        };
+        Report::new(history, Conclusion::Undecided, text, lang)
     }
 
     fn of_contradiction(history: &History, found: &Contradiction, lang: Lang) -> Report {

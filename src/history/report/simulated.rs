@@ -6,6 +6,7 @@ use lamplight_lang::Lang;
 use lamplight_protocol::key_value::{Command, Outcome as Answer};
 
 use super::explanation::Explanation;
+use crate::evidence;
 use crate::history::{Action, History, Moment, Operation, Outcome, Workload};
 use crate::options::{BUDGET_DEFAULT, Model};
 use crate::value::Value;
@@ -18,6 +19,8 @@ type Call = lamplight_check::history::Operation<Command, Answer>;
 pub enum Simulated<'a> {
     /// An order explains all responses.
     Linearizable,
+    /// An order explains them, but no operation saw the result of an update.
+    Unobserved,
     /// The search reached a limit.
     Undecided,
     /// No order explains them.
@@ -66,7 +69,8 @@ pub fn check_simulated(calls: &[Call], lang: Lang) -> Simulated<'_> {
         caveats: Default::default(),
     };
     match decide(&history, BUDGET_DEFAULT) {
-        Verdict::Linearizable => Simulated::Linearizable,
+        Verdict::Linearizable if evidence::of_registers(&history).is_ok() => Simulated::Linearizable,
+        Verdict::Linearizable => Simulated::Unobserved,
         Verdict::Undecided { .. } => Simulated::Undecided,
         Verdict::Contradiction(found) => {
             let explanation = Explanation::new(&history, &found, lang);

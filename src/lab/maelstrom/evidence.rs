@@ -29,6 +29,8 @@ pub enum Missing {
     Fault(Nemesis),
     /// No transaction read another one's write.
     Dependency,
+    /// No read shows that an update took effect and was kept.
+    Observation,
 }
 
 impl Missing {
@@ -56,6 +58,11 @@ impl Missing {
                 "没有任何更新是在 {kind} 故障期间发出的，因此这次运行没有测到该故障。请调大 --rate 或 --time-limit。"
             ),
             Missing::Dependency => Doubt::NoEvidence.text(lang),
+            Missing::Observation => say!(
+                lang,
+                "No read shows that an update was kept, so the run proves nothing. Raise --rate or --time-limit.",
+                "没有任何读取能表明更新被保留了下来，因此这次运行说明不了问题。请调大 --rate 或 --time-limit。"
+            ),
         }
     }
 }

@@ -60,7 +60,7 @@ test("the keyboard opens a history, and options and errors apply to it", async (
   // Dismissing the chooser leaves the dialog open.
   await page.locator(".history input[type=file]").dispatchEvent("cancel");
   await page.keyboard.press("Space");
-  await (await chooser).setFiles(upload("a.txt", '0 :invoke :read nil\n0 :ok :read "<b>"'));
+  await (await chooser).setFiles(upload("a.txt", '0 :invoke :read nil\n0 :ok :read "<b>"\n0 :invoke :write 1\n0 :ok :write 1\n0 :invoke :read nil\n0 :ok :read 1'));
   await expect(verdict(page)).toContainText('A read "<b>", but nothing could have stored');
   await page.locator(".history summary").press("Enter");
   await page.getByLabel("Initial value").fill('"<b>"');

@@ -1,12 +1,12 @@
 //! Sets and counters, whose reads may be stale until the final ones.
 
-use lamplight_history::Status;
 use lamplight_history::aggregate::{
     Add, CounterAnomaly, Freshness, Read, SetAnomaly, check_counter, check_set,
 };
+use lamplight_history::{Status, evidence};
 use lamplight_scene::say;
 
-use super::{Case, Checked, LostValue, Span};
+use super::{Case, Compared, LostValue, Span};
 use crate::maelstrom::history::{Call, NEVER};
 use crate::maelstrom::request::Addend;
 use crate::maelstrom::{Reply, Request};
@@ -31,7 +31,7 @@ fn reads<'a, T>(case: &Case<'a>, value: fn(&'a Reply) -> Option<T>) -> (Vec<&'a 
 }
 
 #[expect(clippy::indexing_slicing, reason = "an anomaly has indices into the lists that were checked")]
-pub(super) fn set(case: &Case) -> Checked {
+pub(super) fn set(case: &Case) -> Compared {
     let lang = case.lang;
     let (add_calls, adds) = adds(case, Request::element);
     let (read_calls, reads) = reads(case, |reply| match reply {
@@ -39,7 +39,7 @@ pub(super) fn set(case: &Case) -> Checked {
         _ => None,
     });
     match check_set(&adds, &reads) {
-        None => Ok(()),
+        None => Ok(evidence::of_adds(&adds, &reads).is_ok()),
         Some(SetAnomaly::Unexpected { read, value, failed_add }) => {
             let node = case.node(read_calls[read]);
             let evidence = match failed_add {
@@ -75,7 +75,7 @@ pub(super) fn set(case: &Case) -> Checked {
 }
 
 #[expect(clippy::indexing_slicing, reason = "an anomaly has indices into the lists that were checked")]
-pub(super) fn counter(case: &Case) -> Checked {
+pub(super) fn counter(case: &Case) -> Compared {
     let lang = case.lang;
     let (add_calls, adds) = adds(case, |request| match *request {
         Request::Add(Addend::Counter { delta }) => Some(delta.into()),
@@ -85,7 +85,9 @@ pub(super) fn counter(case: &Case) -> Checked {
         Reply::Count(count) => Some(count),
         _ => None,
     });
-    let Some(anomaly) = check_counter(&adds, &reads) else { return Ok(()) };
+    let Some(anomaly) = check_counter(&adds, &reads) else {
+        return Ok(evidence::of_counter(&adds, &reads).is_ok());
+    };
     let (CounterAnomaly::OutOfRange { read, .. } | CounterAnomaly::WrongSum { read, .. }) = anomaly;
     let count = reads[read].value;
     let read = read_calls[read];

@@ -5,7 +5,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use lamplight_protocol::ClientId;
 use lamplight_scene::say;
 
-use super::{Case, Checked, Contradiction, LostValue, Span};
+use super::{Case, Checked, Compared, Contradiction, LostValue, Span};
 use crate::maelstrom::history::Call;
 use crate::maelstrom::request::LogKey;
 use crate::maelstrom::{Reply, Request};
@@ -37,13 +37,14 @@ struct Poll<'a> {
     entries: &'a [(i64, i64)],
 }
 
-pub(super) fn check(case: &Case) -> Checked {
+pub(super) fn check(case: &Case) -> Compared {
     let logs = logs(case);
     let checked = logs.iter().flat_map(|(key, log)| {
         let check = LogCheck { case, key, name: clipped(key, VALUE_CHARS_MAX), log };
         [check.sources(), check.offsets(), check.send_order(), check.poll_order(), check.delivery()]
     });
-    checked.filter_map(Result::err).min_by_key(|it| it.finding.step).map_or(Ok(()), Err)
+    let has_delivered = logs.values().flat_map(|log| &log.polls).any(|poll| !poll.entries.is_empty());
+    checked.filter_map(Result::err).min_by_key(|it| it.finding.step).map_or(Ok(has_delivered), Err)
 }
 
 fn logs<'a>(case: &Case<'a>) -> BTreeMap<&'a LogKey, Log<'a>> {

@@ -84,6 +84,8 @@ impl Call {
 }
 
 type Checked = Result<(), Box<Contradiction>>;
+/// Whether a read shows that an update was kept, unless there is a contradiction.
+type Compared = Result<bool, Box<Contradiction>>;
 
 /// A history, with what is needed to word a finding about it.
 struct Case<'a> {
@@ -100,10 +102,14 @@ impl Case<'_> {
 
 pub(crate) fn verdict(tape: &Tape, history: &History, lang: Lang) -> Verdict {
     let case = &Case { tape, history, lang };
-    let decided = |checked: Checked| checked.map_or_else(Verdict::Violated, |()| Verdict::Holds);
+    let decided = |compared: Compared| match compared {
+        Ok(true) => Verdict::Holds,
+        Ok(false) => Verdict::Lacks(Missing::Observation),
+        Err(found) => Verdict::Violated(found),
+    };
     match tape.workload {
         Workload::Echo => values::echo(case),
-        Workload::UniqueIds => decided(values::unique_ids(case)),
+        Workload::UniqueIds => values::unique_ids(case).map_or_else(Verdict::Violated, |()| Verdict::Holds),
         Workload::Broadcast | Workload::GSet => decided(aggregates::set(case)),
         Workload::GCounter | Workload::PnCounter => decided(aggregates::counter(case)),
         Workload::Kafka => decided(kafka::check(case)),

@@ -7,7 +7,7 @@ use lamplight_scene::say;
 use super::{Case, Contradiction, Verdict};
 use crate::history::{StoreOperation, line};
 use crate::maelstrom::history::{Call, NEVER};
-use crate::maelstrom::{Reply, Request};
+use crate::maelstrom::{Missing, Reply, Request};
 use crate::text::clipped;
 
 pub(super) fn check(&Case { history, lang, .. }: &Case) -> Verdict {
@@ -15,6 +15,7 @@ pub(super) fn check(&Case { history, lang, .. }: &Case) -> Verdict {
     let operations = until(NEVER);
     let (step, key, text, cited) = match check_simulated(&operations, lang) {
         Simulated::Linearizable => return Verdict::Holds,
+        Simulated::Unobserved => return Verdict::Lacks(Missing::Observation),
         Simulated::Undecided => return Verdict::OutOfBudget,
         Simulated::Contradiction { step, key, text, cited } => (step, key, text, cited),
     };
