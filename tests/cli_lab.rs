@@ -252,6 +252,26 @@ fn a_test_keeps_its_results_history_and_logs() {
 }
 
 #[test]
+fn no_saved_file_has_the_programs_arguments_or_environment() {
+    let folder = Folder::new("secrets");
+    folder.write("broadcast.py", BROADCAST);
+    for (flags, program) in [("--lock-step --seeds 1", "broadcast.py"), ("--rate 0", "once.py")] {
+        let usual = "--time-limit 1 --recovery-time 1 --store store";
+        let mut command =
+            folder.command(&format!("lab broadcast {flags} {usual} -- PYTHON {program} --key=hunter2"));
+        let printed = command.env("API_KEY", "hunter3").output().unwrap().stdout;
+        assert!(!String::from_utf8_lossy(&printed).contains("hunter"));
+        for name in ["broadcast.tape.json", "results.json", "history.edn"] {
+            let text = folder.read(&format!("store/latest/{name}"));
+            assert!(
+                !text.is_empty() && !text.contains("hunter") && !text.contains(program),
+                "{name}: {text}"
+            );
+        }
+    }
+}
+
+#[test]
 fn a_nemesis_always_strikes_and_has_every_shape() {
     let folder = Folder::new("nemesis");
     folder.write("b.py", BROADCAST);

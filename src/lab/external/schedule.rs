@@ -95,12 +95,11 @@ pub(super) fn setup(settings: &Settings, events: &[Event]) -> ClusterSetup<Forei
         let act = Intervention::Command { client: ClientId(node), command };
         timed.push((calm_us + settings.recovery_us + u64::from(node) * 20 * MS, act));
     }
-    // Folders would tell the readers of a shared tape about the machine.
-    let words = [&settings.program].into_iter().chain(&settings.arguments);
-    let words = Vec::from_iter(words.map(|it| Path::new(it).file_name().unwrap_or(it).to_string_lossy()));
+    // A tape is made for sharing. Arguments may hold secrets, and folders would tell its readers about the machine.
+    let program = Path::new(&settings.program).file_name().unwrap_or_default();
     let tape = Tape {
         format: FORMAT,
-        title: clipped(&words.join(" "), TITLE_CHARS_MAX),
+        title: clipped(&program.to_string_lossy(), TITLE_CHARS_MAX),
         workload,
         lock_step,
         nodes,

@@ -62,7 +62,7 @@ impl Service {
 #[serde(deny_unknown_fields)]
 pub(crate) struct Tape {
     pub format: u32,
-    /// Only shown.
+    /// The file name of the program. It is only shown.
     pub title: String,
     pub workload: Workload,
     pub lock_step: bool,
