@@ -131,7 +131,7 @@ fn without_escapes(text: &str) -> String {
     let mut plain = parts.next().unwrap_or_default().to_owned();
     for part in parts {
         let code = part.get(..2).and_then(|digits| u8::from_str_radix(digits, 16).ok());
-        match code.filter(u8::is_ascii_graphic).zip(part.get(2..)) {
+        match code.filter(|code| code.is_ascii_graphic() || code.is_ascii_whitespace()).zip(part.get(2..)) {
             Some((code, rest)) => {
                 plain.push(char::from(code));
                 plain.push_str(rest);

@@ -32,6 +32,8 @@ fn a_link_is_read_in_whatever_stood_around_it() {
         ),
         format!("https://example.org/#{}", link.replacen('.', "%252E", 1).replace('-', "%252D")),
         format!("https://example.org/#{first}\r\n{second}"),
+        format!("https://example.org/#{first}%0D%0A{second}"),
+        format!("https://example.org/#{first}%2520{second}"),
         format!("https://example.org/#{first}\n {second}\nBest regards"),
         format!("https://example.org/#{link}_"),
     ] {
