@@ -384,4 +384,7 @@ fn the_link_of_a_script_has_its_names_and_stops_but_not_its_comments() {
         lamplight("link -", "protocol raft # secret\nname n1 \"east\"\nsay \"A\"\nwait 1s\nsay \"B\"", 0);
     let Attachment { script, place, .. } = Attachment::of(&link).unwrap().unwrap();
     assert!(script.starts_with("protocol raft\nname n1") && place.unwrap().stop == 1, "{script}");
+    let link = lamplight("link - --set nodes=7", "protocol raft\ncrash n7\nsay \"A\"", 0);
+    let Attachment { settings, place, .. } = Attachment::of(&link).unwrap().unwrap();
+    assert!(settings[0].path == "nodes" && place.is_some());
 }

@@ -18,6 +18,7 @@ use serde_json::Value;
 use self::rendered::Damage;
 use crate::lang::Lang;
 use crate::scene::registry::PROTOCOLS;
+use crate::scene::settings::from_json;
 use crate::scene::{catalogue, protocols};
 use crate::wire::Host;
 
@@ -143,7 +144,6 @@ impl Figure {
         let lang = self.get("lang").map_or(lang, Lang::from_tag);
         let mut host = Host::new(PROTOCOLS, || 0.0);
         let seed = self.get("seed").and_then(|seed| seed.parse().ok());
-        host.open_text(&self.source()?, seed, Lang::En)?;
         // Applied together, because a setting may be valid only for the new number of nodes.
         let mut settings = serde_json::Map::new();
         if let Some(nodes) = self.get("nodes").and_then(|nodes| nodes.parse::<u16>().ok()) {
@@ -152,10 +152,12 @@ impl Figure {
         if let Some(text) = self.get("settings") {
             settings.append(&mut serde_json::from_str(text).map_err(|why| format!("settings: {why}"))?);
         }
-        if !settings.is_empty() {
-            let settings = Value::Object(settings).to_string();
-            host.rebuild_text(&settings, Lang::En).map_err(|why| format!("settings: {why}"))?;
-        }
+        let changes =
+            from_json(&Value::Object(settings).to_string()).map_err(|why| format!("settings: {why}"))?;
+        let subject = if changes.is_empty() { "" } else { "with these settings: " };
+        let source = self.source()?;
+        host.open_with_settings(&source, seed, &changes, Lang::En)
+            .map_err(|why| format!("{subject}{why}"))?;
         if let Some(start) = self.get("start") {
             go_to(&mut host, "start", start)?;
         }
@@ -177,7 +179,7 @@ impl Figure {
         let text = texts.into_iter().flatten().collect::<Vec<_>>().join(" ");
         let protocol =
             begun.pointer("/place/protocol").and_then(Value::as_str).unwrap_or_default().to_owned();
-        self.check_claims(seed)?;
+        self.check_claims(seed, &changes)?;
         let mut poster = Poster { svg: host.poster_svg(lang)?, text, protocol };
         let notices = host.notices(Lang::En)?;
         let stills = host.draw_text(r#"{"picture": "stills", "width": 680, "height": 360}"#, lang)?;

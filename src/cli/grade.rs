@@ -124,12 +124,10 @@ impl Challenge {
     /// The run that the challenge starts from, set up as the figure does it.
     fn scenario_file(&self, seed: Option<u64>) -> Result<String, String> {
         let mut host = Host::new(PROTOCOLS, || 0.0);
-        host.open_text(&self.scenario, seed, Lang::En)?;
         let mut setup = self.setup.clone();
         setup.extend(self.settings.clone());
-        if !setup.is_empty() {
-            host.rebuild_text(&Value::Object(setup).to_string(), Lang::En)?;
-        }
+        let changes = crate::scene::settings::from_json(&Value::Object(setup).to_string())?;
+        host.open_with_settings(&self.scenario, seed, &changes, Lang::En)?;
         host.file_text()
     }
 

@@ -133,12 +133,12 @@ impl Input {
         let Some(Script { text, report }) = script.filter(|it| it.report.guide.changes_picture()) else {
             return Ok(bench.link());
         };
-        // A link has no place for --set or --break, without which the stops belong to another run.
         let stop = report.guide.stops.iter().rposition(|stop| stop.step <= bench.cursor());
-        let place = stop.filter(|_| self.changes.is_empty()).map(|stop| Place { stop, fork: None });
+        let place = stop.map(|stop| Place { stop, fork: None });
         let attachment = Attachment {
             script: without_comments(&text),
             seed: self.seed,
+            settings: self.changes.overrides(),
             slots: Vec::new(),
             place,
             edition: Edition::default(),

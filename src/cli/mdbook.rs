@@ -276,6 +276,18 @@ mod tests {
     }
 
     #[test]
+    fn a_fence_runs_with_its_attributes_and_is_published_without_its_comments() {
+        use base64::Engine as _;
+        let text = "```lamplight nodes=7\nprotocol raft # secret\nnodes 3\ncrash n7\nsay \"Down.\"\n```\n";
+        let mut chapter = json!({ "Chapter": { "content": text, "path": "a.md" } });
+        let config = json!({ "preprocessor": { "lamplight": { "script": "/lamplight.js" } } });
+        assert_eq!(book(&config, &mut chapter), Vec::<String>::new());
+        let published = "protocol raft\nnodes 3\ncrash n7\nsay \"Down.\"\n";
+        let source = format!("base64,{}\"", base64::engine::general_purpose::STANDARD.encode(published));
+        assert!(chapter["Chapter"]["content"].as_str().unwrap().contains(&source));
+    }
+
+    #[test]
     fn what_is_wrong_is_told_in_order_with_file_and_line() {
         let text = "# A\n\n<lamplight-cluster scenario=\"raft/clam\">\n</lamplight-cluster>\n\n<lamplight-cluster until=\"it\">\n";
         let mut chapter = json!({ "Chapter": { "content": text, "path": "a.md" } });

@@ -27,8 +27,7 @@ const languageOf = (tag) => (/^zh/i.test(tag ?? "") ? "zh-Hans" : "en");
 async function open(protocol, source, seed, { settings, carrier, lang }) {
   const engine = (carrier !== "thread" && (await inWorker(protocol).catch(() => undefined))) || (await inThread(protocol));
   try {
-    await engine.call("open", [source, seed, lang]);
-    if (settings) await engine.call("rebuild", [JSON.stringify(settings), lang]);
+    await engine.call("open", [source, seed, lang, settings && JSON.stringify(settings)]);
   } catch (error) {
     engine.close();
     throw error;
@@ -223,6 +222,11 @@ export class Cluster {
   /** @internal Likely mistakes in the run's program. Only the lab engine has this method. */
   async [Symbol.for("lamplight.warnings")]() {
     return JSON.parse(await this.#ask("warnings", this.#lang));
+  }
+
+  /** @internal Any script without its comments. */
+  [Symbol.for("lamplight.withoutComments")](script) {
+    return this.#ask("without_comments", script);
   }
 
   /** How the run came to `step`, or else to its failure. Null if it has no such step, or no failure is found. */

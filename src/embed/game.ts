@@ -164,7 +164,7 @@ export class Game {
 
   #figureOf({ script, mood }: GameRun): LamplightCluster {
     const figure = document.createElement("lamplight-cluster") as unknown as LamplightCluster;
-    const inherited = ["engine", "speed", "theme"].flatMap((name) => (this.#host.hasAttribute(name) ? [[name, this.#host.getAttribute(name) ?? ""]] : []));
+    const inherited = ["engine", "seed", "nodes", "settings", "speed", "theme"].flatMap((name) => (this.#host.hasAttribute(name) ? [[name, this.#host.getAttribute(name) ?? ""]] : []));
     for (const [name, value] of [...inherited, ["controls", "none"], ["drawing", "picture"], ["loading", "eager"], ["lang", this.#lang]]) figure.setAttribute(name, value);
     figure.scenarioFile = script;
     figure.addEventListener("stop", () => (figure.className = hasEnded(figure) ? (mood ?? "") : ""));

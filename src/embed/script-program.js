@@ -1,7 +1,7 @@
 // @ts-check
 
 /**
- * A lab's script with this program. A setting would discard the script's interventions.
+ * A lab's script with this program.
  * @param {string} script
  * @param {string} program
  */

@@ -9,6 +9,7 @@ use serde::{Deserialize, Serialize};
 
 use crate::envelope;
 use crate::link::{self, BASE64, LINK_CHARS_MAX, LinkError};
+use crate::overrides::Override;
 use crate::plan::Edition;
 
 const MARKER: &str = ".script1.";
@@ -20,6 +21,9 @@ pub struct Attachment {
     pub script: String,
     /// Replaces the script's own seed.
     pub seed: Option<u64>,
+    /// Settings that follow those of the script's header.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub settings: Vec<Override>,
     /// The reader's values for the script's slots.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub slots: Vec<crate::script::Slot>,

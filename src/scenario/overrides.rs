@@ -1,5 +1,6 @@
 //! Changes single fields of a setup, for the header of a script and the setup dialog.
 
+use serde::{Deserialize, Serialize};
 use serde_json::Value;
 
 use super::form_error::FormError;
@@ -10,8 +11,8 @@ use super::{Presets, numbers};
 use crate::protocol::{Cause, OptionError};
 use crate::sim::ClusterSetup;
 
-/// A new value for one field of a setup.
-#[derive(Clone, Debug)]
+/// A new value for one field of a setup. Links store it.
+#[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
 pub struct Override {
     /// The field, such as `network.loss_ppm` or `script.0.at_us`.
     pub path: String,
@@ -30,7 +31,8 @@ impl Override {
 }
 
 /// A value for a field.
-#[derive(Clone, Debug)]
+#[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
+#[serde(rename_all = "snake_case")]
 pub enum Given {
     Value(Value),
     /// As a user typed it. The field decides how a text such as `5ms`, `2%` or `n1` is read.

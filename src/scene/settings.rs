@@ -63,6 +63,19 @@ pub fn setting(path: String, value: &Value) -> Option<Setting> {
     Some(Setting { path, value: SettingValue::of(value)? })
 }
 
+/// The settings of a JSON object such as `{"nodes": 7}`.
+///
+/// # Errors
+/// The text is not such an object.
+pub fn from_json(text: &str) -> Result<Vec<Setting>, String> {
+    let fields: serde_json::Map<String, Value> =
+        serde_json::from_str(text).map_err(|error| error.to_string())?;
+    let read = |(path, value): (&String, &Value)| {
+        setting(path.clone(), value).ok_or_else(|| format!("{path}: {value}"))
+    };
+    fields.iter().map(read).collect()
+}
+
 /// Opens the run of a scenario file with other settings, from its start and without its interventions.
 #[doc(hidden)]
 pub fn rebuild(

@@ -127,7 +127,7 @@ fn more_items(lang: Lang) -> Vec<Item> {
         dialog(word!(lang, "Cluster setup …", "集群配置……"), Dialog::Setup).apart(),
         dialog(word!(lang, "Conditions …", "环境……"), Dialog::Conditions),
         dialog(word!(lang, "Seed …", "种子……"), Dialog::Seed),
-        Item::new(word!(lang, "Start over", "重新开始"), Ask::Reopen(None)),
+        Item::new(word!(lang, "Start over", "重新开始"), Ask::Reopen),
         Item::new(word!(lang, "Presentation", "投影模式"), Ask::Present).apart(),
         Item::new(word!(lang, "中文", "English"), Ask::Lang(lang.other())),
         dialog(word!(lang, "Settings …", "设置……"), Dialog::Settings),

@@ -25,12 +25,15 @@ pub(crate) fn element(view: &'static str, lang: Lang, facts: &Facts, link: &str,
 
 /// What an event asks for. Its `detail` is a step to go to, a link to open, or nothing to open the dialog.
 /// `{ story: link }` opens a link as a story, and an empty link stands for the open run. `{ play: true }` plays.
-/// `{ replace: link }` opens a link without a new history entry.
+/// `{ replace: link }` opens a link without a new history entry. `{ share: link }` opens a link and the Share dialog.
 pub(crate) fn request(event: &Event) -> Ask {
     let detail = Reflect::get(event, &JsValue::from_str("detail")).unwrap_or_default();
     let text = |field| Reflect::get(&detail, &JsValue::from_str(field)).ok()?.as_string();
     if let Some(link) = text("replace") {
         return Ask::Replace(link);
+    }
+    if let Some(link) = text("share") {
+        return Ask::OpenToShare(link);
     }
     if let Some(link) = text("story") {
         return if link.is_empty() { Ask::Story(StoryRequest::default()) } else { Ask::OpenStory(link) };

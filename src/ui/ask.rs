@@ -38,8 +38,12 @@ pub enum Ask {
     /// Checks an imported history, and leaves the run open.
     #[doc(hidden)]
     CheckHistory(web_sys::File),
-    /// Opens the same scenario from the start, with this seed or the same.
-    Reopen(Option<u64>),
+    /// Opens the same scenario from the start.
+    Reopen,
+    /// The same, with this seed.
+    Reseed(u64),
+    /// Opens a link, and then the Share dialog.
+    OpenToShare(String),
     /// Plays the same run from its start.
     Again,
     /// Opens the same run from the start with these settings changed.

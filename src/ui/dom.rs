@@ -19,6 +19,9 @@ extern "C" {
     #[wasm_bindgen(js_name = retry_above_recording)]
     async fn ask_to_retry(text: &str, label: &str) -> JsValue;
 
+    /// Dispatches an event, and returns whether a listener has prevented its default.
+    pub(crate) fn is_prevented(target: &Element, event: &str) -> bool;
+
     #[wasm_bindgen(js_name = copy_figure)]
     async fn ask_to_copy_figure(markup: &str, protocol: &str, lang: &str) -> JsValue;
 }

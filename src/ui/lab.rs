@@ -27,3 +27,9 @@ pub(crate) fn is_program(file: &str) -> bool {
 pub(crate) fn program() -> Option<String> {
     dom::find("lamplight-lab")?.get_attribute("data-program")
 }
+
+/// Tells the panel that the reader wants to share. Returns true if the editor shows another program than the run has:
+/// the panel then runs that program, and asks for the dialog itself.
+pub(crate) fn runs_edits_to_share() -> bool {
+    dom::find("lamplight-lab").is_some_and(|panel| dom::is_prevented(&panel, "lamplight-share"))
+}

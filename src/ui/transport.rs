@@ -79,7 +79,7 @@ pub(crate) fn Transport(props: &TransportProps) -> Html {
                             title={word!(lang, "Change the seed or start over", "更换种子，或从头开始")}>
                             { say!(lang, "seed {}", "种子 {}", figures.seed) }
                         </button>
-                        <button type="button" class="quiet" onclick={ui.on(Ask::Reopen(None))}
+                        <button type="button" class="quiet" onclick={ui.on(Ask::Reopen)}
                             aria-label={word!(lang, "Start over", "重新开始")} title={word!(lang, "Start over", "重新开始")}>
                             { icon(Icon::Reset) }
                         </button>

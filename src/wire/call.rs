@@ -96,6 +96,8 @@ pub(crate) enum Call {
     ResumeMoves(crate::scene::player::MovesPlace),
     /// See [`Remote::shared_link`](super::Remote::shared_link).
     SharedLink,
+    /// See [`Remote::reseed`](super::Remote::reseed).
+    Reseed(u64, Lang),
     /// See [`Remote::adjust`](super::Remote::adjust).
     Adjust(crate::scene::control::Adjustment, Lang),
 }

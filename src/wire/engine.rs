@@ -9,7 +9,9 @@ pub mod macro_support {
     pub use crate::lang::Lang;
     pub use crate::protocol::NodeId;
     pub use crate::scene::registry::{Protocol, line};
+    pub use crate::scene::settings;
     pub use crate::sim::Address;
+    pub use lamplight_scenario::script::without_comments;
 }
 
 /// The time in ms, for what a table measures.
@@ -32,7 +34,9 @@ macro_rules! engine_module {
         #[cfg(target_arch = "wasm32")]
         mod engine {
             use wasm_bindgen::prelude::{JsError, wasm_bindgen};
-            use $crate::engine::macro_support::{Address, Lang, NodeId, Protocol, line};
+            use $crate::engine::macro_support::{
+                Address, Lang, NodeId, Protocol, line, settings, without_comments,
+            };
 
             fn refused(why: String) -> JsError {
                 JsError::new(&why)
@@ -63,14 +67,17 @@ macro_rules! engine_module {
                 }
 
                 /// For scripts: opens a scenario by name, a link, or the text of a scenario file. What is wrong with it is
-                /// said in the language of this tag, English if there is none, here and below.
+                /// said in the language of this tag, English if there is none, here and below. `changes` has other
+                /// settings as JSON: `{"nodes": 7}`.
                 pub fn open(
                     &mut self,
                     source: &str,
                     seed: Option<u64>,
                     lang: Option<String>,
+                    changes: Option<String>,
                 ) -> Result<(), JsError> {
-                    self.0.open_text(source, seed, tag(lang)).map_err(refused)
+                    let changes = settings::from_json(changes.as_deref().unwrap_or("{}")).map_err(refused)?;
+                    self.0.open_with_settings(source, seed, &changes, tag(lang)).map_err(refused)
                 }
 
                 /// Runs a scenario script and returns its result as JSON, without changing the open run.
@@ -78,9 +85,9 @@ macro_rules! engine_module {
                     self.0.script_json(text, tag(lang))
                 }
 
-                /// Opens the same run from its start with other settings, as JSON: `{"nodes": 7}`.
-                pub fn rebuild(&mut self, settings: &str, lang: Option<String>) -> Result<(), JsError> {
-                    self.0.rebuild_text(settings, tag(lang)).map_err(refused)
+                /// A script without its comments.
+                pub fn without_comments(&self, script: &str) -> String {
+                    without_comments(script)
                 }
 
                 /// Goes to a step, and says where the cursor stands.

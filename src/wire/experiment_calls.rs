@@ -73,7 +73,10 @@ impl Host {
     pub(super) fn serve_experiment(&mut self, call: ExperimentCall) -> Result<Vec<u8>, Wrong> {
         let log = || self.bench()?.log().ok_or(Wrong::NoRun);
         Ok(match call {
-            ExperimentCall::Script => self.reply(&self.script().map(|script| &*script.text)),
+            ExperimentCall::Script => {
+                let script = self.script().filter(|script| script.settings.is_empty());
+                self.reply(&script.map(|script| &*script.text))
+            }
             ExperimentCall::OpenScript { script, timed, seed, cursor, lang } => {
                 let changes = script.changes();
                 let variation =
@@ -127,7 +130,7 @@ impl Host {
 }
 
 impl Remote {
-    /// The script that the run was opened from, if it was.
+    /// The script that the run was opened from. `None` also if its settings were changed, which its text does not say.
     #[doc(hidden)]
     pub async fn script(&self) -> Option<String> {
         self.call::<Option<String>>(Call::Experiment(ExperimentCall::Script)).await.flatten()

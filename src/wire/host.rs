@@ -143,6 +143,10 @@ impl Host {
                 Ok(self.reply(&change))
             }
             Call::SharedLink => Ok(self.reply(&self.shared_link().ok_or(Wrong::NoRun)?)),
+            Call::Reseed(seed, lang) => {
+                let opened = self.change_seed(seed, lang)?;
+                Ok(self.reply(&opened))
+            }
             Call::Adjust(adjustment, lang) => {
                 let done = self.player()?.adjust(adjustment, lang);
                 Ok(self.reply(&done))
@@ -315,10 +319,12 @@ impl Host {
         slowdown: Option<u32>,
         lang: Lang,
     ) -> Result<Opening, Refused> {
-        self.forget_opening();
         if let Some(text) = script_of(&source) {
-            return self.open_script(&text, seed, slowdown, lang);
+            return self
+                .open_script(ScriptSource::new(self.protocols, &text, seed), slowdown, lang)
+                .map(Opening::There);
         }
+        self.forget_opening();
         let (begun, text) = match source {
             Source::Text(text) => (source::begin(self.protocols, &text, seed), Some(text)),
             Source::File(bytes, length) => (source::begin_file(self.protocols, &bytes, length, seed), None),
@@ -344,14 +350,13 @@ impl Host {
     }
 
     /// Opens the run of a script. Like a built-in scenario, it begins when its nodes have started.
-    fn open_script(
+    pub(super) fn open_script(
         &mut self,
-        text: &str,
-        seed: Option<u64>,
+        source: ScriptSource,
         slowdown: Option<u32>,
         lang: Lang,
-    ) -> Result<Opening, Refused> {
-        let source = ScriptSource::new(self.protocols, text, seed);
+    ) -> Result<Opened, Refused> {
+        self.forget_opening();
         let mut report = source.run(lang);
         report.run_forks(lang);
         if let Some(error) = report.error {
@@ -362,7 +367,7 @@ impl Host {
         let opened =
             self.show_player(Player::of_script(source, report).ok_or_else(Refused::default)?, slowdown);
         self.guide = guide;
-        Ok(Opening::There(opened))
+        Ok(opened)
     }
 
     /// Goes on with what is being opened, for as long as the page can wait.

@@ -11,9 +11,10 @@ use super::request::Export;
 use crate::scene::export::diagram;
 use crate::scene::facts::{Fact, FactValue};
 use crate::scene::model::{Sentence, Stage};
+use crate::scene::player::ScriptSource;
 use crate::scene::registry::run_script;
-use crate::scene::script::{Expectation, ScriptError, Stop};
-use crate::scene::settings::{Setting, SettingValue};
+use crate::scene::script::{Expectation, ScriptError, Stop, protocol_of};
+use crate::scene::settings::{self, Setting};
 use crate::scene::{Action, Lang, Selection, condition, svg};
 use crate::sim::Address;
 use crate::sorted::SortedMap;
@@ -129,28 +130,33 @@ impl Host {
         bench.milestone(forward).map(|step| self.seek(step)).transpose()
     }
 
-    /// Opens the same run from its start with other settings, by their places in a scenario file as JSON:
-    /// `{"nodes": 7}`.
+    /// Like [`Host::open_text`], with other settings. A script runs with them, and any other run starts again without its
+    /// interventions.
     ///
     /// # Errors
-    /// What is wrong with them; what is open stays open.
-    pub fn rebuild_text(&mut self, settings: &str, lang: Lang) -> Result<(), Why> {
-        let settings: serde_json::Map<String, serde_json::Value> =
-            serde_json::from_str(settings).map_err(|error| error.to_string())?;
-        let mut changes = Vec::with_capacity(settings.len());
-        for (path, value) in settings {
-            let value = match value {
-                serde_json::Value::Bool(on) => SettingValue::Switch(on),
-                serde_json::Value::String(word) => SettingValue::Word(word),
-                value => match value.as_u64() {
-                    Some(figure) => SettingValue::Figure(figure),
-                    None => return Err(format!("{path}: {value}")),
-                },
-            };
-            changes.push(Setting { path, value });
+    /// What is wrong with the source or the settings.
+    pub fn open_with_settings(
+        &mut self,
+        source: &str,
+        seed: Option<u64>,
+        changes: &[Setting],
+        lang: Lang,
+    ) -> Result<(), Why> {
+        if changes.is_empty() {
+            return self.open_text(source, seed, lang);
         }
+        // A script may run only with these settings, as when it names a node that they add.
+        if protocol_of(source).is_some() {
+            let script =
+                ScriptSource::new(self.protocols, source, seed).with_settings(settings::overrides(changes));
+            return self.open_script(script, None, lang).map(drop).map_err(|refused| refused.text);
+        }
+        self.open_text(source, seed, lang)?;
         let file = self.bench().map_err(|wrong| wrong.to_string())?.json();
-        match self.show_rebuilt(crate::scene::settings::rebuild(self.protocols, &file, &changes), lang) {
+        let rerun = self.rerun_script(changes, lang);
+        match rerun
+            .unwrap_or_else(|| self.show_rebuilt(settings::rebuild(self.protocols, &file, changes), lang))
+        {
             Ok(_) => Ok(()),
             Err(Rebuilt::Other(why)) => Err(why),
             Err(Rebuilt::Settings(wrong)) => {

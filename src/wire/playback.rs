@@ -11,7 +11,7 @@ use crate::scene::control::Adjustment;
 use crate::scene::playback::Manner;
 use crate::scene::playback::traffic::Shot;
 use crate::scene::player::figure::{Reach, Setting};
-use crate::scene::player::{Change, ControlsView};
+use crate::scene::player::{Change, ControlsView, MovesPlace};
 use crate::scene::tour::TourView;
 use crate::scene::{Action, Lang, Player};
 
@@ -48,6 +48,8 @@ enum FigureAction {
     },
     /// Plays the script under this seed.
     Seed(u64),
+    /// Takes the interventions of a link as the reader's moves.
+    Resume(MovesPlace),
 }
 
 #[derive(Serialize)]
@@ -72,6 +74,9 @@ struct Reply {
     commentary: Option<Commentary>,
     #[serde(skip_serializing_if = "Option::is_none")]
     controls: Option<ControlsView>,
+    /// What [`FigureAction::Resume`] needs after a reload.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    moves: Option<MovesPlace>,
     /// Whether the picture has only what one node knows.
     #[serde(skip_serializing_if = "std::ops::Not::not")]
     is_fogged: bool,
@@ -108,6 +113,7 @@ impl Host {
             view,
             commentary: player.commentary(lang),
             controls: player.controls_view(lang),
+            moves: player.moves_place(),
             is_fogged: player.is_fogged(),
             captions: (!is_tick).then(|| player.captions(lang)),
         })
@@ -130,6 +136,7 @@ fn perform(player: &mut Player, action: FigureAction, elapsed_us: u64, lang: Lan
         }
         FigureAction::Adjust(adjustment) => return player.adjust(adjustment, lang),
         FigureAction::Control { position, value } => return player.set_control(position, &value, lang),
+        FigureAction::Resume(moves) => Ok(player.resume_moves(moves)),
         FigureAction::Seed(seed) => return player.play_seed(seed, lang),
     };
     done.map_err(|refusal| refusal_text(player, refusal, lang))

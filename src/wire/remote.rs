@@ -272,7 +272,19 @@ impl Remote {
     /// # Errors
     /// What is wrong with them.
     pub async fn rebuild(&self, changes: Vec<Setting>, lang: Lang) -> Result<(), Rebuilt> {
-        let opened: Option<Result<Opened, Rebuilt>> = self.ask(Request::Rebuild { changes, lang }).await;
+        self.restart(Call::Request(Request::Rebuild { changes, lang })).await
+    }
+
+    /// Opens the same run under another seed. A script runs again, and any other run keeps its interventions.
+    ///
+    /// # Errors
+    /// Why the run does not work with this seed. What is open stays open.
+    pub async fn reseed(&self, seed: u64, lang: Lang) -> Result<(), Rebuilt> {
+        self.restart(Call::Reseed(seed, lang)).await
+    }
+
+    async fn restart(&self, call: Call) -> Result<(), Rebuilt> {
+        let opened: Option<Result<Opened, Rebuilt>> = self.call(call).await;
         self.opened(opened.unwrap_or_else(|| Err(Rebuilt::Other(String::new())))?);
         Ok(())
     }

@@ -1,18 +1,47 @@
-//! Starts a run again with other settings.
+//! Starts a run again with other settings or another seed.
 
 use lamplight_scenario::json::FileError;
 use lamplight_scenario::problems::{cause_text, errors_text};
 
 use super::host::{Host, begun};
 use super::reply::{Opened, Rebuilt, Wrong, WrongSetting};
+use crate::scene::player::{Player, ScriptSource};
 use crate::scene::script::Guide;
 use crate::scene::settings::{self, Setting, SettingValue};
-use crate::scene::source::SourceError;
+use crate::scene::source::{self, SourceError, Variation};
 use crate::scene::{Lang, Workbench, say};
 
 const NODES: &str = "nodes";
 
 impl Host {
+    /// Runs the open script again with these settings. `None` if the run is not a script's.
+    pub(super) fn rerun_script(
+        &mut self,
+        changes: &[Setting],
+        lang: Lang,
+    ) -> Option<Result<Opened, Rebuilt>> {
+        let script = self.own_script()?.with_settings(settings::overrides(changes));
+        Some(self.open_script(script, None, lang).map_err(|refused| Rebuilt::Other(refused.text)))
+    }
+
+    fn own_script(&self) -> Option<ScriptSource> {
+        self.player.as_ref().and_then(Player::script_source).cloned()
+    }
+
+    /// Applies the seed dialog, as `--seed` does.
+    pub(super) fn change_seed(&mut self, seed: u64, lang: Lang) -> Result<Result<Opened, Rebuilt>, Wrong> {
+        if let Some(script) = self.own_script() {
+            let opened = self.open_script(ScriptSource { seed: Some(seed), ..script }, None, lang);
+            return Ok(opened.map_err(|refused| Rebuilt::Other(refused.text)));
+        }
+        let begun = source::vary(self.protocols, &self.bench()?.json(), Variation::Seed(seed));
+        let at_start = |mut bench: Box<dyn Workbench>| {
+            bench.seek(0);
+            bench
+        };
+        Ok(self.show_rebuilt(source::finish(begun).map(at_start).map_err(|rejected| rejected.cause), lang))
+    }
+
     /// Applies the setup dialog. If the scenario's options need more nodes, the error says how many.
     pub(super) fn change_setup(
         &mut self,
@@ -20,7 +49,13 @@ impl Host {
         lang: Lang,
     ) -> Result<Result<Opened, Rebuilt>, Wrong> {
         let file = self.bench()?.json();
-        let mut opened = self.show_rebuilt(settings::adapt(self.protocols, &file, changes), lang);
+        let adapted = settings::adapt(self.protocols, &file, changes);
+        let mut opened = match self.rerun_script(changes, lang) {
+            // A script's error names a line, but the dialog can mark the field of an invalid value.
+            Some(Err(_)) | None if adapted.is_err() => self.show_rebuilt(adapted, lang),
+            Some(rerun) => return Ok(rerun),
+            None => self.show_rebuilt(adapted, lang),
+        };
         if let Err(Rebuilt::Settings(wrong)) = &mut opened
             && let Some(least) = self.least_nodes(&file, changes)
         {

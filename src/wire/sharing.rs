@@ -23,7 +23,7 @@ impl Host {
     fn link_with_script(&self) -> Option<String> {
         let player = self.player.as_ref()?;
         let link = player.bench().link();
-        let Some(ScriptSource { text, seed, slots, edition, .. }) =
+        let Some(ScriptSource { text, seed, settings, slots, edition, .. }) =
             self.any_script().filter(|_| self.guide.changes_picture())
         else {
             return Some(link);
@@ -33,6 +33,7 @@ impl Host {
             Attachment {
                 script: without_comments(text),
                 seed: *seed,
+                settings: settings.clone(),
                 slots: slots.clone(),
                 place,
                 edition: *edition,
@@ -44,8 +45,9 @@ impl Host {
     /// Gives the run that a link has just opened the names of its script, and keeps the stops for the page.
     /// A script that no longer runs adds nothing.
     pub(super) fn attach(&mut self, attachment: Attachment, lang: Lang) {
-        let Attachment { script, seed, slots, place, edition } = attachment;
-        let source = ScriptSource { slots, edition, ..ScriptSource::new(self.protocols, &script, seed) };
+        let Attachment { script, seed, settings, slots, place, edition } = attachment;
+        let source =
+            ScriptSource { settings, slots, edition, ..ScriptSource::new(self.protocols, &script, seed) };
         let report = source.run(lang);
         let Some(player) = &mut self.player else { return };
         if report.error.is_some() || report.protocol != player.bench().protocol() {

@@ -325,7 +325,8 @@ fn a_shared_link_has_none_of_its_scripts_comments() {
 #[test]
 fn a_smaller_cluster_keeps_the_groups_of_its_nodes() {
     let mut host = opened("protocol raft\nnodes 5\nzone \"east\" n1 n5\nzone \"west\" n4");
-    host.rebuild_text(r#"{"nodes": 3}"#, Lang::En).unwrap();
+    let (link, changes) = (drawn(&mut host, "link"), lamplight_scene::settings::from_json(r#"{"nodes": 3}"#));
+    host.open_with_settings(&link, None, &changes.unwrap(), Lang::En).unwrap();
     let poster = drawn(&mut opened(&drawn(&mut host, "link")), "poster");
     assert!(poster.contains(">east<") && !poster.contains(">n5<"));
 }

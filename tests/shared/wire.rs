@@ -102,6 +102,52 @@ fn what_is_refused_leaves_what_is_open() {
     assert_eq!((now(remote.link()), remote.state().cursor), (link, 40));
 }
 
+/// Its claim holds under every seed, but its waits end at other steps.
+const FAILOVER: &str = "protocol raft\nformat 2\nnodes 3\nseed 1\nwhen any node leads: crash leader\nsay \"Down.\"\nexpect any node leads\nsay \"Up.\"";
+
+fn figure_of(host: &mut Host) -> (String, String) {
+    let guide = host.draw_text(r#"{"picture": "guide"}"#, Lang::En).unwrap();
+    assert_eq!(host.notices(Lang::En).unwrap(), [""; 0]);
+    host.seek(5).unwrap();
+    (host.link_text().unwrap(), guide)
+}
+
+#[test]
+fn other_settings_and_another_seed_run_a_script_again_and_its_link_opens_that_run() {
+    let mut written = host();
+    written.open_text(&FAILOVER.replace("nodes 3\nseed 1", "nodes 5\nseed 99"), None, Lang::En).unwrap();
+    let expected = figure_of(&mut written);
+    let nodes = |count| vec![Setting { path: "nodes".to_owned(), value: SettingValue::Figure(count) }];
+
+    let mut given = host();
+    given.open_with_settings(FAILOVER, Some(99), &nodes(5), Lang::En).unwrap();
+    assert_eq!(figure_of(&mut given), expected);
+
+    let remote = remote();
+    open_in(&remote, FAILOVER);
+    now(remote.rebuild(nodes(4), Lang::En)).unwrap();
+    now(remote.reseed(99, Lang::En)).unwrap();
+    now(remote.rebuild(nodes(5), Lang::En)).unwrap();
+    let Err(Rebuilt::Settings(wrong)) = now(remote.rebuild(nodes(0), Lang::En)) else {
+        panic!("it was opened")
+    };
+    assert_eq!(wrong[0].path, "nodes");
+    now(remote.enter_tour(None));
+    let mut linked = host();
+    linked.open_text(&now(remote.shared_link()), None, Lang::En).unwrap();
+    assert_eq!(figure_of(&mut linked), expected);
+}
+
+#[test]
+fn a_link_keeps_its_interventions_under_another_seed() {
+    let (mut saved, remote) = (host(), remote());
+    saved.open_text("protocol raft\nnodes 3\nseed 5\nwait 300ms\ncrash n1", None, Lang::En).unwrap();
+    open_in(&remote, &saved.link_text().unwrap());
+    now(remote.reseed(99, Lang::En)).unwrap();
+    assert_eq!(remote.facts().seed, 99);
+    assert!(now(remote.file()).contains("crash"));
+}
+
 #[test]
 fn a_script_sees_the_same_run_as_a_page() {
     let (mut host, remote) = (host(), remote());

@@ -29,16 +29,16 @@ export interface Animation {
 }
 
 /** Opens a run, and returns its interventions as text to compare. */
-async function open(engine: Module, source: string) {
-  await engine.call("open", source, undefined, lang);
+async function open(engine: Module, source: string, seed?: bigint) {
+  await engine.call("open", source, seed, lang);
   return JSON.stringify((await engine.json<{ interventions?: object }>("file")).interventions);
 }
 
 export async function drawAnimation(engine: Module, { link, script, end = 0 }: Subject, width: number) {
   const interventions = await open(engine, link);
-  const { place } = await engine.json<{ place: { step: number; now_us: number } }>("figure", lang);
+  const { place } = await engine.json<{ place: { seed: string; step: number; now_us: number } }>("figure", lang);
   // Only the script has the stops and names, but they would misdescribe a run that has left it.
-  if (script && (await open(engine, script)) !== interventions) await open(engine, link);
+  if (script && (await open(engine, script, BigInt(place.seed))) !== interventions) await open(engine, link);
   const suggestedEnd = end > place.step ? end : place.step + DEFAULT_STEPS;
   await engine.call("seek", place.now_us > 0 ? place.step : suggestedEnd);
   return engine.json<Animation>("draw", { picture: "animation", width }, lang);

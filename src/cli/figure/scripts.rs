@@ -3,13 +3,16 @@
 use std::path::Path;
 
 use base64::Engine as _;
+use lamplight_scenario::script::without_comments;
 use pulldown_cmark::{CodeBlockKind, Event, Options, Parser, Tag, TagEnd};
 
 use super::{Figure, find};
 use crate::lang::Lang;
 use crate::scene::ink::escape;
-use crate::scene::registry::{PROTOCOLS, run_script};
+use crate::scene::player::ScriptSource;
+use crate::scene::registry::PROTOCOLS;
 use crate::scene::script::protocol_of;
+use crate::scene::settings::{Setting, overrides};
 
 /// What a `figure` line can set, as in `src/embed/figure-line.ts`.
 const SCRIPT_ATTRIBUTES: &str = "start end until speed autoplay loop controls views drawing theme lang loading caption point challenge height";
@@ -104,11 +107,12 @@ impl Figure {
 
     /// Refuses a false `expect`. An inline script without stops only gets a warning, because books of earlier releases can
     /// have one.
-    pub(super) fn check_claims(&self, seed: Option<u64>) -> Result<(), String> {
+    pub(super) fn check_claims(&self, seed: Option<u64>, changes: &[Setting]) -> Result<(), String> {
         let Some(script) = self.file.as_deref().filter(|file| protocol_of(file).is_some()) else {
             return Ok(());
         };
-        let mut report = run_script(PROTOCOLS, script, seed, Lang::En);
+        let mut report =
+            ScriptSource::new(PROTOCOLS, script, seed).with_settings(overrides(changes)).run(Lang::En);
         report.run_forks(Lang::En);
         let has_stops = report.tour.is_some();
         if let Some(error) = report.error.take().filter(|_| has_stops) {
@@ -138,9 +142,11 @@ impl Figure {
     }
 
     /// The element that replaces a fence. It takes one line, so that Markdown cannot change the script.
+    /// The script's comments stay private.
     pub(in crate::cli) fn in_place_of_fence(&self, markdown: &str, image: &str) -> Option<String> {
-        let script =
-            base64::engine::general_purpose::STANDARD.encode(self.file.as_ref().filter(|_| self.is_fence)?);
+        let file = self.file.as_ref().filter(|_| self.is_fence)?;
+        let published = if protocol_of(file).is_some() { without_comments(file) } else { file.clone() };
+        let script = base64::engine::general_purpose::STANDARD.encode(published);
         let attributes = self.attributes.iter().filter(|(name, _)| name != "src");
         let attributes =
             String::from_iter(attributes.map(|(name, value)| format!(" {name}=\"{}\"", escape(value))));

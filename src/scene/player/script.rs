@@ -2,6 +2,7 @@
 
 use std::rc::Rc;
 
+use lamplight_scenario::overrides::Override;
 use lamplight_scenario::plan::Edition;
 use lamplight_scenario::script::{Slot, Variation};
 use serde::{Deserialize, Serialize};
@@ -21,6 +22,8 @@ pub struct ScriptSource {
     pub text: Rc<str>,
     /// Replaces the script's own seed.
     pub seed: Option<u64>,
+    /// Settings that follow those of the script's header.
+    pub settings: Vec<Override>,
     /// The reader's values.
     pub slots: Vec<Slot>,
     pub edition: Edition,
@@ -28,12 +31,31 @@ pub struct ScriptSource {
 
 impl ScriptSource {
     pub fn new(protocols: &'static [Protocol], text: &str, seed: Option<u64>) -> ScriptSource {
-        ScriptSource { protocols, text: text.into(), seed, slots: Vec::new(), edition: Edition::default() }
+        ScriptSource {
+            protocols,
+            text: text.into(),
+            seed,
+            settings: Vec::new(),
+            slots: Vec::new(),
+            edition: Edition::default(),
+        }
+    }
+
+    /// The same script with these settings too. Each replaces an earlier one for its field.
+    pub fn with_settings(mut self, changes: Vec<Override>) -> ScriptSource {
+        self.settings.retain(|setting| changes.iter().all(|change| change.path != setting.path));
+        self.settings.extend(changes);
+        self
     }
 
     pub fn run(&self, lang: Lang) -> Report {
-        let variation =
-            Variation { seed: self.seed, slots: &self.slots, edition: self.edition, ..Variation::default() };
+        let variation = Variation {
+            seed: self.seed,
+            changes: &self.settings,
+            slots: &self.slots,
+            edition: self.edition,
+            ..Variation::default()
+        };
         registry::run_script_with(self.protocols, &self.text, variation, lang)
     }
 }

@@ -28,6 +28,7 @@ mod exports;
 mod frames;
 mod listeners;
 mod page;
+mod restart;
 mod retry;
 mod story;
 mod tour;
@@ -106,6 +107,8 @@ enum Sequel {
     Place(bookmark::WatchPlace),
     /// It plays in Watch, with this remark.
     Play(String),
+    /// The Share dialog opens.
+    Share,
 }
 
 /// Where messages go: to the page, as soon as it is mounted.

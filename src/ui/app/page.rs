@@ -562,6 +562,9 @@ impl Page {
                     Sequel::Story(request) => self.open_story(*request).await,
                     Sequel::Tour(request) => self.enter_tour(request).await,
                     Sequel::Place(place) => self.show_place(*place).await,
+                    Sequel::Share => {
+                        self.open_dialog(Dialog::Share).await;
+                    }
                     Sequel::Play(remark) => {
                         self.watch_run(0, None).await;
                         self.toast(remark.clone());
@@ -595,21 +598,6 @@ impl Page {
         let facts = self.facts();
         let at = self.cards.iter().position(|card| card.id == facts.scenario.as_str())?;
         self.cards.iter().cycle().nth(at + 1).map(|card| card.id.to_string())
-    }
-
-    pub(super) async fn reopen(&mut self, seed: Option<u64>) -> bool {
-        let Some(run) = self.run.clone() else { return false };
-        let facts = run.facts();
-        if run.fault().is_some() {
-            return self.open(Wanted::text(self.link.clone()), Entry::Same).await;
-        }
-        if self.cards.iter().any(|card| card.id == facts.scenario.as_str()) {
-            let wanted = Wanted { seed: seed.or(Some(facts.seed)), ..Wanted::text(facts.scenario.clone()) };
-            return self.open(wanted, Entry::New).await;
-        }
-        // A run that is in no catalogue starts again from its own description.
-        let file = run.file().await;
-        self.open(Wanted { from_start: true, ..Wanted::text(file) }, Entry::New).await
     }
 
     pub(super) async fn set_lang(&mut self, lang: Lang) {

@@ -422,7 +422,7 @@ impl Page {
                     <lamplight-history />
                 </DialogFrame>
             },
-            Some(Dialog::Seed) => html! { <SeedDialog {ui} seed={run.facts().seed} /> },
+            Some(Dialog::Seed) => html! { <SeedDialog {ui} seed={run.facts().seed} {refusal} /> },
             Some(Dialog::Deeds) => deeds::dialog(&ui, &self.shot.deeds),
             Some(Dialog::Branches) => html! {
                 <DialogFrame ui={ui.clone()} title={word!(lang, "Branches", "分支")}>

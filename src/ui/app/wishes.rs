@@ -16,8 +16,8 @@ use crate::scene::{Command, Selection};
 use crate::ui::ask::{Ask, Dialog, Panel, Subject};
 use crate::ui::prefs::Mode;
 use crate::ui::session::Wanted;
-use crate::ui::{diagram, dom, history, words};
-use crate::wire::{Rebuilt, Source};
+use crate::ui::{diagram, dom, history, lab, words};
+use crate::wire::Source;
 
 impl Page {
     /// Does what somebody asks for. Returns whether the page is drawn anew.
@@ -33,6 +33,32 @@ impl Page {
             self.opened_at_failure = true;
         }
         self.carry_out(ask).await | has_left_story
+    }
+
+    pub(super) async fn open_dialog(&mut self, dialog: Dialog) -> bool {
+        // A dialog that a menu opens gives the focus back to where the menu was opened.
+        if self.opener.is_none() {
+            self.opener = dom::document().active_element();
+        }
+        self.refusal = None;
+        self.wrong = Rc::default();
+        self.dialog = Some(dialog);
+        let Some(run) = self.run.clone() else { return true };
+        self.shot.refresh_branches(&run).await;
+        // An intervention applies to the moment at which the reader chose it.
+        if self.mode == Mode::Watch && matches!(dialog, Dialog::Partition | Dialog::Command(_)) {
+            self.command(Command::Pause).await;
+        }
+        if matches!(dialog, Dialog::Share | Dialog::Analysis | Dialog::Rules | Dialog::History) {
+            self.command(Command::Pause).await;
+            self.save().await;
+            self.keep_link(&run).await;
+        }
+        if dialog == Dialog::Share {
+            self.toasts.clear();
+            self.digest = run.digest().await;
+        }
+        true
     }
 
     async fn carry_out(&mut self, ask: Ask) -> bool {
@@ -82,25 +108,11 @@ impl Page {
                 self.history_file = Some(file).filter(|file| !history::deliver(file));
                 Box::pin(self.carry_out(Ask::Dialog(Dialog::History))).await
             }
-            Ask::Reopen(seed) => self.reopen(seed).await,
+            Ask::Reopen => self.reopen().await,
+            Ask::Reseed(seed) => self.reseed(seed).await,
             Ask::Retry => self.try_again().await,
             Ask::Again => self.command(Command::First).await | self.command(Command::Play).await,
-            Ask::Rebuild(changes) => {
-                self.command(Command::Pause).await;
-                self.save().await;
-                let Some(run) = self.run.clone() else { return false };
-                self.wrong = Rc::default();
-                match run.rebuild(changes, self.ui.lang).await {
-                    Ok(()) => {
-                        self.dialog = None;
-                        self.show(run).await;
-                        self.save_at(Entry::New).await;
-                    }
-                    Err(Rebuilt::Settings(wrong)) => self.wrong = Rc::new(wrong),
-                    Err(Rebuilt::Other(text)) => self.refusal = Some(text),
-                }
-                true
-            }
+            Ask::Rebuild(changes) => self.rebuild(changes).await,
             Ask::OpenSalvaged => {
                 let slowdown = self.slowdown();
                 if let Some(run) = self.failure.take().and_then(|failure| failure.salvaged)
@@ -120,31 +132,9 @@ impl Page {
                 self.menu = Some((subject, x, y));
                 true
             }
-            Ask::Dialog(dialog) => {
-                // A dialog that a menu opens gives the focus back to where the menu was opened.
-                if self.opener.is_none() {
-                    self.opener = dom::document().active_element();
-                }
-                self.refusal = None;
-                self.wrong = Rc::default();
-                self.dialog = Some(dialog);
-                let Some(run) = self.run.clone() else { return true };
-                self.shot.refresh_branches(&run).await;
-                // An intervention applies to the moment at which the reader chose it.
-                if self.mode == Mode::Watch && matches!(dialog, Dialog::Partition | Dialog::Command(_)) {
-                    self.command(Command::Pause).await;
-                }
-                if matches!(dialog, Dialog::Share | Dialog::Analysis | Dialog::Rules | Dialog::History) {
-                    self.command(Command::Pause).await;
-                    self.save().await;
-                    self.keep_link(&run).await;
-                }
-                if dialog == Dialog::Share {
-                    self.toasts.clear();
-                    self.digest = run.digest().await;
-                }
-                true
-            }
+            Ask::Dialog(Dialog::Share) if lab::runs_edits_to_share() => true,
+            Ask::OpenToShare(link) => self.open_with(Wanted::text(link), Entry::New, Sequel::Share).await,
+            Ask::Dialog(dialog) => self.open_dialog(dialog).await,
             Ask::Close if had_menu && self.shown_mode() == Mode::Watch => true,
             Ask::Close => {
                 if self.dialog.take().is_none()

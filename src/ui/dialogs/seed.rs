@@ -16,6 +16,8 @@ pub(crate) struct SeedProps {
     pub ui: Ui,
     /// The seed of the open run.
     pub seed: u64,
+    /// Why the run did not work with the last seed.
+    pub refusal: Option<String>,
 }
 
 /// The dialog.
@@ -28,7 +30,7 @@ pub(crate) fn SeedDialog(props: &SeedProps) -> Html {
         let ui = ui.clone();
         on_submit(move || {
             if let Some(seed) = seed {
-                ui.ask(Ask::Reopen(Some(seed)));
+                ui.ask(Ask::Reseed(seed));
             }
         })
     };
@@ -53,6 +55,7 @@ pub(crate) fn SeedDialog(props: &SeedProps) -> Html {
                 "所有随机性都由种子决定：相同的场景和种子总是产生相同的运行。") }</p>
             <form {onsubmit}>
                 <NumberField id="seed" label={word!(lang, "Seed", "种子")} value={(*text).clone()} {wrong} {oninput} />
+                if let Some(refusal) = &props.refusal { <p class="wrong" role="alert">{ refusal.clone() }</p> }
                 <div class="button-row">
                     <button type="button" class="boxed" onclick={dice}>{ word!(lang, "Randomize", "随机生成") }</button>
                     <button type="submit" class="strong">{ word!(lang, "Start the run", "开始运行") }</button>

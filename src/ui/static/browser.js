@@ -37,3 +37,7 @@ export async function copy_figure(markup, protocol, lang) {
     return undefined;
   }
 }
+
+export function is_prevented(target, event) {
+  return !target.dispatchEvent(new Event(event, { cancelable: true }));
+}

@@ -1,8 +1,9 @@
 // The animated images that the share dialog saves.
 
 import { readFile } from "node:fs/promises";
+import { pathToFileURL } from "node:url";
 import { deflateRawSync } from "node:zlib";
-import { chooseItem, expect, openMenu, openPage, test } from "../support/lamplight.js";
+import { addressWritten, chooseItem, chooseMore, expect, folder, openMenu, openPage, test } from "../support/lamplight.js";
 
 const SCRIPT = `protocol raft\nnodes 3\nname n1 "east"\nsay "It starts."\nfire election timer of n1\nwait 10ms\ncrash n1\nsay n1 "It is down."`;
 
@@ -55,6 +56,38 @@ test("the share dialog saves a script's stops as SVG and GIF, until the run leav
   await page.getByRole("button", { name: "Share run" }).click();
   await format.selectOption("svg");
   expect(String(await saveAnimation(page))).not.toContain("It is down.");
+});
+
+test("another seed and another setup run a script again, and the link keeps both", async ({ page }) => {
+  await page.goto(`./editor.html#script1=${deflateRawSync(SCRIPT).toString("base64url")}`);
+  const toWorkbench = page.getByRole("link", { name: "Open in Lamplight" });
+  await expect(toWorkbench).toHaveAttribute("href", /script1/);
+  await openPage(page, await toWorkbench.getAttribute("href"));
+  const dialog = page.getByRole("dialog");
+  async function change(item, label, value) {
+    await chooseMore(page, item);
+    await dialog.getByLabel(label, { exact: true }).fill(value);
+    await page.keyboard.press("Enter");
+    await expect(dialog).toBeHidden();
+  }
+  await change("Seed …", "Seed", "99");
+  await page.getByRole("button", { name: "Share run" }).click();
+  expect(String(await saveAnimation(page))).toContain("It is down.");
+  await page.keyboard.press("Escape");
+  await change("Cluster setup …", "Nodes", "4");
+  await addressWritten(page);
+  await page.reload();
+  await page.getByRole("button", { name: "Share run" }).click();
+  const { Cluster } = await import(pathToFileURL(`${folder}/embed/cluster.js`).href);
+  const linked = await Cluster.open({ link: await page.locator("#share-link").inputValue() });
+  const given = await Cluster.open({ file: SCRIPT, seed: 99, settings: { nodes: 4 } });
+  expect(await linked.notices()).toEqual([]);
+  for (const cluster of [linked, given]) {
+    await cluster.until("n1 is down");
+    expect(cluster.state().place).toMatchObject({ seed: "99", nodes: 4 });
+    expect(await cluster.holds("n1 is down")).toBe(true);
+  }
+  expect(await linked.digest()).toBe(await given.digest());
 });
 
 test("a run at its start is animated, a wrong width is refused, and a GIF is canceled", async ({ page }) => {

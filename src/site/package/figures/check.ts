@@ -46,8 +46,8 @@ export function checkAttributes(found: Found, path: string, file: Text | undefin
 
 /** Returns the script's last step, if the figure's run is that of a script. */
 export async function checkText({ run }: Desired, file: Text | undefined, { errors, warnings }: Problems): Promise<number | undefined> {
-  // With a seed or a program of its own, the figure has another run. `checkRun` sees its failures.
-  if (!file || run.file !== file.text || run.seed || (!scriptProtocol(file.text) && /^\s*[{/]/.test(file.text))) return undefined;
+  // With a seed, settings or a program of its own, the figure has another run. `checkRun` sees its failures.
+  if (!file || run.file !== file.text || run.seed || run.settings || (!scriptProtocol(file.text) && /^\s*[{/]/.test(file.text))) return undefined;
   const script = await checkScript(file.text, file);
   for (const text of script.error ? [script.error] : script.failures) errors.add(text);
   for (const text of script.warnings) warnings.add(text);
@@ -59,11 +59,10 @@ export async function checkRun(run: Run, desired: Desired, scriptEnd: number | u
   const { start, end, challenge, point, views } = desired;
   const notices = await run.notices();
   if (notices.length && scriptEnd === undefined) throw new Error(notices.join(" "));
-  if (desired.run.settings && scriptProtocol(desired.run.file ?? "")) throw new Error(message("scriptSettings"));
   if (challenge) await run.holds(challenge);
   if (/^\s*control\s/im.test(desired.run.file ?? "")) {
     await trySettings(run);
-    await checkGame(run, desired.run.file ?? "");
+    await checkGame(run, desired.run.file ?? "", { seed: desired.run.seed, settings: { ...desired.run.settings } });
     await run.reset();
   }
   const names = run.state().stage.parties.flatMap(({ name, address }) => [name, "node" in address ? `n${address.node + 1}` : `c${address.client + 1}`]);

@@ -8,6 +8,7 @@ import { LAST_STOP, askerOf } from "./settings.mjs";
 /** @import { GameRun } from "../../../embed/tour-place.ts" */
 /**
  * @typedef {Cluster & { draw(request: object): Promise<string> }} Run
+ * @typedef {{ seed?: string, settings?: Record<string, string | number | boolean> }} Variation What a figure changes about its script.
  * @typedef {{ text: string, content: unknown }} Compared
  * @typedef {{ node: string, inputs: Compared[], disk: Compared[], rule_breaker: string | null, has_hazard: boolean }} Evidence
  * @typedef {Evidence & GameRun & { name: string, choice: number, claims: string[], hasViolation: boolean, outcome: string, caption: string }} Played
@@ -28,10 +29,10 @@ const say = speaker({
   noUnsafe: ["No choice has a `bad` outcome, so the decision does not matter.", "没有任何选项得到 `bad` 结果，所以这个决定无关紧要。"],
 });
 
-/** @type {(run: Run, game: GameRun) => Promise<Omit<Played, "name" | "choice">>} */
-async function play(run, game) {
+/** @type {(run: Run, game: GameRun, variation: Variation) => Promise<Omit<Played, "name" | "choice">>} */
+async function play(run, game, variation) {
   const { expectations } = await run.runScript(game.script);
-  await run.load({ file: game.script });
+  await run.load({ ...variation, file: game.script });
   const ask = askerOf(run);
   await ask({ open: { end: undefined } });
   const { controls, commentary } = await ask({ press: { stop: LAST_STOP } });
@@ -78,8 +79,9 @@ function problemOf(played, all, lang) {
  * Plays every choice in every run, and throws at the first claim that is false. A script that is no game has none to play.
  * @param {object} opened A `Cluster` that has opened the script. It has opened it again afterward.
  * @param {string} script
+ * @param {Variation} [variation]
  */
-export async function checkGame(opened, script) {
+export async function checkGame(opened, script, variation = {}) {
   const run = /** @type {Run} */ (opened);
   const lang = run.lang.startsWith("zh") ? "zh" : "en";
   const decision = (await askerOf(run)({ open: { end: undefined } })).controls?.decision;
@@ -89,8 +91,8 @@ export async function checkGame(opened, script) {
   for (const [choice, { label }] of decision.choices.entries()) {
     /** @type {GameRun[]} */
     const runs = JSON.parse(await run.draw({ picture: "game_runs", choice }).catch((/** @type {Error} */ error) => Promise.reject(new Error(`${error.message} (${label})`))));
-    for (const [at, game] of runs.entries()) all.push({ ...(await play(run, game)), choice, name: say(lang, decision.runs[at] ? "name" : "choice", label, decision.runs[at]) });
-    await run.load({ file: script });
+    for (const [at, game] of runs.entries()) all.push({ ...(await play(run, game, variation)), choice, name: say(lang, decision.runs[at] ? "name" : "choice", label, decision.runs[at]) });
+    await run.load({ ...variation, file: script });
     await askerOf(run)({ open: { end: undefined } });
   }
   const unsafe = new Set(all.filter(({ mood }) => mood === "bad").map(({ choice }) => choice));

@@ -77,9 +77,8 @@ export async function render(operand: string, options: Options): Promise<number>
   const desired = { ...asked, run: { ...asked.run, lang } };
 
   const script = file && desired.run.file && (scriptProtocol(file.text) || !file.text.includes("{")) ? file : undefined;
-  if (script && desired.run.settings) throw new Error(located(script, message("scriptSettings")));
-  // With a seed or a program of its own, the figure has another run, whose notices list the claims that fail.
-  const report = script && !desired.run.seed && desired.run.file === script.text ? await checkScript(script.text, script) : undefined;
+  // With a seed, settings or a program of its own, the figure has another run, whose notices list the claims that fail.
+  const report = script && !desired.run.seed && !desired.run.settings && desired.run.file === script.text ? await checkScript(script.text, script) : undefined;
   if (report?.error) throw new Error(report.error);
   const run = await openRun(desired.run);
   const notices = (await run.notices()).map((text) => (script ? located(script, text) : text));
