@@ -3,6 +3,7 @@
 
 import assert from "node:assert/strict";
 import { readFileSync, writeFileSync } from "node:fs";
+import { homedir } from "node:os";
 import { join } from "node:path";
 import { test } from "node:test";
 import { pathToFileURL } from "node:url";
@@ -80,6 +81,7 @@ test("your own protocol, by its guide", async (t) => {
   write(example);
   shell(build, crate);
   assert.ok(modules().length === 1 && modules()[0] !== broken[0]);
+  for (const folder of [homedir(), parent]) assert.ok(!readFileSync(join(crate, "target/engine", modules()[0])).includes(`${folder}/`), folder);
   assert.equal(await (await fetch(`${url}source/register/src/lib.rs`)).text(), example);
   assert.equal(run(process.execPath, ["--input-type=module", "--eval", block("import")], crate), "Value(7)\n");
 

@@ -3,6 +3,7 @@
 
 import { spawnSync } from "node:child_process";
 import { existsSync, realpathSync } from "node:fs";
+import { homedir } from "node:os";
 import { dirname, join } from "node:path";
 import { message } from "./messages.mjs";
 
@@ -27,9 +28,10 @@ export const WASM_BINDGEN = process.env.WASM_BINDGEN || "wasm-bindgen";
  * @param {string} program
  * @param {string[]} args
  * @param {string} [cwd]
+ * @param {NodeJS.ProcessEnv} [env]
  */
-export function runTool(program, args, cwd) {
-  const { error, status, stdout } = spawnSync(program, args, { cwd, encoding: "utf8", maxBuffer: OUTPUT_BYTES_MAX, stdio: ["ignore", "pipe", "inherit"] });
+export function runTool(program, args, cwd, env) {
+  const { error, status, stdout } = spawnSync(program, args, { cwd, env, encoding: "utf8", maxBuffer: OUTPUT_BYTES_MAX, stdio: ["ignore", "pipe", "inherit"] });
   if (error) throw new Error(message("noTool", program, error.message));
   if (status !== 0) throw new Error(message("toolFailed", program));
   return stdout;
@@ -46,6 +48,22 @@ function checkTools(directory, bindgenVersion) {
   const found = spawnSync(WASM_BINDGEN, ["--version"], { encoding: "utf8" }).stdout?.split(/\s/)[1];
   if (found !== bindgenVersion) missing.push(found ? message("otherBindgen", found, bindgenVersion, bindgenVersion) : message("noBindgen", bindgenVersion));
   if (missing.length) throw new Error(missing.join("\n"));
+}
+
+/**
+ * Cargo's arguments and environment that keep this computer's folders out of the module, whose panics name their files.
+ * The crate's own files already have relative paths.
+ * @param {string} workspace
+ */
+function withoutLocalPaths(workspace) {
+  const { CARGO_HOME, CARGO_ENCODED_RUSTFLAGS: encoded, RUSTFLAGS: plain } = process.env;
+  // The last prefix that matches counts.
+  const folders = [[homedir(), "home"], [workspace, "workspace"], ...(CARGO_HOME ? [[CARGO_HOME, "cargo"]] : [])];
+  const flags = folders.map(([folder, name]) => `--remap-path-prefix=${folder}=${name}`);
+  // Cargo ignores the flags in its configuration if the environment has any.
+  const given = encoded?.split("\x1f") ?? plain?.split(" ");
+  if (!given) return { args: [`--config=target.'cfg(all())'.rustflags=${JSON.stringify(flags)}`], env: process.env };
+  return { args: [], env: { ...process.env, CARGO_ENCODED_RUSTFLAGS: [...given.filter(Boolean), ...flags].join("\x1f") } };
 }
 
 /**
@@ -66,7 +84,8 @@ export function compileEngine(directory, isDev) {
   checkTools(directory, packages.find(({ name }) => name === "wasm-bindgen")?.version ?? "");
 
   const profile = isDev ? [] : ["--profile=lamplight", ...PROFILE.map((setting) => `--config=profile.lamplight.${setting}`)];
-  const printed = runTool("cargo", ["rustc", "--lib", "--crate-type=cdylib", `--target=${TARGET}`, "--message-format=json-render-diagnostics", ...profile], directory);
+  const { args, env } = withoutLocalPaths(workspace);
+  const printed = runTool("cargo", ["rustc", "--lib", "--crate-type=cdylib", `--target=${TARGET}`, "--message-format=json-render-diagnostics", ...profile, ...args], directory, env);
   const events = printed.split("\n").filter((line) => line.startsWith('{"reason":"compiler-artifact"'));
   const wasm = events.flatMap((line) => JSON.parse(line).filenames).findLast((name) => name.endsWith(".wasm"));
   if (!wasm) throw new Error(message("noLibrary", directory));
