@@ -104,7 +104,7 @@ test("figures updates a copy that the release recorded, with the engines in use 
   writeFileSync(join(out, ".lamplight-figures.json"), readFileSync(join(LATER, "inputs/figures-record.json")));
   lamplight(0, "figures", join(LATER, "site"), "--out", out);
   const written = readdirSync(out, { recursive: true });
-  assert.deepEqual(written.filter((path) => path.endsWith(".wasm")).sort(), ["paxos", "raft", "two-phase-commit"].map((name) => `engines/${name}_bg.wasm`));
+  assert.deepEqual(written.flatMap((path) => /^engines\/(.+)_bg.*\.wasm$/.exec(path)?.[1] ?? []).sort(), ["paxos", "raft", "two-phase-commit"]);
   assert.ok(written.includes("lamplight.css") && written.some((path) => path.endsWith(".svg")), written.join());
   assert.notEqual(readFileSync(join(out, "lamplight.js"), "utf8"), "old");
 });
@@ -112,7 +112,7 @@ test("figures updates a copy that the release recorded, with the engines in use 
 test("figures finds the code blocks that 09c41c5b added, and --steps lists the steps before each stop", (context) => {
   const out = temporary(context);
   const output = lamplight(0, "figures", join(TOURS, "site"), "--out", out, "--steps");
-  assert.deepEqual(readdirSync(join(out, "engines")).filter((name) => name.endsWith(".wasm")).sort(), ["paxos", "raft", "two-phase-commit"].map((name) => `${name}_bg.wasm`));
+  assert.deepEqual(readdirSync(join(out, "engines")).flatMap((name) => /^(.+)_bg.*\.wasm$/.exec(name)?.[1] ?? []).sort(), ["paxos", "raft", "two-phase-commit"]);
   assert.match(output, /page\.md:5: No value is chosen yet\.\n( *\d+ .*\n)+.*page\.md:8: Tea is chosen\.$/m);
 });
 

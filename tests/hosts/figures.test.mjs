@@ -1,9 +1,10 @@
 // `npx lamplight figures` and `npx lamplight render`.
 
 import assert from "node:assert/strict";
-import { copyFileSync, existsSync, readFileSync } from "node:fs";
+import { copyFileSync, existsSync, readFileSync, rmSync } from "node:fs";
 import { join } from "node:path";
 import { test } from "node:test";
+import { pathToFileURL } from "node:url";
 import { gunzipSync, gzipSync } from "node:zlib";
 import { FIGURES, HEAD, lamplight, project } from "./project.mjs";
 import { STORY, checkStory, expectPoster, fence, indented } from "./story.mjs";
@@ -79,16 +80,16 @@ test("a reader can pause the poster of a figure without stops", async (t) => {
 
 test("figures copies only what is used, and leaves other files alone", () => {
   const folder = project({ "a.md": fence("", "protocol raft\n"), "out/mine.txt": "mine" });
-  const large = () => filesIn(join(folder, "out")).filter((name) => /wasm|mine|editor|\.map/.test(name));
+  const large = () => filesIn(join(folder, "out")).filter((name) => /wasm|mine|editor|\.map/.test(name)).map((name) => name.replace(/-[0-9a-f]{16}\./, "-HASH."));
   lamplight(folder, FIGURES);
-  assert.deepEqual(large(), ["engines/raft_bg.wasm", "mine.txt"]);
+  assert.deepEqual(large(), ["engines/raft_bg-HASH.wasm", "mine.txt"]);
   lamplight(project({ "a.md": fence("", "protocol paxos\n") }, folder), FIGURES);
-  assert.deepEqual(large(), ["engines/paxos_bg.wasm", "mine.txt"]);
+  assert.deepEqual(large(), ["engines/paxos_bg-HASH.wasm", "mine.txt"]);
   assert.match(lamplight(project({ "out/lamplight.js": "mine" }, folder), FIGURES, 1).stderr, /Nothing was copied[^]*lamplight\.js/);
   assert.match(lamplight(project({ "a.md": "" }, folder), FIGURES, 1).stderr, /Found no/);
 });
 
-test("figures publishes nothing of a draft, and the Python plugins nothing of a page that was not built", () => {
+test("figures publishes no comment and nothing of a draft, and the plugins nothing of a page that was not built", async () => {
   const script = (word) => `protocol raft\n# ${word} comment\nnodes 3\nsay "${word} caption"\n`;
   const figures = (word) => `${fence(`caption=${word}`, script(word))}\n<lamplight-cluster src="${word}.lamp"></lamplight-cluster>\n`;
   const folder = project({
@@ -105,14 +106,36 @@ test("figures publishes nothing of a draft, and the Python plugins nothing of a 
   const contentOf = (name) => (name.endsWith(".bin") ? gunzipSync : String)(readFileSync(join(folder, "out", name)));
   const published = () => filesIn(join(folder, "out")).filter((name) => !name.endsWith(".wasm")).map(contentOf).join();
   assert.match(lamplight(folder, FIGURES).stdout, /Figures checked: 8/);
-  assert.doesNotMatch(published(), /Draft( |\.lamp|")|Public comment|Excluded comment/);
+  assert.doesNotMatch(published(), /Draft( |\.lamp|")|(Public|Excluded|Included)( file)? comment/);
   for (const word of ["Included", "Excluded"]) assert.ok(published().includes(`${word} caption`), word);
 
-  project({ "a.html": `<lamplight-cluster data-script='${script("Public")}'></lamplight-cluster><lamplight-cluster src="Public.lamp"></lamplight-cluster>` }, folder);
-  const finish = "import lamplight_stills, pathlib; lamplight_stills.remove_unpublished(pathlib.Path('.'), 'out')";
-  run("python3", ["-B", "-c", finish], folder, { PYTHONPATH: join(PACKAGE, "plugins") });
-  assert.doesNotMatch(published(), /Excluded/);
-  for (const kept of ["Public caption", "Public file comment"]) assert.ok(published().includes(kept), kept);
+  const plugins = await import(pathToFileURL(join(PACKAGE, "plugins/stills.js")));
+  const python = (code) => run("python3", ["-B", "-c", `from lamplight_stills import *; ${code}`], folder, { PYTHONPATH: join(PACKAGE, "plugins") });
+  const element = python(`print(Stills(Path("out"), "en").element(${JSON.stringify(script("Public"))}))`);
+  const attributes = new Map(plugins.elementOf(script("Public"), { out: join(folder, "out") }).attributes);
+  for (const text of [element, attributes.get("data-script")]) assert.match(text, /protocol raft\n\nnodes 3/);
+
+  for (const finish of [() => python('remove_unpublished(Path("."), "out")'), () => plugins.removeUnpublished(folder)]) {
+    lamplight(folder, FIGURES);
+    project({ "a.html": `${element}<lamplight-cluster src="Public.lamp"></lamplight-cluster>` }, folder);
+    await finish();
+    rmSync(join(folder, "a.html"));
+    assert.doesNotMatch(published(), /Excluded/);
+    for (const kept of ["Public caption", 'say "Public file caption"']) assert.ok(published().includes(kept), kept);
+  }
+});
+
+test("figures runs a script with a figure's settings, and refuses one src for two files", () => {
+  const script = 'protocol raft\nnodes 3\ncrash n5\nsay "n5 is down."\n';
+  const folder = project({ "a.md": fence("nodes=5", script) });
+  lamplight(folder, FIGURES);
+  assert.match(readFileSync(join(folder, "out/stills.json"), "utf8"), /listitem\W+n5 is down\./);
+  assert.match(lamplight(folder, ["render", "a.md", "--stop", "1"]).stdout, /n5 is down\./);
+  assert.match(lamplight(project({ "a.md": fence("nodes=5", `${script}expect now n4 is down\n`) }, folder), FIGURES, 1).stderr, /^a\.md:\d+: .*n4 is down/);
+
+  const page = '<lamplight-cluster src="s.lamp"></lamplight-cluster>';
+  const twins = project({ "a/p.html": page, "a/s.lamp": "protocol raft\n", "b/p.html": page, "b/s.lamp": "protocol paxos\n" });
+  assert.match(lamplight(twins, FIGURES, 1).stderr, /^b\/p\.html:1: src="s\.lamp" names another file/);
 });
 
 test("the poster of a guided figure without a recording costs under 90 KB, and is not shrunk on a phone", async (t) => {

@@ -65,7 +65,7 @@ const TOOLS = {
   docusaurus: {
     files: "static/lamplight",
     story: ["docs/index.md", fence("controls=faults") + BY_SRC],
-    unpublished: ["docs/unpublished.md", `---\ndraft: true\n---\n${fence("", SECRET)}`],
+    unpublished: ["docs/_unpublished.md", fence("", SECRET)],
     build(folder) {
       run("npm", ["install", "--no-fund", "--no-audit", "--loglevel=error", PLUGINS], folder);
       run("node_modules/.bin/docusaurus", ["build"], folder);
@@ -75,7 +75,10 @@ const TOOLS = {
   vitepress: {
     files: "public/lamplight",
     story: ["index.md", fence("controls=faults") + BY_SRC],
+    unpublished: ["unpublished.md", fence("", SECRET)],
     build(folder) {
+      const config = join(folder, ".vitepress/config.mjs");
+      writeFileSync(config, readFileSync(config, "utf8").replace("  base,", '  base,\n  srcExclude: ["unpublished.md"],'));
       // A site may have a copy of the whole package, whose Markdown VitePress then compiles.
       for (const name of ["README.md", "docs"]) cpSync(join(PACKAGE, name), join(folder, "public/package", name), { recursive: true });
       npmInstall(folder, "vitepress@1.6.4", PLUGINS);
@@ -98,6 +101,8 @@ for (const [name, { files, story: [path, markup], unpublished, build, out, index
     prepare(folder, ".", files);
     build?.(folder);
     assert.deepEqual(filesIn(join(folder, out)).filter((file) => readFileSync(join(folder, out, file)).includes("Embargoed")), []);
+    const hasComment = (file) => /\.(html|txt|json)$/.test(file) && !file.startsWith("_sources") && readFileSync(join(folder, out, file)).includes("every highlighter");
+    if (build) assert.deepEqual(filesIn(join(folder, out)).filter(hasComment), []);
     const url = await host(t, join(folder, out), "/docs/");
     if (build) await checkStatic(url, join(folder, out), index);
     await visit(url, async (page) => {

@@ -1,4 +1,4 @@
-import lamplight from "lamplight-figures/remark";
+import lamplight, { lamplightSite } from "lamplight-figures/remark";
 
 const baseUrl = "/docs/";
 
@@ -9,5 +9,6 @@ export default {
   onBrokenLinks: "throw",
   scripts: [{ src: `${baseUrl}lamplight/lamplight.js`, type: "module" }],
   stylesheets: [`${baseUrl}lamplight/lamplight.css`],
+  plugins: [lamplightSite],
   presets: [["classic", { docs: { routeBasePath: "/", remarkPlugins: [lamplight] }, blog: false, theme: {} }]],
 };

@@ -2,3 +2,4 @@
 
 export { prepareFigures } from "./prepare.ts";
 export { render } from "./render.ts";
+export { removeUnpublished } from "./unpublished.ts";

@@ -2,14 +2,20 @@
 
 import { createHash } from "node:crypto";
 import { readFileSync, readdirSync } from "node:fs";
-import type { Prepared } from "../../../embed/prepared.ts";
+import type { Desired } from "../../../embed/desired.ts";
+import { type Prepared, posterKey, recordingKey } from "../../../embed/prepared.ts";
 import { firstModules } from "../../first-modules.mjs";
 
 const ROOT = new URL("../", import.meta.url);
 const ALWAYS = ["lamplight.js", "lamplight.css", "LICENSE-MIT", "LICENSE-APACHE", "third-party-licenses.txt"];
 
+/** The URL of an engine's WebAssembly in the package: its path up to the extension, its protocol, the extension and the hash. */
+const ENGINE_URL = /(engines\/([\w-]+)_bg)(\.wasm[.a-z]*)\?hash=(\w+)/g;
+
 /** A fence in `stills.json`, which the plugins in `src/site/package/plugins/` read. */
 interface FenceStill {
+  /** Without its comments. */
+  script: string;
   attributes: Record<string, string>;
   /** The element's content, by language. */
   en: string;
@@ -17,7 +23,7 @@ interface FenceStill {
 }
 
 /** Names a script, a `src` or a link in `stills.json` without revealing it. The plugins compute the same. */
-const digestOf = (text: string) => createHash("sha256").update(text.trim().replace(/\s+/g, " ")).digest("hex");
+export const digestOf = (text: string) => createHash("sha256").update(text.trim().replace(/\s+/g, " ")).digest("hex");
 
 export class Output {
   readonly prepared: Prepared = { recordings: new Map(), posters: new Map(), fences: new Map(), sources: new Map() };
@@ -32,10 +38,19 @@ export class Output {
   readonly #owners = new Map<string, Set<string>>();
 
   /** The first language also serves a page in the other one, for a figure that sets its own. */
-  addStill(script: string, attributes: [string, string][], lang: string, html: string): void {
+  addStill(script: string, fence: Pick<FenceStill, "script" | "attributes">, lang: string, html: string): void {
     const key = digestOf(script);
-    const still = this.#stills.get(key) ?? { attributes: Object.fromEntries(attributes), en: html, zh: html };
+    const still = this.#stills.get(key) ?? { ...fence, en: html, zh: html };
     this.#stills.set(key, { ...still, [/^zh/i.test(lang) ? "zh" : "en"]: html });
+  }
+
+  /** Gives a figure the recordings and posters of another. A page may have a script with or without its comments. */
+  share(from: Desired, to: Desired): void {
+    const { recordings, posters } = this.prepared;
+    const recorded = recordings.get(recordingKey(from));
+    const drawn = posters.get(posterKey(from));
+    if (recorded) recordings.set(recordingKey(to), recorded);
+    if (drawn) posters.set(posterKey(to), drawn);
   }
 
   /** Adds a file under a name that changes with its content, and returns its path. */
@@ -61,18 +76,27 @@ export class Output {
 
   files(): Map<string, Buffer> {
     for (const name of ALWAYS) this.#copyText(name);
-    const names = readdirSync(new URL("engines", ROOT));
-    for (const name of names) {
-      const protocol = /^engine-(.+)-[0-9a-f]{16}\.js$/.exec(name)?.[1];
-      if (!protocol || !(this.needsAll || this.protocols.has(protocol))) continue;
-      const wasm = names.find((other) => other.startsWith(`${protocol}_bg.wasm`));
-      for (const path of [`engines/${name}`, `engines/${wasm}`]) this.#files.set(path, readFileSync(new URL(path, ROOT)));
-    }
+    this.#copyEngines();
     const tables = Object.entries(this.prepared).map(([name, table]) => `  ${name}: new Map(${JSON.stringify([...table])}),\n`);
     const locator = String(this.#files.get("poster-url.js")).replace("PREPARED = undefined", () => `PREPARED = {\n${tables.join("")}}`);
     const owners = Object.fromEntries([...this.#owners].map(([path, digests]) => [path, [...digests]]));
     const stills = { modules: firstModules((name) => String(this.#files.get(name))), fences: Object.fromEntries(this.#stills), owners };
     return new Map([...this.#files, ["poster-url.js", Buffer.from(locator)], ["stills.json", Buffer.from(JSON.stringify(stills))]]);
+  }
+
+  /** A CDN may ignore a query string, so each engine's hash moves from there into its file's name. */
+  #copyEngines(): void {
+    const names = readdirSync(new URL("engines", ROOT));
+    const locator = String(this.#files.get("engines.js")).replace(ENGINE_URL, (_, stem: string, protocol: string, extension: string, hash: string) => {
+      const hashed = `${stem}-${hash}${extension}`;
+      const script = names.find((name) => /^engine-(.+)-[0-9a-f]{16}\.js$/.exec(name)?.[1] === protocol);
+      if (script && (this.needsAll || this.protocols.has(protocol))) {
+        this.#files.set(`engines/${script}`, readFileSync(new URL(`engines/${script}`, ROOT)));
+        this.#files.set(hashed, readFileSync(new URL(stem + extension, ROOT)));
+      }
+      return hashed;
+    });
+    this.#files.set("engines.js", Buffer.from(locator));
   }
 
   /** Copies a file of the package with the modules beside it that it names. */

@@ -4,7 +4,7 @@ import { existsSync } from "node:fs";
 import { dirname, join } from "node:path";
 import type { Desired } from "../../../embed/desired.ts";
 import { posterKey, recordingKey, textKey } from "../../../embed/prepared.ts";
-import { isTour } from "../../../embed/script-source.ts";
+import { isTour, scriptProtocol } from "../../../embed/script-source.ts";
 import { message } from "../npx/messages.mjs";
 import { type Problems, type Text, checkAttributes, checkRun, checkText } from "./check.ts";
 import { isDraft } from "./drafts.ts";
@@ -14,7 +14,7 @@ import { Output } from "./output.ts";
 import { figuresIn, findSource, pagesIn } from "./pages.ts";
 import { drawGuidedPosters, drawPosters } from "./posters.ts";
 import { record, showsOnlyStops } from "./record.ts";
-import { type Run, openRun, stopsOf } from "./runs.ts";
+import { type Run, openRun, stopsOf, withoutComments } from "./runs.ts";
 import { sizesOf, stageHeights } from "./stage-heights.ts";
 import { stillOf } from "./still.ts";
 import { pictureDefects, repeatedStops, stepsAndStops } from "./stops.ts";
@@ -25,9 +25,6 @@ class Site {
   count = 0;
   /** The directories that may become the site's root. */
   readonly #roots: string[];
-  /** Every `src` so far. */
-  readonly #sources = new Set<string>();
-
   readonly #printsSteps: boolean;
 
   constructor(roots: string[], printsSteps: boolean, problems: Problems) {
@@ -49,9 +46,12 @@ class Site {
     if (found.error) throw new Error(found.error);
     const src = new Map(found.attributes).get("src")?.trim();
     const isUnknown = found.isDynamic || /^([a-z]+:|\/\/)/i.test(src ?? "");
-    const file = src && !isUnknown ? this.#addSource(src, path, warn) : found.inline && { ...found.inline, path };
+    const file = src && !isUnknown ? this.#readSource(src, path) : found.inline && { ...found.inline, path };
+    const published = file && { ...file, text: await withoutComments(file.text) };
+    if (src && published && !isUnknown) this.#addCopy(src, published.text);
     const variants = checkAttributes(found, path, file, this.problems);
     const [desired] = variants;
+    const publishedVariants = checkAttributes(found, path, published, this.problems);
     if (found.isFence) this.#addFence(found);
     this.output.needsAll ||= isUnknown;
     this.output.needsEditor ||= desired.editable !== undefined;
@@ -69,9 +69,10 @@ class Site {
       }
       this.output.protocols.add(run.state().place.protocol);
       if (this.problems.errors.size || !desired.views.includes("stage")) return;
-      const hasStops = scriptEnd !== undefined && (await stopsOf(run)).length > 0;
+      const isScript = desired.run.file === file?.text && scriptProtocol(file?.text ?? "") !== undefined;
+      const hasStops = isScript && (await stopsOf(run)).length > 0;
       for (const variant of variants) {
-        await this.#addOpening(variant, hasStops, found);
+        await this.#addOpening(variant, hasStops, found, published?.text ?? "");
         if (found.hasImage || desired.poster) continue;
         const warnOfStill = (text: string) => void (variant === desired && warn(message("stillPoster", text)));
         // A guided figure moves by its recording. Its poster is for a stage that no recording suits.
@@ -81,28 +82,28 @@ class Site {
       }
       const { recordings, posters } = this.output.prepared;
       const files = variants.flatMap((variant) => [...(recordings.get(recordingKey(variant)) ?? []), ...(posters.get(posterKey(variant)) ?? [])]);
-      this.output.addOwner(src || (desired.run.link ?? found.inline?.text ?? ""), files);
+      variants.forEach((variant, index) => this.output.share(variant, publishedVariants[index]));
+      for (const text of [file, published]) this.output.addOwner(src || (desired.run.link ?? text?.text ?? ""), files);
     } finally {
       run.close();
     }
   }
 
-  #addSource(src: string, page: string, warn: (text: string) => void): Text {
+  #readSource(src: string, page: string): Text {
     const path = findSource(src, page, this.#roots);
     const text = path && readText(path);
     if (!path || !text?.trim()) throw new Error(message("noFile", src));
+    return { path, line: 1, text };
+  }
+
+  #addCopy(src: string, text: string): void {
     const { sources } = this.output.prepared;
     // Some hosts refuse an extension that they do not know.
     const copy = this.output.add(text, "txt");
-    this.output.addOwner(src, [{ path: copy }]);
     const key = textKey(src);
-    if (!this.#sources.has(src)) sources.set(key, copy);
-    else if (sources.get(key) !== copy) {
-      sources.delete(key);
-      warn(message("sameSource", src));
-    }
-    this.#sources.add(src);
-    return { path, line: 1, text };
+    if ((sources.get(key) ?? copy) !== copy) throw new Error(message("sameSource", src));
+    sources.set(key, copy);
+    this.output.addOwner(src, [{ path: copy }]);
   }
 
   #addFence({ inline, attributes }: Found): void {
@@ -116,7 +117,7 @@ class Site {
   }
 
   /** What the figure shows before its engine runs: its recordings, and a fence's still. */
-  async #addOpening(desired: Desired, hasStops: boolean, { isFence, inline, attributes }: Found): Promise<void> {
+  async #addOpening(desired: Desired, hasStops: boolean, { isFence, inline, attributes }: Found, published: string): Promise<void> {
     if (!hasStops && !isFence) return;
     const { recordings } = this.output.prepared;
     const key = recordingKey(desired);
@@ -128,7 +129,7 @@ class Site {
         const recorded = await record(run, sizesOf(heights), { hasFaults, hasLink: Boolean(desired.site) });
         if (recorded.length) recordings.set(key, recorded.map(({ bytes, ...size }) => ({ ...size, path: this.output.add(bytes, "bin") })));
       }
-      if (isFence && inline) this.output.addStill(inline.text, attributes, desired.run.lang, await stillOf(run, desired, heights));
+      if (isFence && inline) this.output.addStill(inline.text, { script: published, attributes: Object.fromEntries(attributes) }, desired.run.lang, await stillOf(run, desired, heights));
     } finally {
       run.close();
     }

@@ -9,8 +9,10 @@ import { type Location, located, reason } from "./input.ts";
 /** `src/wire/picture.rs` defines the requests. */
 export type Run = Cluster & { draw(request: object): Promise<string> };
 
+const importLibrary = () => import(new URL("../package.js", import.meta.url).href);
+
 export async function openRun(source: object, language = lang): Promise<Run> {
-  const library = await import(new URL("../package.js", import.meta.url).href);
+  const library = await importLibrary();
   // A cluster logs its notices, which the commands report with their location.
   const { warn } = console;
   console.warn = () => undefined;
@@ -18,6 +20,18 @@ export async function openRun(source: object, language = lang): Promise<Run> {
     return await library.Cluster.open({ ...source, lang: language });
   } finally {
     console.warn = warn;
+  }
+}
+
+/** What a site publishes of a script, whose comments may be the author's private notes. A scenario file stays as it is. */
+export async function withoutComments(text: string): Promise<string> {
+  if (!scriptProtocol(text)) return text;
+  // Any engine will do, and the package may lack the script's.
+  const run = await openRun({ protocol: (await importLibrary()).protocols()[0] });
+  try {
+    return await Reflect.get(run, Symbol.for("lamplight.withoutComments")).call(run, text);
+  } finally {
+    run.close();
   }
 }
 

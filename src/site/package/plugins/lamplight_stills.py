@@ -29,7 +29,7 @@ class Stills:
         fence = self._fences.get(_digest(script))
         if fence is None:
             return None
-        attributes = {**fence["attributes"], "data-script": script}
+        attributes = {**fence["attributes"], "data-script": fence["script"]}
         written = "".join(f' {name}="{escape(value)}"' for name, value in attributes.items())
         return f"<lamplight-cluster{written}>{fence[self._lang]}</lamplight-cluster>"
 

@@ -1,7 +1,22 @@
 // @ts-check
 // A markdown-it plugin, for VitePress. It replaces each `lamplight` code block with its figure's first picture and captions.
 
-import { elementOf } from "./stills.js";
+import { elementOf, removeUnpublished } from "./stills.js";
+
+/**
+ * VitePress gives a Markdown plugin no hook for the end of the build, but shares its configuration in a global.
+ * @typedef {{ outDir: string, buildEnd?: (site: VitePress) => unknown }} VitePress
+ */
+function removeUnpublishedAfterBuild() {
+  /** @type {VitePress | undefined} */
+  const config = Reflect.get(globalThis, "VITEPRESS_CONFIG");
+  if (!config) return;
+  const { buildEnd } = config;
+  config.buildEnd = async (site) => {
+    await removeUnpublished(site.outDir);
+    await buildEnd?.(site);
+  };
+}
 
 /**
  * @typedef {(tokens: { info: string, content: string }[], index: number, ...rest: any[]) => string} Rule
@@ -9,6 +24,7 @@ import { elementOf } from "./stills.js";
  * @param {import("./stills.js").Options} [options]
  */
 export default function lamplight({ renderer: { rules }, utils }, options) {
+  removeUnpublishedAfterBuild();
   /** @type {Rule} */
   const codeBlock = rules.fence;
   /** @type {Rule} */

@@ -1,7 +1,7 @@
 // @ts-check
 // A remark plugin for MDX, as in Docusaurus. It replaces each `lamplight` code block with its figure's first picture and captions.
 
-import { elementOf } from "./stills.js";
+import { elementOf, removeUnpublished } from "./stills.js";
 
 /** @typedef {{ type: string, lang?: string | null, value?: string, children?: Node[] }} Node */
 
@@ -28,3 +28,9 @@ export default function lamplight(options) {
   };
   return replaced;
 }
+
+/** A Docusaurus plugin, which removes the figures of the pages that were not built. A remark plugin has no hook for that. */
+export const lamplightSite = () => ({
+  name: "lamplight",
+  postBuild: (/** @type {{ outDir: string }} */ { outDir }) => removeUnpublished(outDir),
+});

@@ -21,6 +21,15 @@ export function elementOf(script, { out, lang = "en" }) {
   const { fences } = JSON.parse(readFileSync(join(out, "stills.json"), "utf8"));
   const key = createHash("sha256").update(script.trim().replace(/\s+/g, " ")).digest("hex");
   if (!Object.hasOwn(fences, key)) return undefined;
-  const { attributes, en, zh } = fences[key];
-  return { attributes: Object.entries({ ...attributes, "data-script": script }), content: /^zh/i.test(lang) ? zh : en };
+  const { script: published, attributes, en, zh } = fences[key];
+  return { attributes: Object.entries({ ...attributes, "data-script": published }), content: /^zh/i.test(lang) ? zh : en };
+}
+
+/**
+ * Removes the captions, pictures and scripts of the pages that a build has left out.
+ * @param {string} site The directory of the built site.
+ */
+export async function removeUnpublished(site) {
+  const figures = await import(new URL("../bin/figures.mjs", import.meta.url).href);
+  figures.removeUnpublished(site);
 }
