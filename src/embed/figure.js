@@ -474,6 +474,22 @@ export class Figure {
     return done;
   }
 
+  /** @internal The run with the reader's moves, as plain data for `resume`. */
+  save() {
+    return this.borrow(async (cluster) => ({ link: await cluster.draw({ picture: "link" }), moves: this.#guide.place?.moves }));
+  }
+
+  /** @internal Continues a saved run of this figure. `reset` still returns to the figure's own start. */
+  resume({ link, moves }) {
+    return this.#wish(async () => {
+      await this.cluster.load({ link, engine: this.#asked.run.engine });
+      await this.#guide.send(moves ? { resume: moves } : "follow");
+      this.#differsFrom(this.cluster.state().place.step);
+      this.#build();
+      await this.#show();
+    });
+  }
+
   /** The same run again, without what was done to it. */
   reset() {
     return this.#wish(async () => {

@@ -28,7 +28,14 @@ export type FigureAction =
   | { act: unknown[] }
   | { adjust: object }
   | { control: { position: number; value: ControlValue } }
-  | { seed: number };
+  | { seed: number }
+  | { resume: MovesPlace };
+
+/** `MovesPlace` in src/scene/player/own_run.rs. */
+export interface MovesPlace {
+  from: number;
+  by_beats: boolean;
+}
 
 export interface Place {
   reach: "paused" | "next_stop" | "end";
@@ -36,6 +43,7 @@ export interface Place {
   is_another_run: boolean;
   is_on_script: boolean;
   has_moved: boolean;
+  moves?: MovesPlace;
   has_stops: boolean;
   last_step: number | null;
   view: TourView | null;

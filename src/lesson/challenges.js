@@ -5,9 +5,15 @@ import { AHEAD_STEPS, explain, judge } from "./goals.js";
 import { progress } from "./progress.js";
 import { linkedVariant, loadVariant } from "./variant.js";
 
+/** The cursor is saved once it has rested this long, in ms. Browsers limit how often a page may change its history entry. */
+const SAVE_MS = 400;
+
+const fieldsOf = (challenge) => [...challenge.querySelectorAll(".settings input")];
+const startOf = ({ scenario, seed, settings }) => JSON.stringify([scenario, seed, settings]);
+
 /** What a challenge's run starts from, with the settings that the reader has chosen; nothing where one is no such value. */
 function runOf(challenge) {
-  const fields = [...challenge.querySelectorAll(".settings input")];
+  const fields = fieldsOf(challenge);
   const data = { ...challenge.dataset, seed: challenge.dataset.variant || challenge.dataset.seed };
   if (!fields.length) return data;
   if (!fields.every((field) => field.checkValidity())) return undefined;
@@ -17,9 +23,10 @@ function runOf(challenge) {
 
 /**
  * `figure` shows the run; `begin(data)` opens the run of a challenge and leaves it to the reader; `isShown(data)` is
- * whether that run is there, which `opened()` waits for. `solved()` follows each solution.
+ * whether that run is there, which `opened()` waits for. `changed()` follows each solution and each change of
+ * the attempt. Returns `attempt()`, which is the `Attempt` of `visit.ts`, and `resume(attempt)`.
  */
-export function challenges({ id, figure, site, begin, opened, isShown, solved }) {
+export function challenges({ id, figure, site, begin, opened, isShown, changed }) {
   const all = [...document.querySelectorAll(".challenge")];
   const part = (challenge, name) => challenge.querySelector(name);
 
@@ -69,7 +76,7 @@ export function challenges({ id, figure, site, begin, opened, isShown, solved })
     part(challenge, ".verdict").textContent = text;
     challenge.classList.add("solved");
     hand.hidden = false;
-    solved();
+    changed();
   }
 
   // The goals are ticked off while the reader plays or steps. One review runs at a time, and the last step is never left out.
@@ -90,6 +97,43 @@ export function challenges({ id, figure, site, begin, opened, isShown, solved })
     };
     reviews = reviews.then(next).catch(() => {});
   });
+
+  let attempt;
+  let resuming = Promise.resolve();
+  let saveTimer;
+  /** What starts each challenge. */
+  const starts = new Map();
+
+  async function keepAttempt() {
+    clearTimeout(saveTimer);
+    await resuming;
+    await opened();
+    const challenge = active;
+    const run = challenge && isActive(challenge) && (await (await figure.ready()).save());
+    if (!run && !attempt) return;
+    attempt = run ? { number: challenge.dataset.number, student: part(challenge, ".variant input").value, fields: fieldsOf(challenge).map(({ value }) => value), start: startOf(runOf(challenge) ?? {}), run } : undefined;
+    changed();
+  }
+  const keepNow = () => void keepAttempt().catch(() => {});
+  figure.addEventListener("intervention", keepNow);
+  figure.addEventListener("step", () => {
+    clearTimeout(saveTimer);
+    saveTimer = setTimeout(keepNow, SAVE_MS);
+  });
+
+  async function resume({ number, student, fields, start, run }) {
+    const challenge = all.find(({ dataset }) => dataset.number === number);
+    // The lesson first shows its own run, which the caller is about to ask for.
+    await figure.ready();
+    await opened();
+    if (!challenge || active) return;
+    part(challenge, ".variant input").value = student;
+    part(challenge, ".variant").open = Boolean(student);
+    fieldsOf(challenge).forEach((field, at) => (field.value = fields[at] ?? field.value));
+    await starts.get(challenge)();
+    await opened();
+    if (isActive(challenge) && startOf(runOf(challenge)) === start) await (await figure.ready()).resume(run);
+  }
 
   for (const challenge of all) {
     const verdict = part(challenge, ".verdict");
@@ -128,6 +172,7 @@ export function challenges({ id, figure, site, begin, opened, isShown, solved })
       act("begin").textContent = act("begin").dataset.again;
       begin(run);
     };
+    starts.set(challenge, start);
     act("begin").addEventListener("click", start);
     student.addEventListener("change", start);
     const settings = part(challenge, ".settings");
@@ -159,4 +204,12 @@ export function challenges({ id, figure, site, begin, opened, isShown, solved })
       if (!isCopied) field.select();
     });
   }
+
+  return {
+    attempt: () => attempt,
+    resume(saved) {
+      attempt = saved;
+      resuming = resume(saved).catch(() => {});
+    },
+  };
 }

@@ -62,7 +62,8 @@ function lesson() {
   const text = () => (isPaged.matches ? pager : scroller);
   const begun = new Set();
   const seen = new Set();
-  const remember = () => saveVisit(article, { stop, seen: [...seen] });
+  const remember = () => saveVisit(article, { stop, seen: [...seen], attempt: attempts?.attempt() });
+  let attempts = undefined;
   let stop = 0;
   let current = -1;
   let isTouched = false;
@@ -310,12 +311,12 @@ function lesson() {
     leave: (at) => go(stopOf(places[at])),
   });
 
-  challenges({
+  attempts = challenges({
     id,
     figure,
     opened: () => wishes,
     site,
-    solved: remember,
+    changed: remember,
     isShown: (data) => aside.classList.contains("solving") && runOf(data) === shown,
     begin(data) {
       begun.add(data.number);
@@ -346,6 +347,7 @@ function lesson() {
   const visit = restoreVisit(article, questions);
   if (visit && stops[visit.stop]) {
     for (const at of visit.seen) seen.add(at);
+    if (visit.attempt) attempts.resume(visit.attempt);
     return go(visit.stop);
   }
   if (follow()) return;

@@ -1,4 +1,4 @@
-// Keeps the reader's place and answers in the page's history entry. They survive a reload and Back, and a new visit starts afresh.
+// Keeps the reader's place, answers and challenge in the page's history entry. They survive a reload and Back, and a new visit starts afresh.
 
 import type { Predictions } from "./predictions.ts";
 
@@ -11,7 +11,20 @@ interface Answers {
   shown: number;
 }
 
+/** The challenge that the reader is working on. */
+interface Attempt {
+  number: string;
+  student: string;
+  /** The values of its settings' fields. */
+  fields: string[];
+  /** What its run starts from. A redeployed lesson may have another. */
+  start: string;
+  /** From `save` in `src/embed/figure.js`. */
+  run: object;
+}
+
 export interface Place {
+  attempt?: Attempt;
   stop: number;
   /** The lesson steps that the figure has shown. */
   seen: number[];

@@ -130,6 +130,31 @@ test("a failed attempt is told which goal it missed, and reached goals are ticke
   await expect(challenge.locator(".goals li.reached")).toHaveCount(0);
 });
 
+test("a reload keeps an unsolved challenge's run, with its variant and its moves", async ({ page }) => {
+  const linkOf = () => figure(page).evaluate(async (one) => (await one.ready()).borrow((cluster) => cluster.link()));
+  const savedLink = () => page.evaluate(() => history.state.attempt?.run.link);
+  await openPage(page, `${LESSON}?student=42`);
+  const challenge = await start(page, 2);
+  await challenge.getByLabel("Your name or number").fill("43");
+  await challenge.getByLabel("Your name or number").press("Enter");
+  await expect(challenge.locator(".verdict")).toHaveText("The figure shows your variant.");
+  await expect(page.locator("aside.solving:not([data-moving])")).toBeVisible();
+  await figure(page).evaluate((one) => one.seek("any node leads"));
+  await click(page, "isolate n1");
+  await figure(page).evaluate((one) => one.pause());
+  const link = await linkOf();
+  await expect.poll(savedLink).toContain(link);
+
+  await page.reload();
+  await expect.poll(linkOf).toBe(link);
+  await expect(page.locator("aside.solving")).toBeVisible();
+  await expect(challenge.getByLabel("Your name or number")).toHaveValue("43");
+  await button(page, "Undo").click();
+  await expect.poll(async () => (await stateOf(page)).stage.cuts).toEqual([]);
+  await page.locator("#p1 .show").click();
+  await expect.poll(savedLink).toBeUndefined();
+});
+
 test("cuts add up, and a partition can be drawn", async ({ page }) => {
   await openPage(page, LESSON);
   await start(page, 2);

@@ -267,6 +267,10 @@ test("a challenge leaves settings to the reader, and starts again from them", as
   await challenge.getByRole("button", { name: "Check my run" }).click();
   await expect(challenge.locator(".verdict")).toContainText("Solved");
   await expect(figure(page)).toHaveAttribute("settings", '{"options.read_quorum":2,"options.write_quorum":2}');
+  await expect.poll(() => page.evaluate(() => history.state.attempt?.fields)).toEqual(["2", "2"]);
+  await page.reload();
+  await expect(figure(page)).toHaveAttribute("settings", '{"options.read_quorum":2,"options.write_quorum":2}');
+  await expect(challenge.locator(".verdict")).toContainText("Solved");
   await read.fill("4");
   await read.press("Enter");
   await expect(figure(page)).toHaveAttribute("settings", '{"options.read_quorum":2,"options.write_quorum":2}');
