@@ -44,11 +44,12 @@ const say = speaker({
   unknown: ["This challenge's solution fails under most seeds, so a student may get no variant.", "这项挑战的参考解法在多数种子下不成立，可能有学生分不到专属题目。"],
   challenge: ["Challenge", "挑战"],
   students: ["Names or numbers, one on each line", "姓名或学号，每行一个"],
-  site: ["Address of the students' site, if it is not this one", "学生站点的网址（使用本站则留空）"],
+  site: ["Address of the students' site", "学生站点的网址"],
   create: ["Create the links", "生成链接"],
   student: ["Student", "学生"],
   link: ["Link to send", "发给学生的链接"],
   key: ["Solution", "参考解法"],
+  solutions: ["Solutions, for you only", "参考解法（仅供教师）"],
   working: ["Checking variant {0}…", "正在验证题目 {0}…"],
   done: ["Done. You can copy the table into a spreadsheet.", "已完成。可以把表格复制到电子表格中。"],
   many: ["Enter at most 1,000 students.", "最多可输入 1,000 名学生。"],
@@ -134,10 +135,13 @@ function assignmentForm(courses, lang) {
 <p><label>${t("challenge")} <select>${groups.join("")}</select></label></p>
 <p class="variety" aria-live="polite"></p>
 <p><label>${t("students")} <textarea rows="5" required spellcheck="false"></textarea></label></p>
-<p><label>${t("site")} <input type="url" pattern="https?://.+" spellcheck="false"></label></p>
+<p><label>${t("site")} <input type="url" required pattern="https?://.+" spellcheck="false"></label></p>
 <p><button>${t("create")}</button> <output></output></p>
 <div class="result">
-<table><thead><tr><th>${t("student")}</th><th>${t("link")}</th><th>${t("key")}</th></tr></thead><tbody></tbody></table>
+<table><thead><tr><th>${t("student")}</th><th>${t("link")}</th></tr></thead><tbody></tbody></table>
+<details><summary>${t("solutions")}</summary>
+<table><thead><tr><th>${t("student")}</th><th>${t("key")}</th></tr></thead><tbody></tbody></table>
+</details>
 <p>${t("grade")}</p>
 <p><code lang="en"></code></p>
 </div>

@@ -110,10 +110,14 @@ test("a teacher's link opens the student's variant, whose key the command line a
     await expect(page.locator(".variety")).toContainText(variety);
   }
   await page.locator(".assign textarea").fill("42\n<b>学生甲</b>\n");
+  // No student could open a link to this computer.
+  await expect(page.locator(".assign input:invalid")).toHaveValue("");
+  await page.locator(".assign input").fill(page.url());
   await page.locator(".assign button").press("Enter");
   await expect(page.locator("output")).toContainText("Done");
-  await expect(page.locator("td:first-child")).toHaveText(["42", "<b>学生甲</b>"]);
-  const [address, key, , otherKey] = await page.locator("td a").evaluateAll((links) => links.map(({ href }) => href));
+  await expect(page.locator("td:first-child:visible")).toHaveText(["42", "<b>学生甲</b>"]);
+  await expect(page.locator(".result > table")).not.toContainText("Solution");
+  const [address, , key, otherKey] = await page.locator("td a").evaluateAll((links) => links.map(({ href }) => href));
   // `tests/cli_grade.rs` grades this link.
   expect(new URL(key).hash).toBe(readFileSync(new URL("../../fixtures/variant-key.txt", import.meta.url), "utf8").trim());
   expect(otherKey).not.toBe(key);
