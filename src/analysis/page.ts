@@ -32,7 +32,7 @@ export function readRun(host: HTMLElement): Run {
   return { protocol: text("protocol"), scenario: text("scenario"), link: text("link"), cursor: Number(text("cursor")) };
 }
 
-const request = (detail?: number | string | { story: string } | { replace: string } | { play: true }) => void document.dispatchEvent(new CustomEvent("lamplight-request", { detail }));
+const request = (detail?: number | string | { story: string } | { replace: string } | { share: string } | { play: true }) => void document.dispatchEvent(new CustomEvent("lamplight-request", { detail }));
 
 export const seek = (step: number) => request(step);
 
@@ -41,6 +41,9 @@ export const openRun = (link: string) => request(link);
 
 /** Like `openRun`, in the current history entry. */
 export const replaceRun = (link: string) => request({ replace: link });
+
+/** Like `openRun`, and opens the Share dialog. */
+export const shareRun = (link: string) => request({ share: link });
 
 /** Like `openRun`, in the Story view. Without a link, it shows the story of the open run. */
 export const openStory = (link = "") => request({ story: link });

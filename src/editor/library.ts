@@ -27,25 +27,28 @@ const isUsable = ({ text }: Entry) => knownProtocol(text) !== undefined;
 /** They are the reference's examples. */
 const templates = (): Entry[] => [...document.querySelectorAll("#reference details")].map((example) => ({ name: example.firstElementChild?.textContent ?? "", text: example.querySelector("pre")?.textContent ?? "" })).filter(isUsable);
 
-/** These entries are only read, because an older copy of the site on this origin may still use them. */
-function draftsOfEarlierReleases(): string[] {
+/**
+ * Each key with its script. Only a deletion changes these entries, because an older copy of the site on this origin may
+ * still use them.
+ */
+function draftsOfEarlierReleases(): Entry[] {
   const entries = entriesBelow(EARLIER_PREFIX);
   const latest = entries.get(EARLIER_LATEST);
   const stored = [...entries].filter(([key, text]) => key !== EARLIER_LATEST && text.trim());
   stored.sort(([one], [other]) => Number(other === latest) - Number(one === latest));
   // A draft of 0.4.0 may lack its first line, which the workbench supplied.
   const hasProtocol = (text: string) => scriptProtocol(text) !== undefined || linesOf(text).some((line) => /^\s*(protocol|scenario)\b/i.test(line));
-  return stored.map(([key, text]) => (hasProtocol(text) ? text : `protocol ${key.split(".")[0]}\n${text}`));
+  return stored.map(([key, text]) => ({ name: EARLIER_PREFIX + key, text: hasProtocol(text) ? text : `protocol ${key.split(".")[0]}\n${text}` }));
 }
 
 /** Every script that the author has edited, newest first. */
-export const drafts = () => [...new Set([...Draft.at(DRAFTS_KEY).texts, ...draftsOfEarlierReleases()])];
+export const drafts = () => [...new Set([...draftStore().texts, ...draftsOfEarlierReleases().map(({ text }) => text)])];
 
-/** Saves an edit of `from`, and returns whether the browser has stored it. */
-export function saveDraft(text: string, from: string): boolean {
-  const draft = Draft.at(DRAFTS_KEY);
-  draft.save(text, { from });
-  return draft.isSaved;
+export const draftStore = () => Draft.at(DRAFTS_KEY);
+
+export function deleteDraft(text: string): void {
+  for (const { name } of draftsOfEarlierReleases().filter((entry) => entry.text === text)) localStorage.removeItem(name);
+  draftStore().delete(text);
 }
 
 /** The script to open if the URL has none. */

@@ -1,13 +1,14 @@
 // The script editor's page.
 
+import { button } from "../analysis/controls.ts";
 import { Module, ModuleError } from "../analysis/module.ts";
 import { lang, readRun, say } from "../analysis/page.ts";
 import { addressWith } from "../embed/address.ts";
 import { languages } from "../lesson/languages.js";
 import { Editor } from "./editor.ts";
-import { protocols } from "./engines.ts";
+import { knownProtocol, protocols } from "./engines.ts";
 import { ExportMenu } from "./export-menu.ts";
-import { firstScript, offerScripts, saveDraft } from "./library.ts";
+import { deleteDraft, draftStore, drafts, firstScript, offerScripts } from "./library.ts";
 import { fragmentOf, scriptIn } from "./link.ts";
 import { byId } from "./parts.ts";
 
@@ -16,6 +17,7 @@ const LINK_MS = 500;
 
 readRun(document.documentElement);
 const notice = byId("notice", HTMLElement);
+const deleteButton = byId("delete", HTMLButtonElement);
 const switchOf = (name: string) => byId(name, HTMLInputElement);
 let linkTimer: ReturnType<typeof setTimeout> | undefined;
 
@@ -38,11 +40,17 @@ function writeLinkSoon(script: string): void {
   linkTimer = setTimeout(() => history.replaceState(null, "", addressWith({ search: "", hash: fragmentOf(script) })), LINK_MS);
 }
 
+/** Says if the drafts are not stored, and offers to delete the script if it is one of them. */
+function showStorage(script: string): void {
+  notice.textContent = draftStore().isSaved ? "" : say("The browser cannot store your draft. Download the script, or delete other drafts.", "浏览器无法保存草稿。请下载脚本，或删除其他草稿。");
+  deleteButton.disabled = !drafts().includes(script);
+}
+
 function keep(script: string, before: string): void {
-  const isSaved = saveDraft(script, before);
-  notice.textContent = isSaved ? "" : say("The browser cannot store your draft. Keep this page's link, or download the script.", "浏览器无法保存草稿。请保留本页的链接，或下载脚本。");
+  draftStore().save(script, { from: before });
+  showStorage(script);
   // Until the link is up to date, a reload must find the draft instead.
-  if (isSaved && (location.hash || location.search)) history.replaceState(null, "", addressWith({ search: "", hash: "" }));
+  if (draftStore().isSaved && (location.hash || location.search)) history.replaceState(null, "", addressWith({ search: "", hash: "" }));
   writeLinkSoon(script);
 }
 
@@ -52,7 +60,18 @@ const editor = new Editor(first, keep);
 
 function open(script: string): void {
   editor.open(script);
+  deleteButton.disabled = !drafts().includes(script);
   writeLinkSoon(script);
+}
+
+/** Opens a script after a draft was deleted or put back, and offers to undo the latest deletion. */
+function openAfterDeletion(script: string): void {
+  open(script);
+  showStorage(script);
+  if (!draftStore().canUndelete) return editor.field.focus();
+  const undo = button(say("Undo", "撤销"), () => openAfterDeletion(draftStore().undelete() ?? editor.field.value));
+  notice.append(" ", say("The draft is deleted.", "草稿已删除。"), " ", undo);
+  undo.focus();
 }
 
 function showSwitches(): void {
@@ -69,6 +88,12 @@ switchOf("reader").onchange = () => editor.showAsReader(switchOf("reader").check
 // A browser may restore the switch after a reload.
 if (switchOf("reader").checked) editor.showAsReader(true);
 offerScripts(byId("open", HTMLSelectElement), open);
+deleteButton.disabled = !drafts().includes(first);
+deleteButton.onclick = () => {
+  const script = editor.field.value;
+  deleteDraft(script);
+  openAfterDeletion(drafts().at(0) ?? firstScript(knownProtocol(script)));
+};
 byId("add-stop", HTMLButtonElement).onclick = () => editor.addStop();
 new ExportMenu(byId("export", HTMLElement), () => {
   const { stop, sayLine } = editor.moment;

@@ -337,7 +337,7 @@ export class LamplightCluster extends Base {
       this.play().catch(ignore);
     });
     if (!this.#editor.element.isConnected) this.#shell?.parts.stage.before(this.#editor.element);
-    this.#editor.show(editable, run.lang);
+    this.#editor.show(inlineProgram(this) ?? editable, run.lang);
     for (const type of ["violation", "intervention", "pause"]) this.addEventListener(type, this.#reportToEditor);
   }
 

@@ -21,6 +21,7 @@ const say = speaker({
   edit: ["Edit this figure", "编辑这张图"],
   open: ["Open…", "打开…"],
   openLabel: ["Open a template or a draft", "打开模板或草稿"],
+  delete: ["Delete draft", "删除草稿"],
   addStop: ["Add a stop", "添加讲解点"],
   reference: ["Reference", "语法速查"],
   export: ["Export", "导出"],
@@ -106,6 +107,7 @@ ${exportMenu(lang)}
 <main>
 <section class="source" aria-label="${t("script")}">
 <div class="tools"><select id="open" aria-label="${t("openLabel")}"><option value="">${t("open")}</option></select>
+<button type="button" id="delete" disabled>${t("delete")}</button>
 <button type="button" id="add-stop" title="Ctrl+Enter" aria-keyshortcuts="Control+Enter">${t("addStop")}</button>
 <button type="button" id="to-reference" aria-expanded="false" aria-controls="reference">${t("reference")}</button></div>
 <noscript><p>${t("noscript")}</p></noscript>

@@ -25,9 +25,11 @@ export class Code {
   #other?: string;
   /** The learner has chosen another program. */
   #onSwitch: () => void;
+  #onEdit: () => void;
 
   constructor({ onEdit, onRun, onSwitch }: Listener & { onSwitch(): void }) {
     this.#onSwitch = onSwitch;
+    this.#onEdit = onEdit;
     this.editor = new Editor({
       onRun,
       onEdit: () => {
@@ -106,7 +108,7 @@ export class Code {
       this.editor.focus();
     };
     const notice = this.isDraft
-      ? [this.#draft?.isSaved === false ? say("This browser cannot save your draft. Export it from the Files tab.", "此浏览器无法保存草稿。请在“文件”页中导出。") : []].flat()
+      ? [this.#draft?.isSaved === false ? say("This browser cannot save your draft. In the Files tab, export it or delete other drafts.", "此浏览器无法保存草稿。请在“文件”页中将其导出，或删除其他草稿。") : []].flat()
       : [
           html("span", {}, say("This is not your draft. If you edit a copy, Files keeps your draft.", "这不是你的草稿。如果编辑副本，原草稿会保留在“文件”页中。")),
           button(say("Edit a copy", "编辑副本"), adopt),
@@ -114,6 +116,18 @@ export class Code {
         ];
     this.#notice.replaceChildren(...notice);
     this.#renderFiles();
+  }
+
+  /** Deletes a text or puts one back. The button that did so is gone afterward, so the focus goes to the one that reverses it. */
+  #changeDrafts(change: (draft: Draft) => unknown) {
+    if (!this.#draft) return;
+    change(this.#draft);
+    if (this.#text === this.editor.text) this.#renderAround();
+    else {
+      this.render();
+      this.#onEdit();
+    }
+    (this.files.querySelector<HTMLElement>(".undo") ?? this.files.querySelector("button"))?.focus();
   }
 
   #renderFiles() {
@@ -135,18 +149,28 @@ export class Code {
       if (this.passed) files.push([`${id}-passed.js`, this.passed]);
       downloadDrafts(`${id}-drafts.zip`, [[`${id}.js`, this.#draft?.value?.source ?? text[language()].starter], ...files]);
     };
-    const others: [string, string?][] = [
+    const others: [name: string, source?: string, canDelete?: boolean][] = [
       [say("The starter code", "初始代码"), text[language()].starter],
       [say("The reference solution", "参考答案"), reference],
       [say("Your last program that passed", "你最近一次通过检查的程序"), this.passed],
-      ...earlier.map((source, index, all): [string, string] => [say(`Earlier draft ${all.length - index}`, `较早的草稿 ${all.length - index}`), source]),
+      ...earlier.map((source, index, all): [string, string, boolean] => [say(`Earlier draft ${all.length - index}`, `较早的草稿 ${all.length - index}`), source, source !== this.#draft?.value?.source]),
     ];
+    const { starter } = text[language()];
+    const present = this.#draft?.value?.source;
+    const deletion = (label: string, source: string, className?: string) => button(label, () => this.#changeDrafts((draft) => draft.delete(source, starter)), className);
+    const item = ([name, source = "", canDelete]: (typeof others)[number]) => {
+      const remove = Object.assign(deletion(say("Delete", "删除"), source, "link-like"), { ariaLabel: say(`Delete: ${name}`, `删除：${name}`) });
+      return html("li", {}, button(name, () => this.#switchTo(source), "link-like"), ...(canDelete ? [" · ", remove] : []));
+    };
+    const ownDeletion = present === undefined || present === starter ? [] : [" ", deletion(say("Delete my draft", "删除我的草稿"), present)];
+    const undo = button(say("Undo", "撤销"), () => this.#changeDrafts((draft) => draft.undelete()), "boxed undo");
     this.files.replaceChildren(
       html("p", {}, say("Your draft is saved in this browser as you type. Download what you want to keep, because Safari can clear it after a week without a visit.", "草稿会自动保存在此浏览器中。Safari 可能在一周未访问后清除草稿，需要长期保留的请下载。")),
-      html("p", {}, button(say("Export the code", "导出代码"), exportCode), " ", button(say("Download all drafts", "下载全部草稿"), exportDrafts), " ", button(say("Import a file", "导入文件"), () => input.click()), input),
+      html("p", {}, button(say("Export the code", "导出代码"), exportCode), " ", button(say("Download all drafts", "下载全部草稿"), exportDrafts), " ", button(say("Import a file", "导入文件"), () => input.click()), input, ...ownDeletion),
+      ...(this.#draft?.canUndelete ? [html("p", { role: "status" }, say("The draft is deleted.", "草稿已删除。"), " ", undo)] : []),
       error,
       html("p", {}, say("Open another program. Your draft stays as it is.", "打开其他程序，你的草稿保持不变。")),
-      html("ul", {}, ...others.filter(([, source]) => source).map(([name, source]) => html("li", {}, button(name, () => this.#switchTo(source), "link-like")))),
+      html("ul", {}, ...others.filter(([, source]) => source).map(item)),
     );
   }
 }

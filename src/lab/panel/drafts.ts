@@ -1,6 +1,7 @@
-// Drafts in localStorage: one entry for each lab, and one for the script editor. docs/guides/LABS.md describes the format.
+// Drafts in localStorage: one entry for each lab and each editable figure, and one for the script editor.
+// docs/guides/LABS.md describes the format.
 //
-// Only an edit of a text removes that text. The browser's quota is the only bound, and reaching it fails a save visibly.
+// Only an edit or a deletion of a text removes that text. The browser's quota is the only bound, and reaching it fails a save visibly.
 
 const LAB_PREFIX = "lamplight.lab.";
 const FORMAT = 1;
@@ -68,6 +69,8 @@ export class Draft {
   #value?: Stored;
   /** The stored text as this tab last saw it. */
   #seen: string | null = null;
+  /** The texts that were deleted since the page opened, each with its position and the text that took its place. */
+  #deleted: { text: string; position: number; blank: string }[] = [];
 
   private constructor(key: string) {
     this.#key = key;
@@ -105,15 +108,46 @@ export class Draft {
     }
   }
 
-  /** Makes `source` the present text. An empty `passed` withdraws the pass. */
-  save(source: string, { from, ran, passed }: Change = {}) {
+  /** The latest entry, and the texts of this tab and of the others. */
+  #merged() {
     const other = this.#readChange();
     // The other tab has seen all that this one has stored.
-    const texts = [...textsOf(other), ...(other && this.isSaved ? [] : textsOf(this.#value))];
+    return { latest: other ?? this.#value, texts: [...textsOf(other), ...(other && this.isSaved ? [] : textsOf(this.#value))] };
+  }
+
+  /** Makes `source` the present text. An empty `passed` withdraws the pass. */
+  save(source: string, { from, ran, passed }: Change = {}) {
+    const { latest, texts } = this.#merged();
     const edited = from === undefined || isReplacement(from, source) ? -1 : texts.indexOf(from);
-    const earlier = [...new Set(texts.filter((text, index) => index !== edited && text.trim()))];
-    const latest = other ?? this.#value;
-    this.#value = { format: FORMAT, source, ran: ran ?? this.#value?.ran, passed: (passed ?? latest?.passed) || undefined, earlier };
+    this.#store([source, ...texts.filter((_, index) => index !== edited)], { ran: ran ?? this.#value?.ran, passed: passed ?? latest?.passed });
+  }
+
+  /** Removes a text. The newest of the others becomes the present one, or else `blank`. */
+  delete(text: string, blank = "") {
+    const { latest, texts } = this.#merged();
+    const others = texts.filter((other) => other !== text);
+    this.#deleted.push({ text, position: texts.includes(text) ? texts.indexOf(text) : texts.length, blank });
+    this.#store(others.length ? others : [blank], { ran: latest?.ran === text ? undefined : latest?.ran, passed: latest?.passed });
+  }
+
+  get canUndelete() {
+    return this.#deleted.length > 0;
+  }
+
+  /** Puts back the text that was deleted last, and returns it. */
+  undelete(): string | undefined {
+    const deleted = this.#deleted.pop();
+    if (!deleted) return undefined;
+    const { latest, texts } = this.#merged();
+    const restored = texts.length === 1 && texts[0] === deleted.blank ? [] : texts;
+    restored.splice(deleted.position, 0, deleted.text);
+    this.#store(restored, { ran: latest?.ran, passed: latest?.passed });
+    return deleted.text;
+  }
+
+  #store([source, ...others]: string[], { ran, passed }: Change) {
+    const earlier = [...new Set(others.filter((text) => text.trim()))];
+    this.#value = { format: FORMAT, source, ran, passed: passed || undefined, earlier };
     try {
       const text = JSON.stringify(this.#value);
       localStorage.setItem(this.#key, text);

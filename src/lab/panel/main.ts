@@ -1,6 +1,6 @@
 // The panel beside the stage in a lab. The run's link says which lab is open, and which program runs. See `src/ui/lab.rs`.
 
-import { type View, lang, openRun, openStory, playRun, readRun, replaceRun, say } from "../../analysis/page.ts";
+import { type View, lang, openRun, openStory, playRun, readRun, replaceRun, say, shareRun } from "../../analysis/page.ts";
 import { html } from "../../embed/dom.ts";
 import type { Result } from "../runtime/checks.ts";
 import { TOO_LARGE, isTooLarge } from "../runtime/source-file.ts";
@@ -9,7 +9,6 @@ import { CheckList } from "./check-list.ts";
 import { Code, button } from "./code.ts";
 import { Grader, Stopped } from "./grader.ts";
 import { api, language, task } from "./reading.ts";
-import { updateShareNotice } from "./share-notice.ts";
 import { Tabs } from "./tabs.ts";
 import { TapePanel } from "./tape.ts";
 
@@ -77,8 +76,7 @@ class Panel implements View {
     // These keys scroll the panel, and must not also move the run.
     host.onkeydown = (event) => void ([" ", "Home", "End"].includes(event.key) && event.stopPropagation());
     narrow.onchange = () => (this.#tape ? this.#tape.showProperties() : this.#panels.stage.hidden || this.#tabs.select("code"));
-    // A dialog takes the focus when it opens.
-    document.addEventListener("focusin", this.#updateShareNotice);
+    host.addEventListener("lamplight-share", this.#shareEdits);
     this.#tabs.select("task");
     this.update();
   }
@@ -102,7 +100,7 @@ class Panel implements View {
   }
 
   close() {
-    document.removeEventListener("focusin", this.#updateShareNotice);
+    this.#host.removeEventListener("lamplight-share", this.#shareEdits);
     this.#link = "";
     this.#grader.stop();
     this.#code.editor.close();
@@ -144,17 +142,19 @@ class Panel implements View {
       this.#render();
     }
     this.#markLines();
-    this.#updateShareNotice();
     // The preset's own history entry is replaced, or Back would lead here again.
     if (!options.program) await this.#openSample(replaceRun);
     else if (options.program !== before?.program || options.workload !== before.workload) await this.#showWarnings(link);
     else await this.#showWarnings();
   }
 
-  #updateShareNotice = () => {
+  /** A link holds the program of its run, so the editor's program runs before the Share dialog opens. */
+  #shareEdits = (event: Event) => {
     // The editor normalizes line breaks.
     const ran = this.#options?.program.replace(/\r\n?/g, "\n").trimEnd();
-    updateShareNotice(!this.#tape && ran !== undefined && ran !== this.#code.editor.text.trimEnd(), () => this.#openSample(openRun));
+    if (this.#tape || ran === undefined || ran === this.#code.editor.text.trimEnd()) return;
+    event.preventDefault();
+    void this.#openSample(shareRun);
   };
 
   #showWarnings(link?: string) {

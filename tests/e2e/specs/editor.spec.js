@@ -42,6 +42,8 @@ async function openListed(page, label) {
 
 /** The texts under “Your drafts”. */
 async function listedDrafts(page) {
+  // The list is filled when it gets the focus.
+  await page.locator("#open").blur();
   await page.locator("#open").focus();
   return page.locator('optgroup[label="Your drafts"] option').evaluateAll((all) => all.map(({ value }) => value));
 }
@@ -241,6 +243,17 @@ test("no example, other tab, paste or Undo removes a draft, and all drafts downl
     await append(page, `\n# ${"long ".repeat(20)}`);
     await expect(page.getByRole("alert")).toContainText("cannot store your draft");
     expect(await listedDrafts(other)).toEqual(["protocol paxos", ...all]);
+  });
+
+  await test.step("deleting a draft makes room, and can be undone", async () => {
+    const unsaved = await listedDrafts(page);
+    await openListed(page, "4. raft: It leads.");
+    await button("Delete draft").click();
+    await expect(page.getByRole("alert")).toHaveText("The draft is deleted. Undo");
+    await expect.poll(() => listedDrafts(other)).toEqual(unsaved.filter((text) => text !== all[0]));
+    await page.getByRole("alert").getByRole("button").press("Enter");
+    await expect(field).toContainText("# Mine.123");
+    expect(await listedDrafts(page)).toEqual(unsaved);
   });
 });
 

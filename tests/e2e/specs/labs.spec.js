@@ -151,6 +151,19 @@ test("an endless loop names its line, and no link, file or other tab loses the d
     const [archive] = await Promise.all([page.waitForEvent("download"), button(page, "Download all drafts").click()]);
     expect(Object.values(await unzipped(archive)).sort()).toEqual(["// imported", "// passed", "// theirs", ...earlier].sort());
   });
+
+  await test.step("a draft is deleted without a prompt, and Undo puts it back", async () => {
+    const before = await draft(page);
+    await button(page, "Delete: Earlier draft 1").click();
+    await button(page, "Delete my draft").click();
+    expect(await draft(page)).toMatchObject({ source: "// theirs", passed: "// passed", earlier: before.earlier.slice(1, -1) });
+    await expect(editor(page)).toHaveText("// theirs");
+    await page.keyboard.press("Enter");
+    await page.keyboard.press("Enter");
+    expect(await draft(page)).toMatchObject({ source: before.source, earlier: before.earlier });
+    await expect(editor(page)).toHaveText("// imported");
+    await expect(button(page, "Undo")).toHaveCount(0);
+  });
 });
 
 test.describe("on a phone, in Chinese", () => {
@@ -188,6 +201,13 @@ test("an editable figure runs its program under a script, and then the reader's"
   await write(page, program("edited"));
   await button(page, "Run the code").press("Enter");
   await expect(page.locator("[part=sentence]")).toContainText("edited #7");
+  await page.reload();
+  await expect(editor(page)).toContainText("edited");
+  await button(page, "Discard my edits").click();
+  await expect(editor(page)).toContainText("<i>甲</i>");
+  await page.keyboard.press("Enter");
+  await expect(editor(page)).toContainText("edited");
+  await expect(page.locator("[part=sentence]")).toContainText("edited #7");
   await page.locator('script[type="text/lamplight"]').evaluate((script) => script.remove());
   await expect.poll(() => page.locator("lamplight-cluster").evaluate((figure) => figure.state().place.step)).toBe(3);
 });
@@ -203,17 +223,18 @@ test("an editable figure shows an error's text and line, and warnings, until the
   }
 });
 
-test("Share run says that the editor has a newer program, whose run shows its warnings", { tag: "@lab" }, async ({ page }) => {
+test("Share run first runs the editor's program, so its link has that program", { tag: "@lab" }, async ({ page, browser }) => {
+  const program = 'node.on("echo", () => node.append(new Map()));';
   await openLab(page);
   await tab(page, "Code").click();
-  await write(page, 'node.on("echo", () => node.append(new Map()));');
+  await write(page, program);
   await button(page, "Share run").click();
-  await expect(page.getByRole("dialog")).toContainText("older program");
-  await button(page, "Run the edited code").click();
+  const link = await page.locator("#share-link").inputValue();
   await expect(page.locator("lamplight-lab")).toContainText("Line 1: A Map becomes {}");
-  await button(page, "Share run").click();
-  await expect(page.locator("#share-link")).toBeVisible();
-  await expect(page.getByRole("dialog")).not.toContainText("older program");
+  const teacher = await browser.newPage();
+  await openLab(teacher, link);
+  await expect(teacher.locator("lamplight-lab")).toHaveAttribute("data-program", program);
+  await teacher.close();
 });
 
 test("a saved lab run has the same digest in Node, Chromium and Firefox", { tag: "@lab" }, async ({ page, firefox, site }) => {
