@@ -4,7 +4,7 @@ import assert from "node:assert/strict";
 import { readFileSync, readdirSync } from "node:fs";
 import { test } from "node:test";
 import { labIds, readLab } from "../../src/site/labs/content.mjs";
-import { edited, grading, open, runCheck, runTrial } from "./support.mjs";
+import { edited, grading, open, runCheck, runTrial, sweepsOf } from "./support.mjs";
 
 const searchOf = (id) => readLab(id).checks.at(-1);
 
@@ -29,8 +29,27 @@ const shortSearch = async (id, program = readLab(id).reference) => (await runChe
 test("a pass counts the faults, and a lab gets only those that its task announces", async () => {
   const unused = async (id) => Object.entries((await shortSearch(id)).tally.counts).filter(([name, count]) => !count && name !== "cut_short").map(([name]) => name);
   assert.deepEqual(await unused("commit"), []);
-  assert.deepEqual(await unused("echo"), ["crashes"]);
-  assert.deepEqual(await unused("snapshot"), ["crashes", "dropped", "duplicated", "orders", "partitions"]);
+  assert.deepEqual(await unused("echo"), ["crash_points", "crashes", "late_deliveries", "schedules"]);
+  assert.deepEqual(await unused("snapshot"), ["crash_points", "crashes", "dropped", "duplicated", "late_deliveries", "orders", "partitions", "schedules"]);
+});
+
+test("the sweeps do not depend on the budget, or on the names of the messages", async () => {
+  const lab = readLab("election");
+  const sweep = async (program) => (await runCheck(grading(lab.id, program), sweepsOf(lab))).outcome.tally.counts;
+  const counts = await sweep(lab.reference);
+  assert.equal(counts.schedules, 4);
+  assert.deepEqual(await sweep(lab.reference.replaceAll("request_vote", "a").replaceAll('"heartbeat', '"b')), counts);
+});
+
+test("sweeps in which no strike took effect do not pass", async () => {
+  const lab = readLab("election");
+  const { grade, ...rest } = grading(lab.id, lab.reference);
+  function withoutStrikes(call, lang) {
+    const outcome = grade(call, lang);
+    Object.assign(outcome.tally.counts, { crash_points: 0, late_deliveries: 0 });
+    return outcome;
+  }
+  assert.equal((await runCheck({ ...rest, grade: withoutStrikes }, sweepsOf(lab))).outcome.status, "inconclusive");
 });
 
 test("the messages per operation are those between nodes", async () => {

@@ -6,7 +6,7 @@ import assert from "node:assert/strict";
 import { existsSync } from "node:fs";
 import { test } from "node:test";
 import { labIds, readLab } from "../../src/site/labs/content.mjs";
-import { firstFailure, open, programOf } from "./support.mjs";
+import { firstFailure, open, programOf, sweepsOf } from "./support.mjs";
 
 const { LAB, SOAK } = process.env;
 const SILENT = `
@@ -27,9 +27,9 @@ for (const id of LAB ? [LAB] : labIds().filter((id) => id !== "playground")) {
 
   test(`${id}: the reference passes`, () => assertPasses(lab, lab.reference, SOAK ? lab.checks.map(more) : lab.checks));
 
-  // Only a script can depend on a design, and the search takes most of the time.
+  // Only the scripts and the sweeps can depend on a design, and the random runs take most of the time.
   for (const solution of correct) {
-    test(`${id}: ${solution.design} passes`, () => assertPasses(lab, programOf(lab, solution), lab.checks.filter(({ script }) => script || SOAK)));
+    test(`${id}: ${solution.design} passes`, () => assertPasses(lab, programOf(lab, solution), SOAK ? lab.checks : [...lab.checks.filter(({ script }) => script), sweepsOf(lab)]));
   }
 
   test(`${id}: the starter runs and fails, and is the same in both languages`, async () => {
@@ -47,7 +47,7 @@ for (const id of LAB ? [LAB] : labIds().filter((id) => id !== "playground")) {
 
   for (const { mistake, check, property, ...solution } of wrong) {
     test(`${id}: ${mistake} fails "${check}", and its link tells the same failure`, async () => {
-      const result = await firstFailure(lab, programOf(lab, solution), lab.checks.filter(({ id }) => id === check));
+      const result = await firstFailure(lab, programOf(lab, solution), [...lab.checks, sweepsOf(lab)].filter(({ id }) => id === check));
       assert.equal(result?.outcome.property, property, result?.outcome.text);
       const run = open(result.outcome.link);
       assert.equal(JSON.parse(run.verdicts("en")).verdicts[0].property, property);

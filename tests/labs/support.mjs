@@ -17,6 +17,9 @@ export const { runCheck, runTrial } = await importText(bundle("src/lab/runtime/c
 
 export const grading = (workload, program, lang = "en") => ({ grade: engine.grade, options: { workload, playground: false, program }, lang });
 
+/** The search with a budget that its first run spends, so that only its systematic part remains. */
+export const sweepsOf = (lab) => ({ ...lab.checks.at(-1), id: "sweeps", steps: 1 });
+
 /** The result of the first check that does not pass, if there is one. */
 export async function firstFailure(lab, program, checks = lab.checks) {
   for (const check of checks) {

@@ -37,11 +37,11 @@ enum Call {
         text: String,
         seed: u64,
     },
-    /// `kept` selects from the seed's moves, to repeat a run that was shrunk.
+    /// `kept` repeats the run of an earlier failure.
     Random {
         options: Options,
         seed: u64,
-        kept: Option<Vec<usize>>,
+        kept: Option<search::Kept>,
         shrinks: bool,
     },
 }

@@ -7,6 +7,7 @@ use lamplight_scene::{Lang, say};
 use lamplight_sim::{Cluster, Recording, Step, Watcher};
 use serde::Serialize;
 
+use super::search::Kept;
 use super::search::tally::Tally;
 use crate::node::Foreign;
 use crate::node::monitor::property::Property;
@@ -31,7 +32,7 @@ pub(super) enum Outcome {
         line: u32,
         /// The most telling step comes first. `text` ends with their sentences.
         evidence: Vec<Evidence>,
-        kept: Option<Vec<usize>>,
+        kept: Option<Kept>,
     },
     Inconclusive {
         text: String,
@@ -132,7 +133,7 @@ impl Trial {
         self.failure.is_none() && self.undecided.is_none()
     }
 
-    pub(super) fn outcome(self, kept: Option<Vec<usize>>) -> Outcome {
+    pub(super) fn outcome(self, kept: Option<Kept>) -> Outcome {
         match (self.failure, self.undecided) {
             (Some(Verdict { property, explanation, evidence, step, .. }), _) => {
                 let text = self

@@ -1,16 +1,16 @@
 // Runs a lab's checks, for the page, the command line and the tests.
 
-import { addTally, unservedText } from "./tally.ts";
-import type { Check, Grade, Options, Outcome, Tally } from "./types.ts";
+import { addTally, missingEvidence } from "./tally.ts";
+import type { Check, Grade, Kept, Options, Outcome, Tally } from "./types.ts";
 
 /** An undecided run is long, but a later one may show the bug behind it. */
 const UNDECIDED_MAX = 4;
 
-/** One run of a check. `kept` has the moves that shrinking left of a search's run. */
+/** One run of a check. */
 export interface Trial {
   check: Check;
   seed: number;
-  kept?: number[] | null;
+  kept?: Kept | null;
 }
 
 export interface Result extends Trial {
@@ -38,6 +38,14 @@ export class Progress {
   seed = 0;
   work = 0;
   tally: Tally | null = null;
+  next: Tally["next"] | undefined;
+
+  /** Once the steps are spent, only the sweeps remain. Those are never skipped, however much a program sends. */
+  nextSeed(steps: number) {
+    if (this.work >= steps) return this.next?.sweep ?? null;
+    // An endless search also repeats the sweeps, with other timings.
+    return (steps === Infinity ? null : this.next?.seed) ?? this.seed + 1;
+  }
 }
 
 /**
@@ -50,16 +58,21 @@ export async function runCheck(grading: Grading, check: Check, onProgress = () =
   // An endless search could be stopped before it reports one.
   const undecidedMax = check.steps === Infinity ? 1 : UNDECIDED_MAX;
   let unreached: Result | undefined;
-  while ((listed.length || progress.work < (check.steps ?? 0)) && undecided.length < undecidedMax) {
+  while (undecided.length < undecidedMax) {
     const isListed = listed.length > 0;
-    const result = await runTrial(grading, { check, seed: listed.shift() ?? progress.seed + 1 }, true);
+    const seed = listed.shift() ?? progress.nextSeed(check.steps ?? 0);
+    if (seed === null) break;
+    const result = await runTrial(grading, { check, seed }, true);
     const { outcome } = result;
-    if (!isListed) progress.seed = result.seed;
+    if (!isListed) {
+      progress.seed = seed;
+      progress.next = outcome.status === "passed" ? outcome.tally?.next : undefined;
+    }
     if (outcome.status === "failed") return { ...result, passed: progress.passed };
     if (outcome.status === "unreached") unreached ??= result;
     if (outcome.status === "inconclusive") undecided.push(result);
     if (outcome.status !== "passed") continue;
-    progress.passed += 1;
+    progress.passed += outcome.tally?.runs ?? 1;
     progress.tally = addTally(progress.tally, outcome.tally);
     if (!isListed) progress.work += outcome.work;
     onProgress();
@@ -67,6 +80,6 @@ export async function runCheck(grading: Grading, check: Check, onProgress = () =
   const { passed, work, tally } = progress;
   const doubt = undecided[0] ?? (passed ? undefined : unreached);
   if (doubt) return { ...doubt, passed };
-  const text = tally && unservedText(tally, grading.lang);
+  const text = tally && missingEvidence(tally, grading.lang);
   return { check, seed: 0, passed, outcome: text ? { status: "inconclusive", text, link: null } : { status: "passed", work, tally } };
 }

@@ -12,6 +12,9 @@ const NOUNS: Record<Count, [one: string, many: string, zh: string]> = {
   duplicated: ["duplicate", "duplicates", "条重复的消息"],
   delayed: ["delay", "delays", "次延迟"],
   orders: ["delivery order of a small case", "delivery orders of a small case", "种小规模用例的投递顺序"],
+  schedules: ["schedule searched in full", "schedules searched in full", "种穷举过的调度"],
+  crash_points: ["crash point", "crash points", "个崩溃点"],
+  late_deliveries: ["delivery of old messages", "deliveries of old messages", "次旧消息投递"],
   cut_short: ["long run cut short by a limit", "long runs cut short by a limit", "次因达到上限而提前结束的长运行"],
 };
 const COUNTS = Object.keys(NOUNS) as Count[];
@@ -24,10 +27,13 @@ export function addTally(sum: Tally | null, run: Tally | null): Tally | null {
   return sum;
 }
 
-/** A program that refuses a type of request cannot get it wrong, so that is not a pass. */
-export function unservedText({ served }: Tally, lang: string): string | undefined {
+/** Why a search without a failure does not pass. A program that refuses a type of request cannot get it wrong. */
+export function missingEvidence({ served, counts }: Tally, lang: string): string | undefined {
+  const isChinese = lang.startsWith("zh");
   const type = Object.keys(served).find((it) => !served[it]);
-  return type && (lang.startsWith("zh") ? `没有任何“${type}”请求成功。` : `No “${type}” request succeeded in any run.`);
+  if (type) return isChinese ? `没有任何“${type}”请求成功。` : `No “${type}” request succeeded in any run.`;
+  if (!counts.schedules || counts.crash_points || counts.late_deliveries) return undefined;
+  return isChinese ? "搜索没有找到可以注入崩溃或延迟投递的消息。" : "The search found no message that it could follow with a crash, or deliver late.";
 }
 
 export function tallyText(runs: number, { counts, messages_per_operation: messages }: Tally, lang: string): string {

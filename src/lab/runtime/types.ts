@@ -17,6 +17,9 @@ export interface Options {
   program: string;
 }
 
+/** Identifies the run of a search that failed, among those of its seed. Only the engine reads it. */
+export type Kept = object;
+
 export type Call =
   | { options: { link: string } }
   | { tape: { link: string } }
@@ -24,14 +27,14 @@ export type Call =
   | { warnings: { program: string; link?: string } }
   | { sample: { options: Options } }
   | { script: { options: Options; text: string; seed: number } }
-  | { random: { options: Options; seed: number; kept?: number[] | null; shrinks: boolean } };
+  | { random: { options: Options; seed: number; kept?: Kept | null; shrinks: boolean } };
 
 export type Grade = <Result>(call: Call, lang: string) => Result | Promise<Result>;
 
 export type Outcome =
   // `work` is what the run cost, in steps. A script has no tally.
   | { status: "passed"; work: number; tally: Tally | null }
-  | { status: "failed"; property: string; text: string; link: string; step: number; is_error: boolean; line: number; evidence: Evidence[]; kept: number[] | null }
+  | { status: "failed"; property: string; text: string; link: string; step: number; is_error: boolean; line: number; evidence: Evidence[]; kept: Kept | null }
   // A script that did not reach its situation is "unreached". Neither of these is a pass.
   | { status: "inconclusive" | "unreached"; text: string; link: string | null };
 
@@ -44,9 +47,12 @@ export interface Evidence {
 
 /** What a search has tried. See `grader/search/tally.rs`. */
 export interface Tally {
-  counts: Record<"operations" | "crashes" | "partitions" | "dropped" | "duplicated" | "delayed" | "orders" | "cut_short", number>;
+  runs: number;
+  counts: Record<"operations" | "crashes" | "partitions" | "dropped" | "duplicated" | "delayed" | "orders" | "schedules" | "crash_points" | "late_deliveries" | "cut_short", number>;
   served: Record<string, boolean>;
   messages_per_operation: number | null;
+  /** See `Next` in `grader/search/planner.rs`. */
+  next: { seed: number | null; sweep: number | null };
 }
 
 export type Bilingual<T = string> = { en: T; zh: T };
@@ -57,7 +63,7 @@ export interface Check {
   title: Bilingual;
   script?: string;
   seeds: number[];
-  /** After its `seeds`, a search takes 1, 2, 3… until those have cost this many steps. */
+  /** After its `seeds`, a search takes 1, 2, 3… until those have cost this many steps, and then its remaining sweeps. */
   steps?: number;
 }
 

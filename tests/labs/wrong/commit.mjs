@@ -9,4 +9,6 @@ export default [
   { mistake: "ignoring an unknown transaction", check: "undecided", property: "Termination", edits: [["if (voting.has(id))", "if (!states.has(id))"]] },
   { mistake: "giving up after 50 inquiries", check: "retry-limit", property: "Termination", edits: [["setInterval(", "const tries = {};\nsetInterval("], ["if (state === \"prepared\")", "if (state === \"prepared\" && (tries[id] = (tries[id] ?? 0) + 1) <= 50)"]] },
   { mistake: "a vote kept from an earlier transaction", check: "random", property: "Atomicity", edits: [["{ type: \"prepare\", id })", "{ type: \"prepare\", id }).then((vote) => (last[peer] = vote ?? last[peer]))"], ["const voting", "const last = {};\nconst voting"]] },
+  { mistake: "a status before the sync of a cancellation", check: "sweeps", property: "Atomicity", edits: [["await durableState(request.body.id)", 'states.get(request.body.id) ?? "unknown"']] },
+  { mistake: "a presumed abort that is not recorded", check: "sweeps", property: "Atomicity", edits: [['enter(id, "aborted");\n  node.send', 'return node.send(src, { type: "decision", id, state: "aborted" });\n  node.send']] },
 ];

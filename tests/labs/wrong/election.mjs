@@ -20,5 +20,6 @@ export default [
   { mistake: "a leader whose timer keeps running", check: "calm", property: "Stable leader", edits: [["role = \"leader\";\n  clearTimeout(timer);", "role = \"leader\";"]] },
   { mistake: "the term kept at a newer one", check: "calm", property: "Progress", edits: [["term = seen;", ""]] },
   { mistake: "the heartbeat loop kept from an earlier term", check: "partition", property: "Progress", edits: [["while (term === ownTerm)", "while (true)"]] },
-  ...keptByElections({ role: "partition", votes: "stale-candidate" }),
+  { mistake: "a repeated vote sent before sync", check: "sweeps", property: "Election Safety", edits: [["const isFree =", "const isRepeated = votedFor === src;\nconst isFree ="], ['await durable;\n  node.reply(message, { type: "request_vote_ok"', 'if (!isRepeated) await durable;\nnode.reply(message, { type: "request_vote_ok"']] },
+  ...keptByElections({ role: "partition", votes: "stale-candidate", unsynced: "Election Safety" }),
 ];

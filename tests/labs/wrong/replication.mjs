@@ -14,8 +14,7 @@ export default [
   { mistake: "the term kept at a newer one", check: "random", property: "Progress", edits: [["term = seen;", ""]] },
   { mistake: "the heartbeat loop kept from an earlier term", check: "conflict", property: "Leader Completeness", edits: [["while (term === ownTerm)", "while (true)"]] },
   { mistake: "a conflicting entry's command kept", check: "random", property: "Linearizability", edits: [["...entries.slice(first))", "...entries.map((entry, i) => ({ ...entry, ...log[prevIndex + i], term: entry.term })).slice(first))"]] },
-  ...keptByElections({ role: "own-match", votes: "match-index" }),
+  ...keptByElections({ role: "sweeps", votes: "sweeps", unsynced: "Leader Completeness" }),
   ...keptByLogs("log.length"),
-  { mistake: "a client's request kept for the entry that replaces its own", check: "own-match", property: "Commit before reply", edits: [["new WeakMap()", "new Map()"], ["waiting.set(entry,", "waiting.set(index,"], ["waiting.get(entry)", "waiting.get(commit)"]] },
-  { mistake: "the starter's design, with matchIndex kept from an earlier term", check: "match-index", property: "Leader Completeness", file: "tests/field/labs/scripted/replication-match-kept.js" },
+  { mistake: "a client's request kept for the entry that replaces its own", check: "sweeps", property: "Commit before reply", edits: [["new WeakMap()", "new Map()"], ["waiting.set(entry,", "waiting.set(index,"], ["waiting.get(entry)", "waiting.get(commit)"]] },
 ];

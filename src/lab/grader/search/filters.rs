@@ -7,7 +7,7 @@ use super::dice::Dice;
 use super::plan::{Act, Fate, Filter, MS, Release, Selection};
 
 /// Beyond this, messages are no longer held. Releasing more at once would look like the program's own flood.
-const HELD_MAX: usize = 60;
+pub(super) const HELD_MAX: usize = 60;
 /// The fewest messages of a step that count as a multicast.
 const MULTICAST_MIN: usize = 2;
 
@@ -16,8 +16,13 @@ pub(super) struct Sent {
     pub event: EventId,
     pub from: NodeId,
     pub to: NodeId,
-    /// Its bit in [`Selection::Link`].
+    /// How many other kinds the run sent before the first of its kind.
     pub kind: u8,
+}
+
+/// A kind's bit in [`Selection::Link`]. Kinds beyond the last bit share it.
+pub(super) fn bit_of(kind: u8) -> u8 {
+    1 << u32::from(kind).min(u8::BITS - 1)
 }
 
 struct Held {
@@ -48,7 +53,7 @@ impl Active {
             Selection::Link { kinds, ppm, .. } => selected.retain(|it| {
                 self.from.is_none_or(|from| from == it.from)
                     && self.to.is_none_or(|to| to == it.to)
-                    && kinds & it.kind != 0
+                    && kinds & bit_of(it.kind) != 0
                     && self.dice.ppm(ppm)
             }),
             Selection::Nth(position) => selected.retain(|_| {
@@ -120,12 +125,13 @@ impl Filters {
                     Fate::Delay(max_us) => {
                         acts.push(Intervention::Delay { event, by_us: active.dice.duration_us(max_us) })
                     }
-                    Fate::Duplicate | Fate::LateCopy => {
-                        let max_us = if fate == Fate::LateCopy { 12_000 * MS } else { 12 * MS };
-                        acts.push(Intervention::Duplicate {
-                            event,
-                            after_us: active.dice.duration_us(max_us),
-                        });
+                    Fate::Duplicate | Fate::PromptCopy | Fate::LateCopy => {
+                        let after_us = match fate {
+                            Fate::PromptCopy => 5 * MS,
+                            Fate::LateCopy => active.dice.duration_us(12_000 * MS),
+                            _ => active.dice.duration_us(12 * MS),
+                        };
+                        acts.push(Intervention::Duplicate { event, after_us });
                         next_event.0 += 1;
                     }
                     _ if self.held.len() == HELD_MAX => {}
@@ -154,6 +160,7 @@ impl Filters {
         self.release_where(|Held { message, .. }| match which {
             Release::One => message.event == chosen.event,
             Release::Kind | Release::Stalled => (message.from, message.kind) == (chosen.from, chosen.kind),
+            Release::SentBy(node) => message.from == node,
             Release::All => true,
         })
     }

@@ -7,6 +7,7 @@ mod plan;
 mod planner;
 mod player;
 mod requests;
+mod strikes;
 pub(super) mod tally;
 
 use lamplight_protocol::ClientId;
@@ -14,10 +15,12 @@ use lamplight_scenario::Scenario;
 use lamplight_scene::Lang;
 use lamplight_sim::step::Event;
 use lamplight_sim::{Address, ClusterSetup, Intervention, Scripted, limits};
+use serde::{Deserialize, Serialize};
 
 use self::dice::Dice;
 use self::plan::{MS, Move, Plan, Style};
 use self::player::Player;
+use self::strikes::Strike;
 use self::tally::Tally;
 use super::minimize;
 use super::trial::{Outcome, Trial};
@@ -32,10 +35,23 @@ const START_STEPS: u32 = 15;
 /// A run that halts may have spent a whole step's budget in a loop.
 const HALT_STEPS: u32 = 1_500;
 const SHRINK_STEPS_MAX: u32 = 40_000;
+/// It takes a program that floods the network to reach this.
+const SWEEP_STEPS_MAX: u32 = 60_000;
 const PROBE_INTERVAL_US: u64 = 20 * MS;
+
+/// Identifies one of a seed's runs, so that it can be repeated.
+#[derive(Clone, Serialize, Deserialize)]
+pub(super) struct Kept {
+    /// The positions of the moves that shrinking has left.
+    moves: Vec<usize>,
+    strike: Option<Strike>,
+}
 
 /// A finished run.
 struct Attempt {
+    kept: Kept,
+    /// The strikes that were possible in it.
+    candidates: Vec<Strike>,
     scenario: Scenario<Foreign>,
     suspicion: Option<Suspicion>,
     tally: Tally,
@@ -53,28 +69,22 @@ enum Suspicion {
     Overload,
 }
 
-/// `kept` selects from the seed's moves, to repeat a run that was shrunk.
-pub(super) fn run(
-    options: Options,
-    seed: u64,
-    kept: Option<Vec<usize>>,
-    shrinks: bool,
-    lang: Lang,
-) -> Outcome {
+pub(super) fn run(options: Options, seed: u64, kept: Option<Kept>, shrinks: bool, lang: Lang) -> Outcome {
+    let next = Some(planner::next(options.workload, seed));
+    let passed = |tally, work| Outcome::Passed { tally: Some(Tally { next, ..tally }), work };
     let mut plan = planner::draw(options, seed);
     // One run in full finds the errors in `show`, and the warnings.
     plan.setup.options.is_headless = plan.style != Style::Calm;
-    let mut kept = kept.unwrap_or_else(|| (0..plan.moves.len()).collect());
-    let mut best = attempt(&plan, &kept);
+    let mut best = kept.map_or_else(|| sweep(&plan), |kept| attempt(&plan, kept));
     match best.suspicion {
-        None => return Outcome::Passed { tally: Some(best.tally), work: best.work },
+        None => return passed(best.tally, best.work),
         // A correct program that retries each message by itself reaches the simulator's limits behind a long backlog.
         Some(Suspicion::Limit | Suspicion::Overload) if plan.style == Style::Long => {
             best.tally.counts.cut_short = 1;
-            return Outcome::Passed { tally: Some(best.tally), work: best.work };
+            return passed(best.tally, best.work);
         }
         Some(Suspicion::Violation(_) | Suspicion::History | Suspicion::Overload) if shrinks => {
-            kept = shrink(&plan, kept, &mut best)
+            shrink(&plan, &mut best)
         }
         Some(_) => {}
     }
@@ -87,18 +97,43 @@ pub(super) fn run(
     if plan.style != Style::Tactics {
         plan.setup.clients = clients.fold(plan.setup.nodes, u16::max);
     }
-    let full = attempt(&plan, &kept);
-    match Trial::replay(full.scenario, full.suspicion == Some(Suspicion::Limit), lang).outcome(Some(kept)) {
-        Outcome::Passed { .. } => Outcome::Passed { tally: Some(full.tally), work: best.work + full.work },
+    let full = attempt(&plan, best.kept);
+    match Trial::replay(full.scenario, full.suspicion == Some(Suspicion::Limit), lang)
+        .outcome(Some(full.kept))
+    {
+        Outcome::Passed { .. } => passed(full.tally, best.work + full.work),
         outcome => outcome,
     }
 }
 
+/// Plays a plan, and then repeats it with each strike. Returns the first run that needs a review, or else the sum of all.
+fn sweep(plan: &Plan) -> Attempt {
+    let mut sum = attempt(plan, Kept { moves: (0..plan.moves.len()).collect(), strike: None });
+    if sum.suspicion.is_some() {
+        return sum;
+    }
+    for strike in std::mem::take(&mut sum.candidates) {
+        if sum.work > SWEEP_STEPS_MAX {
+            sum.tally.counts.cut_short = 1;
+            return sum;
+        }
+        let run = attempt(plan, Kept { strike: Some(strike), ..sum.kept.clone() });
+        if run.suspicion.is_some() {
+            return run;
+        }
+        sum.work += run.work;
+        sum.tally.add(run.tally);
+    }
+    sum.tally.counts.schedules = (plan.style == Style::Sweep).into();
+    sum
+}
+
 /// Removes moves. The shrinker of `lamplight search` needs a hundred times more steps, and its result names messages by
 /// number, which would not survive an edit of the program.
-fn shrink(plan: &Plan, kept: Vec<usize>, best: &mut Attempt) -> Vec<usize> {
+fn shrink(plan: &Plan, best: &mut Attempt) {
     let mut work = 0;
-    minimize(kept, |fewer| {
+    minimize(best.kept.moves.clone(), |fewer| {
+        let fewer = Kept { moves: fewer.to_vec(), strike: best.kept.strike };
         let smaller = (work < SHRINK_STEPS_MAX).then(|| attempt(plan, fewer))?;
         work += smaller.work;
         let fails = smaller.suspicion == best.suspicion;
@@ -106,11 +141,11 @@ fn shrink(plan: &Plan, kept: Vec<usize>, best: &mut Attempt) -> Vec<usize> {
             *best = smaller;
         }
         Some(fails)
-    })
+    });
 }
 
-fn attempt(plan: &Plan, kept: &[usize]) -> Attempt {
-    let mut player = play(plan, kept, limits::TIME_US_MAX / 2);
+fn attempt(plan: &Plan, kept: Kept) -> Attempt {
+    let mut player = play(plan, &kept, limits::TIME_US_MAX / 2);
     // Only a script lets time pass in an idle cluster, and only now is it known when the faults end. The program's
     // outputs are cached, so it does not run again.
     if !player.scenario.setup.script.is_empty() && !player.has_ended() {
@@ -121,10 +156,10 @@ fn attempt(plan: &Plan, kept: &[usize]) -> Attempt {
             .filter(|it| matches!(it.event, Event::Message(_) | Event::Sync { .. }));
         let calm_us = in_flight.map(|it| it.due_us).fold(player.cluster.now_us(), u64::max);
         let probes_us = calm_us + plan.setup.options.workload.settle_us();
-        player = play(plan, kept, probes_us.next_multiple_of(MS));
+        player = play(plan, &kept, probes_us.next_multiple_of(MS));
         player.run_script();
     }
-    let Player { scenario, cluster, observer, is_full, .. } = player;
+    let Player { scenario, cluster, observer, striker, is_full, .. } = player;
     let mut errors = cluster.nodes().iter().flatten().filter_map(|node| node.error.as_ref());
     let is_overloaded =
         errors.any(|it| matches!(it.kind, ErrorKind::Flood | ErrorKind::Timers | ErrorKind::Output));
@@ -134,7 +169,10 @@ fn attempt(plan: &Plan, kept: &[usize]) -> Attempt {
         Some(_) => Some(Suspicion::Overload),
         None => is_full.then_some(Suspicion::Limit),
     };
-    let mut tally = observer.tally;
+    let mut tally = Tally { runs: 1, ..observer.tally };
+    let strike = kept.strike.filter(|_| striker.has_struck);
+    tally.counts.crash_points = strike.is_some_and(Strike::is_crash).into();
+    tally.counts.late_deliveries = strike.is_some_and(|it| !it.is_crash()).into();
     // If a message to hold was never sent, the run repeats an earlier order.
     let holds = plan.moves.iter().filter(|it| matches!(it, Move::Filter(_))).count();
     tally.counts.orders = (plan.style == Style::Systematic && tally.counts.delayed as usize == holds).into();
@@ -144,12 +182,13 @@ fn attempt(plan: &Plan, kept: &[usize]) -> Attempt {
     let starts = u32::from(plan.setup.nodes) + tally.counts.crashes;
     let has_halted = suspicion == Some(Suspicion::Violation(Property::NoErrors));
     let work = cluster.steps() + starts * START_STEPS + u32::from(has_halted) * HALT_STEPS;
-    Attempt { scenario: Scenario { cursor: cluster.steps(), ..scenario }, suspicion, tally, work }
+    let scenario = Scenario { cursor: cluster.steps(), ..scenario };
+    Attempt { kept, candidates: striker.candidates.into_iter().collect(), scenario, suspicion, tally, work }
 }
 
 /// Plays the moves, and repairs the faults if probes follow.
-fn play(plan: &Plan, kept: &[usize], probes_us: u64) -> Player {
-    let moves = || kept.iter().filter_map(|position| Some((*position, plan.moves.get(*position)?)));
+fn play(plan: &Plan, kept: &Kept, probes_us: u64) -> Player {
+    let moves = || kept.moves.iter().filter_map(|position| Some((*position, plan.moves.get(*position)?)));
     let probes = moves().filter_map(|(_, it)| match it {
         Move::Probe { node, request } => {
             Some(Intervention::Command { client: ClientId(node.0), command: request.body() })
@@ -162,7 +201,7 @@ fn play(plan: &Plan, kept: &[usize], probes_us: u64) -> Player {
         act,
     };
     let setup = ClusterSetup { script: (1..).zip(probes).map(scripted).collect(), ..plan.setup.clone() };
-    let mut player = Player::new(Scenario::of_setup(setup, plan.seed));
+    let mut player = Player::new(Scenario::of_setup(setup, plan.seed), kept.strike);
     for (position, next) in moves() {
         player.play(next, Dice::new(plan.seed, planner::PLANNER_DICE + position));
     }

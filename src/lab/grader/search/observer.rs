@@ -4,18 +4,50 @@ use lamplight_check::adversary::Adversary;
 use lamplight_check::history::OperationLog;
 use lamplight_protocol::{EffectBody, NodeId, Participant};
 use lamplight_sim::{Address, Cluster, EventId, Happening, Step, Watcher};
+use serde::{Deserialize, Serialize};
 
-use super::filters::Sent;
-use super::plan::Activity;
+use super::filters::{Sent, bit_of};
+use super::plan::{Activity, OPENING_KIND};
 use super::tally::Tally;
 use crate::node::{Answer, Foreign, Message};
 use crate::request::Request;
+
+/// Later kinds of message, or of response, count as one.
+const KINDS_MAX: usize = 32;
+
+/// Something that leaves a node, by the number of its kind.
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
+pub(super) enum Output {
+    Message(u8),
+    Response(u8),
+}
+
+/// Numbers types in the order of their first use, so that no name matters.
+#[derive(Default)]
+struct Kinds(Vec<String>);
+
+impl Kinds {
+    fn number(&mut self, name: &str) -> u8 {
+        let position = self.0.iter().position(|known| known == name).unwrap_or(self.0.len());
+        if position == self.0.len() && position < KINDS_MAX {
+            self.0.push(name.to_owned());
+        }
+        position as u8
+    }
+
+    fn of_message(&mut self, message: &Message) -> u8 {
+        // Only the types that the source spells out have a name.
+        let parsed = (Foreign::message_kind(message) == 0).then(|| message.body.kind());
+        self.number(parsed.as_deref().unwrap_or(Foreign::message_kind_name(message)))
+    }
+}
 
 #[derive(Default)]
 pub(super) struct Observer {
     /// The node of the last step, and what it did.
     pub node: Option<NodeId>,
     pub activities: Vec<Activity>,
+    pub outputs: Vec<Output>,
     /// The messages between nodes that the filters have not seen yet.
     pub sent: Vec<Sent>,
     pub messages: u32,
@@ -24,20 +56,13 @@ pub(super) struct Observer {
     pub tactics: Option<Adversary<Foreign>>,
     /// For each effect of the last step, the receiver and the kind of its message.
     sends: Vec<Option<(NodeId, u8)>>,
-    kinds: Vec<String>,
+    message_kinds: Kinds,
+    response_kinds: Kinds,
 }
 
 impl Observer {
-    /// Kinds beyond the last bit share it.
-    fn bit_of(&mut self, message: &Message) -> u8 {
-        // Only the types that the source spells out have a name.
-        let parsed = (Foreign::message_kind(message) == 0).then(|| message.body.kind());
-        let kind = parsed.as_deref().unwrap_or(Foreign::message_kind_name(message));
-        let position = self.kinds.iter().position(|known| known == kind).unwrap_or(self.kinds.len());
-        if position == self.kinds.len() && position + 1 < u8::BITS as usize {
-            self.kinds.push(kind.to_owned());
-        }
-        1 << position
+    pub(super) fn forget_kinds(&mut self) {
+        self.message_kinds = Kinds::default();
     }
 }
 
@@ -53,15 +78,27 @@ impl Watcher<Foreign> for Observer {
         }
         self.node = step.party.and_then(Address::node);
         self.activities.clear();
+        self.outputs.clear();
         self.sends.clear();
         for effect in step.effects {
             let mut send = None;
             match &effect.body {
                 EffectBody::Send { to, message } => {
-                    send = Some((*to, self.bit_of(message)));
+                    let kind = self.message_kinds.of_message(message);
+                    send = Some((*to, kind));
                     self.activities.push(Activity::Sends);
+                    if Some(*to) != self.node {
+                        let is_opening = bit_of(kind) == OPENING_KIND;
+                        self.activities.push(if is_opening { Activity::Opens } else { Activity::Proceeds });
+                        self.outputs.push(Output::Message(kind));
+                    }
                 }
-                EffectBody::Reply { .. } => self.activities.push(Activity::Responds),
+                EffectBody::Reply { answer, .. } => {
+                    self.activities.extend([Activity::Responds, Activity::Opens, Activity::Proceeds]);
+                    if let Answer::Response(body) = answer {
+                        self.outputs.push(Output::Response(self.response_kinds.number(&body.kind())));
+                    }
+                }
                 EffectBody::Append { .. } | EffectBody::Rewrite { .. } => {
                     self.activities.push(Activity::Appends)
                 }

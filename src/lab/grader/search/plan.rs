@@ -4,6 +4,7 @@
 use lamplight_protocol::{NodeId, NodeSet};
 use lamplight_sim::{ClusterSetup, DiskOptions, InterventionOf, Unsynced};
 
+use super::strikes::{CrashPoints, Moment};
 use crate::node::Foreign;
 use crate::request::Request;
 
@@ -15,6 +16,8 @@ pub(super) const MS: u64 = 1_000;
 pub(super) const CRASHES_MAX: u32 = 10;
 /// The slowest that the tasks announce.
 pub(super) const SLOW_DISK: DiskOptions = DiskOptions { sync_us_min: 40 * MS, sync_us_max: 40 * MS };
+/// The first kind of message in a run, as a bit of [`Selection::Link`]. It asks for votes, promises or versions.
+pub(super) const OPENING_KIND: u8 = 1;
 
 pub(super) struct Plan {
     pub style: Style,
@@ -35,16 +38,10 @@ pub(super) enum Style {
     Quorums,
     /// Requests on both sides of one partition after another.
     SplitBrain,
-    /// Two majorities in a row, whose only common node is attacked in between.
-    Pivot,
-    /// The responses to one attempt arrive during a later one.
-    StaleResponses,
+    /// A schedule, with the strikes that it allows.
+    Sweep,
     /// A crash in the middle of an operation, which the client then repeats.
     Recovery,
-    /// A node restarts after its operation has reached a minority, and then serves another one.
-    SecondOperation,
-    /// A node's timer fires while another node has a write that is not yet durable.
-    TimerDuringSync,
     /// Several nodes crash, and never return.
     Outage,
     /// Many requests between the faults.
@@ -89,10 +86,21 @@ pub(super) enum Move {
     /// Stalls the cluster until the node's next timer fires.
     Timeout(Target),
     Filter(Filter),
-    /// Also ends the reboots.
+    /// Whenever the node writes, a client sends it each of these requests.
+    AskDuringSync {
+        node: NodeId,
+        requests: Vec<Request>,
+    },
+    /// Also ends the reboots, and the requests during syncs.
     ClearFilters,
     Release(Release),
     StartTactics,
+    /// Numbers the kinds of message anew, so that a greeting at the start is not the [`OPENING_KIND`].
+    ForgetKinds,
+    /// Delivers the messages that a strike has held for this moment.
+    Reach(Moment),
+    /// Starts counting a turn's writes, and says where a strike may crash a node.
+    CrashPoints(CrashPoints),
 }
 
 /// From now on, these nodes crash and restart after a share of the steps in which they do something.
@@ -144,6 +152,14 @@ pub(super) enum Until {
     Led,
     /// This many steps have done it.
     Steps(Activity, u32),
+    /// A step of this node has done it.
+    Does(NodeId, Activity),
+    /// The node leads, or is a candidate in a later term than the last node that was waited for. A rival needs only the
+    /// same term.
+    Campaigns {
+        node: NodeId,
+        is_rival: bool,
+    },
 }
 
 /// What a node can be seen to do in a step.
@@ -154,6 +170,10 @@ pub(super) enum Activity {
     Appends,
     /// Sends or responds while it has unsynced records.
     SendsUnsynced,
+    /// Sends a peer the [`OPENING_KIND`], or responds.
+    Opens,
+    /// Sends a peer another kind, or responds.
+    Proceeds,
 }
 
 /// Applies to the messages between nodes that are sent from now on.
@@ -198,6 +218,8 @@ impl Selection {
 pub(super) enum Fate {
     Drop,
     Duplicate,
+    /// A copy arrives while a slow disk syncs what the original wrote.
+    PromptCopy,
     /// A copy arrives seconds later, when a table of recent requests may have expired.
     LateCopy,
     /// By a random time up to this one.
@@ -219,5 +241,6 @@ pub(super) enum Release {
     Kind,
     /// The rest of the oldest multicast that has reached only a minority.
     Stalled,
+    SentBy(NodeId),
     All,
 }

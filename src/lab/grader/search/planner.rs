@@ -4,9 +4,13 @@ mod faults;
 mod long;
 mod majorities;
 mod retries;
+mod schedules;
+mod transactions;
+mod turns;
 
 use lamplight_protocol::{NodeId, NodeSet};
-use lamplight_sim::{ClusterSetup, Intervention, LinkOptions};
+use lamplight_sim::{ClusterSetup, Intervention, LinkOptions, limits};
+use serde::Serialize;
 
 use self::faults::Fault;
 use super::dice::Dice;
@@ -42,21 +46,19 @@ struct Planner {
 /// The styles that consecutive seeds take.
 fn styles(workload: Workload) -> &'static [Style] {
     use Style::{
-        Long, Outage, Pivot as P, Quorums as Q, Recovery as C, Rounds as R, SecondOperation, SplitBrain as B,
-        StaleResponses as S, Systematic, Tactics, TimerDuringSync,
+        Long, Outage, Quorums as Q, Recovery as C, Rounds as R, SplitBrain as B, Sweep as S, Systematic,
+        Tactics,
     };
     match workload {
         // Only the first decision matters.
-        Workload::Paxos => {
-            &[Systematic, Q, R, Q, B, Q, Q, P, Q, S, Q, R, Q, Q, Q, S, Q, Q, SecondOperation, Q, Q, Tactics]
-        }
-        Workload::Register => &[Systematic, Q, R, Q, B, Q, P, Long, Q, S, R, Q, P, Q, R, Q, S, Tactics],
-        Workload::Election => &[Systematic, R, B, Q, P, S, Q, R, Q, R, P, R, Tactics],
+        Workload::Paxos => &[Systematic, Q, R, Q, B, Q, Q, S, Q, S, Q, R, Q, Q, Q, S, Q, Q, S, Q, Q, Tactics],
+        Workload::Register => &[Systematic, Q, R, Q, B, Q, S, Long, Q, S, R, Q, S, Q, R, Q, S, Tactics],
+        Workload::Election => &[Systematic, R, B, Q, S, S, Q, R, Q, R, S, R, Tactics],
         Workload::Replication | Workload::Kv => {
-            &[Systematic, R, B, Long, P, Q, R, B, S, P, Long, R, B, P, R, Tactics]
+            &[Systematic, R, B, Long, S, Q, R, B, S, S, Long, R, B, S, R, Tactics]
         }
         Workload::Commit | Workload::Saga => {
-            &[Systematic, R, C, R, C, R, C, Long, R, C, R, C, TimerDuringSync, C, R, C, R, Tactics]
+            &[Systematic, R, C, R, C, R, C, Long, R, C, R, C, S, C, R, C, R, Tactics]
         }
         Workload::UniqueIds => &[R, R, Long, C, R],
         // Its channels are FIFO.
@@ -66,14 +68,46 @@ fn styles(workload: Workload) -> &'static [Style] {
     }
 }
 
-pub(super) fn draw(options: Options, seed: u64) -> Plan {
-    let workload = options.workload;
+/// A seed's style, and how many lower seeds have the same one.
+fn style_of(workload: Workload, seed: u64) -> (Style, u64) {
     let cycle = styles(workload);
     let (earlier, rest) = cycle.split_at((seed % cycle.len() as u64) as usize);
     let style = rest.first().copied().filter(|_| seed != CALM_SEED).unwrap_or(Style::Calm);
+    let count = |styles: &[Style]| styles.iter().filter(|it| **it == style).count() as u64;
+    (style, seed / cycle.len() as u64 * count(cycle) + count(earlier))
+}
+
+/// A workload has schedules of at most one family.
+fn schedule_count(workload: Workload) -> u64 {
+    (schedules::all(workload).len() + transactions::all(workload).len()) as u64
+}
+
+/// Where a search continues after a seed. It sweeps each schedule only once, although other seeds have other timings.
+#[derive(Clone, Copy, Serialize)]
+pub(in crate::grader) struct Next {
+    seed: Option<u64>,
+    /// A search does not pass while there is one.
+    sweep: Option<u64>,
+}
+
+pub(super) fn next(workload: Workload, seed: u64) -> Next {
+    let schedules = schedule_count(workload);
+    let later = (1..=styles(workload).len() as u64).filter_map(|offset| seed.checked_add(offset));
+    let is_sweep = |seed: &u64| style_of(workload, *seed).0 == Style::Sweep;
+    let mut later = later.filter(|seed| !is_sweep(seed) || style_of(workload, *seed).1 < schedules);
+    Next { seed: later.clone().next(), sweep: later.find(is_sweep) }
+}
+
+pub(super) fn draw(options: Options, seed: u64) -> Plan {
+    let workload = options.workload;
+    let (style, index) = style_of(workload, seed);
+    let position = (index % schedule_count(workload).max(1)) as usize;
+    let schedule =
+        (style == Style::Sweep).then(|| schedules::all(workload).into_iter().nth(position)).flatten();
     let mut dice = Dice::new(seed, 0);
     let nodes = match style {
         Style::Calm | Style::Systematic => 3,
+        Style::Sweep => schedule.as_ref().map_or(3, schedules::Schedule::nodes),
         _ if workload.is_raft() => dice.one_of([3, 3, 5]),
         Style::Quorums if dice.percent(50) => 3,
         Style::Recovery if workload == Workload::UniqueIds => dice.one_of([3, 5, 5]),
@@ -82,7 +116,11 @@ pub(super) fn draw(options: Options, seed: u64) -> Plan {
         _ => dice.one_of([3, 3, 3, 3, 3, 3, 4, 5]),
     };
     let mut setup = ClusterSetup { nodes, clients: nodes * CLIENTS_PER_NODE, ..presets::base(options) };
-    if style == Style::Quorums || style == Style::Rounds && dice.percent(40) {
+    if style == Style::Sweep {
+        // A turn may leave several requests without a response.
+        setup.clients = limits::CLIENTS_MAX;
+    }
+    if matches!(style, Style::Quorums | Style::Sweep) || style == Style::Rounds && dice.percent(40) {
         // More happens within one timeout, and within one tick of `Date.now()`.
         setup.network = LinkOptions { latency_us_min: MS, jitter_us_mean: MS / 2, ..setup.network };
     }
@@ -93,18 +131,16 @@ pub(super) fn draw(options: Options, seed: u64) -> Plan {
     let mut planner = Planner { workload, nodes, dice, requests, faults, moves: Vec::new() };
     match style {
         Style::Calm => planner.load(20),
-        Style::Systematic => {
-            let count = |styles: &[Style]| styles.iter().filter(|it| **it == style).count() as u64;
-            planner.systematic(seed / cycle.len() as u64 * count(cycle) + count(earlier));
-        }
+        Style::Systematic => planner.systematic(index),
         Style::Rounds => planner.rounds(),
         Style::Quorums => planner.quorums(),
         Style::SplitBrain => planner.split_brain(),
-        Style::Pivot => planner.pivots(),
-        Style::StaleResponses => planner.stale_responses(),
+        Style::Sweep => {
+            planner.requests.use_one_key();
+            schedule.iter().for_each(|it| planner.follow(it));
+            transactions::all(workload).get(position).into_iter().for_each(|it| planner.transact(it));
+        }
         Style::Recovery => planner.recovery(),
-        Style::SecondOperation => planner.second_operation(),
-        Style::TimerDuringSync => planner.timer_during_sync(),
         Style::Outage => planner.outage(),
         Style::Long => planner.long(),
         Style::Tactics => {
@@ -310,7 +346,7 @@ impl Planner {
 
     /// Looks for harm at once, and in some runs also after the deadlines. Waiting for those takes most of a run's steps.
     fn finish(&mut self, style: Style) {
-        if matches!(style, Style::Quorums | Style::Pivot) && self.dice.percent(90) {
+        if style == Style::Sweep || style == Style::Quorums && self.dice.percent(90) {
             return;
         }
         let all = NodeSet::all(self.nodes);

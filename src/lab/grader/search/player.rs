@@ -5,12 +5,13 @@ use lamplight_check::adversary::Adversary;
 use lamplight_protocol::{NodeId, Standing, Watched};
 use lamplight_scenario::Scenario;
 use lamplight_sim::step::{Body, Event};
-use lamplight_sim::{Address, Cluster, Doer, Intervention, Scratch};
+use lamplight_sim::{Address, Cluster, Doer, Intervention, Scratch, Unsynced};
 
 use super::dice::Dice;
-use super::filters::Filters;
+use super::filters::{Filters, Sent};
 use super::observer::Observer;
-use super::plan::{Act, Anchor, CRASHES_MAX, MS, Move, Reboots, Release, SLOW_DISK, Target, Until};
+use super::plan::{Act, Activity, Anchor, CRASHES_MAX, MS, Move, Reboots, Release, SLOW_DISK, Target, Until};
+use super::strikes::{Strike, Striker};
 use crate::node::Foreign;
 use crate::request::Request;
 
@@ -24,28 +25,35 @@ pub(super) struct Player {
     pub scenario: Scenario<Foreign>,
     pub cluster: Cluster<Foreign>,
     pub observer: Observer,
+    pub striker: Striker,
     /// Whether the simulator has reached one of its limits.
     pub is_full: bool,
     scratch: Scratch<Foreign>,
     filters: Filters,
     reboots: Option<(Reboots, Dice)>,
+    questions: Vec<(NodeId, Request)>,
     focus: NodeId,
     mark: NodeId,
+    /// The term of the last campaign that was waited for.
+    term: u64,
 }
 
 impl Player {
     /// Starts the nodes.
-    pub(super) fn new(scenario: Scenario<Foreign>) -> Player {
+    pub(super) fn new(scenario: Scenario<Foreign>, strike: Option<Strike>) -> Player {
         let mut player = Player {
             cluster: Cluster::new(scenario.setup.clone(), scenario.seed),
             scenario,
             observer: Observer::default(),
+            striker: Striker::new(strike),
             is_full: false,
             scratch: Scratch::default(),
             filters: Filters::default(),
             reboots: None,
+            questions: Vec::new(),
             focus: NodeId(0),
             mark: NodeId(0),
+            term: 0,
         };
         player.nodes().for_each(|_| player.step());
         player
@@ -99,9 +107,19 @@ impl Player {
                 let ends = filter.selection.ends().map(|end| end.map(|target| self.resolve(target)));
                 self.filters.add(filter, ends, dice);
             }
+            Move::AskDuringSync { node, ref requests } => {
+                self.questions = requests.iter().map(|it| (node, it.clone())).collect()
+            }
+            Move::ForgetKinds => self.observer.forget_kinds(),
+            Move::Reach(moment) => {
+                let late = self.striker.reach(moment);
+                late.into_iter().for_each(|message| self.deliver(message));
+            }
+            Move::CrashPoints(points) => self.striker.set_crash_points(points),
             Move::ClearFilters => {
                 self.filters.clear();
                 self.reboots = None;
+                self.questions.clear();
             }
             Move::Release(which) => {
                 let releases = self.filters.release(which, &mut dice);
@@ -179,12 +197,28 @@ impl Player {
         self.apply(idle.map(|it| Intervention::Command { client: it.id, command: request.body() }));
     }
 
+    /// Delivers a held message, also across a partition.
+    fn deliver(&mut self, Sent { event, from, to, .. }: Sent) {
+        if self.cluster.node(to).is_none() {
+            return;
+        }
+        let is_cut = !self.can_reach(from, to);
+        let (from, to) = (Address::Node(from), Address::Node(to));
+        self.apply(is_cut.then_some(Intervention::Mend { from, to }));
+        self.apply([Intervention::DeliverNow { event }]);
+        self.apply(is_cut.then_some(Intervention::Cut { from, to, both_ways: true }));
+        self.striker.has_struck = true;
+        self.filter();
+    }
+
     /// Skips those that are not possible, or that would change nothing.
     fn apply(&mut self, acts: impl IntoIterator<Item = Act>) {
         for act in acts {
             let step = self.cluster.steps();
             let is_skipped = match act {
-                Intervention::Crash { .. } => self.observer.tally.counts.crashes == CRASHES_MAX,
+                Intervention::Crash { .. } => {
+                    self.observer.tally.counts.crashes == CRASHES_MAX && !self.striker.is_active()
+                }
                 Intervention::Heal => self.cluster.network().is_whole(),
                 _ => false,
             };
@@ -215,7 +249,15 @@ impl Player {
                 *left -= 1;
                 self.focus = node;
             }
+            let is_done = matches!(until, Until::Does(node, activity)
+                if self.observer.node == Some(node) && self.observer.activities.contains(&activity));
             self.react();
+            if is_done {
+                break;
+            }
+        }
+        if let Until::Campaigns { node, .. } = until {
+            self.term = self.term.max(self.cluster.node(node).map_or(0, |it| it.lane().era));
         }
     }
 
@@ -233,8 +275,16 @@ impl Player {
                 Intervention::Restart { node },
             ];
         }
+        let victim = self.striker.victim(&self.observer);
+        let writer = self.observer.node.filter(|_| self.observer.activities.contains(&Activity::Appends));
         self.filter();
         self.apply(reboot);
+        self.apply(victim.map(|node| Intervention::Crash { node, unsynced: Unsynced::Lost, unsent: 0 }));
+        for (node, request) in
+            Vec::from_iter(self.questions.iter().filter(|(node, _)| writer == Some(*node)).cloned())
+        {
+            self.request(node, &request);
+        }
         if let Some(tactics) = &mut self.observer.tactics {
             tactics.begin(&self.cluster);
             // The tasks announce less than the built-in protocols survive.
@@ -259,6 +309,8 @@ impl Player {
     fn filter(&mut self) {
         let mut sent = std::mem::take(&mut self.observer.sent);
         sent.retain(|it| self.can_reach(it.from, it.to));
+        let holds = self.striker.hold(&mut sent, self.cluster.queue().next_id());
+        self.apply(holds);
         let acts = self.filters.apply(&sent, self.scenario.setup.nodes, self.cluster.queue().next_id());
         self.apply(acts);
     }
@@ -270,7 +322,14 @@ impl Player {
     fn is_met(&self, until: Until) -> bool {
         let cluster = &self.cluster;
         match until {
-            Until::Deadline => false,
+            Until::Deadline | Until::Does(..) => false,
+            Until::Campaigns { node, is_rival } => {
+                cluster.node(node).map(Foreign::lane).is_some_and(|lane| {
+                    lane.standing == Standing::Leader
+                        || lane.standing == Standing::Contender
+                            && lane.era >= self.term.saturating_add((!is_rival).into())
+                })
+            }
             Until::Steps(_, left) => left == 0,
             Until::Served => {
                 cluster.clients().iter().all(|it| it.outstanding.is_none() && it.waiting.is_empty())

@@ -53,6 +53,11 @@ impl Requests {
         }
     }
 
+    /// Makes every request conflict with the others.
+    pub(super) fn use_one_key(&mut self) {
+        self.has_two_keys = false;
+    }
+
     pub(super) fn next(&mut self, node: NodeId, intent: Intent) -> Option<Request> {
         if !matches!(intent, Intent::Read) && !self.retriable.is_empty() && self.dice.percent(25) {
             let age = self.dice.magnitude(self.retriable.len() as u16) - 1;

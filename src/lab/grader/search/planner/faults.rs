@@ -161,9 +161,7 @@ impl Planner {
                 Move::Restart(if self.dice.percent(65) { all } else { NodeSet::of(node) })
             }
             Fault::PowerLoss => {
-                let crash =
-                    |node| Move::Apply(Intervention::Crash { node, unsynced: Unsynced::Lost, unsent: 0 });
-                self.moves.extend(all.iter().map(crash));
+                self.cut_power(all);
                 let count = self.dice.one_of([self.nodes, self.nodes / 2 + 1]);
                 Move::Restart(self.dice.subset(all, count))
             }

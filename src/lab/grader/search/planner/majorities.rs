@@ -1,12 +1,7 @@
 //! The styles that attack the intersection of majorities, on which every replicated workload relies.
 
-use lamplight_protocol::NodeSet;
-use lamplight_sim::{DiskOptions, Intervention, Unsynced};
-
-use super::{OPERATION_US, Planner, ROUND_US};
-use crate::grader::search::plan::{
-    Activity, Anchor, Fate, Filter, MS, Move, Release, Selection, Target, Until,
-};
+use super::{OPERATION_US, Planner};
+use crate::grader::search::plan::{Anchor, Fate, Filter, Move, Release, Selection, Until};
 use crate::grader::search::requests::Intent;
 use crate::options::Workload;
 
@@ -81,92 +76,5 @@ impl Planner {
                 self.wait(Until::Deadline, OPERATION_US);
             }
         }
-    }
-
-    /// The pivot is the mark. One minority follows it, and the other precedes it.
-    pub(super) fn pivots(&mut self) {
-        let count = (self.nodes - 1) / 2;
-        let pivot = Anchor::Mark.plus(0);
-        let first = Anchor::Mark.plus(1);
-        let second = Anchor::Mark.plus(self.nodes - count);
-        for _ in 0..if self.workload == Workload::Paxos { 1 } else { 3 } {
-            let is_pivot_serving = self.dice.percent(30);
-            if self.workload != Workload::Election {
-                self.wait_for_leader();
-            }
-            let mut server = if self.workload.is_raft() { Anchor::Leader.plus(0) } else { self.any_node() };
-            server.offset += if is_pivot_serving { 0 } else { self.nodes - 1 };
-            self.moves.extend([Move::Mark(server), Move::Isolate { target: second, count }]);
-            let server = if is_pivot_serving { pivot } else { first };
-            if self.dice.percent(30) {
-                self.replay_old_messages(server);
-            } else {
-                self.erase_memory(server);
-            }
-            self.moves.extend([Move::ClearFilters, Move::Isolate { target: first, count }]);
-            self.wait(Until::Delivered, ROUND_US);
-            if self.workload.is_raft() {
-                self.moves.push(Move::Timeout(second));
-                self.wait(Until::Quiet, OPERATION_US);
-                self.wait_for_leader();
-            }
-            let reader = if self.workload.is_raft() {
-                Anchor::Leader.plus(0)
-            } else {
-                self.dice.one_of([second, second, pivot])
-            };
-            self.request(reader, Intent::Read);
-            self.wait(Until::Quiet, OPERATION_US);
-            self.moves.push(Move::Apply(Intervention::Heal));
-            self.wait(Until::Deadline, 2 * ROUND_US);
-        }
-    }
-
-    /// Starts an update or an election, and waits for the step in which it succeeds.
-    pub(super) fn complete(&mut self, server: Target) {
-        if self.workload == Workload::Election {
-            self.moves.push(Move::Timeout(server));
-            return self.wait_for_leader();
-        }
-        self.request(server, Intent::Update);
-        // A second request may be served from what the first has not synced yet.
-        if self.dice.percent(35) {
-            let appends = self.dice.below(4).into();
-            self.wait(Until::Steps(Activity::Appends, appends), OPERATION_US);
-            self.request(server, Intent::Any);
-        }
-        self.wait(Until::Steps(Activity::Responds, 1), 2 * OPERATION_US);
-    }
-
-    /// After a second update, the pivot again receives the messages of the first.
-    fn replay_old_messages(&mut self, server: Target) {
-        let selection = Selection::sent_to(Anchor::Mark.plus(0));
-        self.moves.push(Move::Filter(Filter { selection, fate: Fate::HoldCopy }));
-        self.complete(server);
-        self.moves.push(Move::ClearFilters);
-        self.wait(Until::Delivered, ROUND_US);
-        self.complete(server);
-        self.moves.push(Move::Release(self.dice.one_of([Release::One, Release::All])));
-        self.wait(Until::Deadline, MS);
-    }
-
-    /// The pivot loses power as soon as an update has succeeded.
-    fn erase_memory(&mut self, server: Target) {
-        let target = Anchor::Mark.plus(0);
-        // A long log has been compacted.
-        for _ in 0..if self.workload == Workload::Kv { self.dice.below(10) } else { 0 } {
-            self.complete(server);
-        }
-        // A duplicate may be acknowledged before the original is synced.
-        if self.dice.percent(35) {
-            self.moves.push(Move::Filter(Filter { selection: Selection::ALL, fate: Fate::Duplicate }));
-        }
-        self.moves.push(Move::SlowDisk(target));
-        self.complete(server);
-        self.moves.extend([
-            Move::Crash { target, unsynced: Unsynced::Lost, unsent: 0 },
-            Move::Apply(Intervention::Disk { node: None, options: DiskOptions::default() }),
-            Move::Restart(NodeSet::all(self.nodes)),
-        ]);
     }
 }
