@@ -84,7 +84,7 @@ export class ProgramEditor {
     const isEdited = this.#text !== original;
     this.#button.textContent = WORDS.run[lang];
     this.#discardButton.textContent = WORDS[isEdited ? "discard" : "undo"][lang];
-    this.#discardButton.hidden = !isEdited && !draft.canUndelete;
+    this.#discardButton.style.display = isEdited || draft.canUndelete ? "" : "none";
     this.#storage.textContent = draft.isSaved ? "" : WORDS.unsaved[lang];
   }
 

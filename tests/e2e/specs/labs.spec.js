@@ -198,6 +198,7 @@ test("an editable figure runs its program under a script, and then the reader's"
   await expect(page.locator("[part=sentence]")).toContainText("<i>甲</i> #7");
   const [code, stage] = await Promise.all(["editor", "stage"].map((part) => page.locator(`[part=${part}]`).boundingBox()));
   expect(code.y + code.height).toBeLessThanOrEqual(stage.y + 1);
+  await expect(page.getByRole("button", { name: /my edits/ })).toBeHidden();
   await write(page, program("edited"));
   await button(page, "Run the code").press("Enter");
   await expect(page.locator("[part=sentence]")).toContainText("edited #7");
