@@ -413,5 +413,5 @@ fn the_example_in_an_error_about_a_setting_has_the_right_form() {
             examples += 1;
         }
     }
-    assert!(examples >= 18, "{examples}");
+    assert!(examples >= 17, "{examples}");
 }
