@@ -41,7 +41,7 @@ enum Call {
     Random {
         options: Options,
         seed: u64,
-        kept: Option<search::Kept>,
+        kept: Option<search::kept::Kept>,
         shrinks: bool,
     },
 }

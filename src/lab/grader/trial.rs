@@ -7,7 +7,7 @@ use lamplight_scene::{Lang, say};
 use lamplight_sim::{Cluster, Recording, Step, Watcher};
 use serde::Serialize;
 
-use super::search::Kept;
+use super::search::kept::Kept;
 use super::search::tally::Tally;
 use crate::node::Foreign;
 use crate::node::monitor::property::Property;

@@ -22,4 +22,5 @@ export default [
   { mistake: "the heartbeat loop kept from an earlier term", check: "partition", property: "Progress", edits: [["while (term === ownTerm)", "while (true)"]] },
   { mistake: "a repeated vote sent before sync", check: "sweeps", property: "Election Safety", edits: [["const isFree =", "const isRepeated = votedFor === src;\nconst isFree ="], ['await durable;\n  node.reply(message, { type: "request_vote_ok"', 'if (!isRepeated) await durable;\nnode.reply(message, { type: "request_vote_ok"']] },
   ...keptByElections({ role: "partition", votes: "stale-candidate", unsynced: "Election Safety" }),
+  { mistake: "one vote too many required", check: "sweeps", property: "Progress", edits: [["votes.size >= MAJORITY", "votes.size > MAJORITY"]] },
 ];

@@ -26,4 +26,5 @@ export default [
   { mistake: "the first snapshot's term kept by a compaction", check: "second-snapshot", property: "Leader Completeness", edits: [["term: termAt(commit)", "term: snapshot.term || termAt(commit)"]] },
   { mistake: "the first snapshot's term kept by an installation", check: "second-snapshot", property: "No program errors", edits: [["restore(received)", "restore({ ...received, term: snapshot.term || received.term })"]] },
   { mistake: "the counts kept by an installation", check: "late-snapshot", property: "Linearizability", edits: [["restore(received)", "restore({ ...received, counts: [...counts] })"]] },
+  { mistake: "the vote dropped by every rewrite", check: "sweeps", property: "Election Safety", edits: [["rewrite([{ term, votedFor,", "rewrite([{ term, votedFor: null,"]] },
 ];

@@ -21,4 +21,5 @@ export default [
   { mistake: "the proposed value kept from an earlier ballot", check: "highest", property: "Agreement", edits: [["const value = latest", "value ??= latest"], ["const MAJORITY", "let value;\nconst MAJORITY"]] },
   { mistake: "an old ballot's one-way acceptance counted", check: "sweeps", property: "Agreement", file: "tests/labs/correct/paxos-messages.js", edits: [["body.ballot === ballot && !chosen", "proposal && !chosen"]] },
   { mistake: "a promise before sync, in a program that starts with a greeting", check: "sweeps", property: "Agreement", file: "tests/field/labs/paxos-promise-unsynced.js", edits: [["node.show(", 'node.on("hello", () => {});\nnode.peers.forEach((peer) => node.send(peer, { type: "hello" }));\nnode.show(']] },
+  { mistake: "a promise before sync once a value is accepted", check: "sweeps", property: "Agreement", edits: [['node.reply(message, { type: "prepare_ok", ok, ...(await save()) });', 'const saved = save();\nif (!accepted.ballot) await saved;\nnode.reply(message, { type: "prepare_ok", ok, promised, accepted });']] },
 ];

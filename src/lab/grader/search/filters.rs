@@ -56,6 +56,9 @@ impl Active {
                     && kinds & bit_of(it.kind) != 0
                     && self.dice.ppm(ppm)
             }),
+            Selection::OwnCopy { node, kinds } => selected.retain(|it| {
+                sent.len() >= MULTICAST_MIN && [it.from, it.to] == [node; 2] && kinds & bit_of(it.kind) != 0
+            }),
             Selection::Nth(position) => selected.retain(|_| {
                 self.seen += 1;
                 self.seen == position + 1

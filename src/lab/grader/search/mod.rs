@@ -2,6 +2,7 @@
 
 mod dice;
 mod filters;
+pub(super) mod kept;
 mod observer;
 mod plan;
 mod planner;
@@ -15,9 +16,9 @@ use lamplight_scenario::Scenario;
 use lamplight_scene::Lang;
 use lamplight_sim::step::Event;
 use lamplight_sim::{Address, ClusterSetup, Intervention, Scripted, limits};
-use serde::{Deserialize, Serialize};
 
 use self::dice::Dice;
+use self::kept::Kept;
 use self::plan::{MS, Move, Plan, Style};
 use self::player::Player;
 use self::strikes::Strike;
@@ -38,14 +39,6 @@ const SHRINK_STEPS_MAX: u32 = 40_000;
 /// It takes a program that floods the network to reach this.
 const SWEEP_STEPS_MAX: u32 = 60_000;
 const PROBE_INTERVAL_US: u64 = 20 * MS;
-
-/// Identifies one of a seed's runs, so that it can be repeated.
-#[derive(Clone, Serialize, Deserialize)]
-pub(super) struct Kept {
-    /// The positions of the moves that shrinking has left.
-    moves: Vec<usize>,
-    strike: Option<Strike>,
-}
 
 /// A finished run.
 struct Attempt {
@@ -190,7 +183,8 @@ fn attempt(plan: &Plan, kept: Kept) -> Attempt {
 fn play(plan: &Plan, kept: &Kept, probes_us: u64) -> Player {
     let moves = || kept.moves.iter().filter_map(|position| Some((*position, plan.moves.get(*position)?)));
     let probes = moves().filter_map(|(_, it)| match it {
-        Move::Probe { node, request } => {
+        // Waiting for the deadlines after every strike would take most of a sweep's steps.
+        Move::Probe { node, request } if kept.strike.is_none() => {
             Some(Intervention::Command { client: ClientId(node.0), command: request.body() })
         }
         _ => None,

@@ -61,6 +61,13 @@ pub(super) enum Move {
         node: NodeId,
         request: Request,
     },
+    /// Sends the requests one after another, and stops as soon as the node shows a snapshot.
+    FillLog {
+        node: NodeId,
+        requests: Vec<Request>,
+        /// How long each request may take.
+        max_us: u64,
+    },
     Wait {
         until: Until,
         max_us: u64,
@@ -190,6 +197,9 @@ pub(super) enum Selection {
     /// Of each step that sends to several nodes, all but a bare majority. After `phases` such steps, all but a
     /// minority, which stalls the operation. It replaces an earlier selection of this kind.
     BeyondQuorum { phases: u32 },
+    /// The node's own copy of a multicast of these kinds. Unlike a link to itself, it leaves out the node's replies
+    /// to itself, without which the node may have no quorum.
+    OwnCopy { node: NodeId, kinds: u8 },
     /// The message that follows this many others.
     Nth(u32),
 }

@@ -346,7 +346,11 @@ impl Planner {
 
     /// Looks for harm at once, and in some runs also after the deadlines. Waiting for those takes most of a run's steps.
     fn finish(&mut self, style: Style) {
-        if style == Style::Sweep || style == Style::Quorums && self.dice.percent(90) {
+        if style == Style::Sweep {
+            // The nodes that the last turn left down stay down, so no other node can repair its majority.
+            return self.probe_everywhere();
+        }
+        if style == Style::Quorums && self.dice.percent(90) {
             return;
         }
         let all = NodeSet::all(self.nodes);
@@ -373,7 +377,11 @@ impl Planner {
             let target = self.victim();
             self.crash(target);
         }
-        for node in all.iter() {
+        self.probe_everywhere();
+    }
+
+    fn probe_everywhere(&mut self) {
+        for node in NodeSet::all(self.nodes).iter() {
             self.moves
                 .extend(self.requests.probes(node).into_iter().map(|request| Move::Probe { node, request }));
         }

@@ -79,6 +79,7 @@ impl Player {
             _ if !self.is_playing() => {}
             Move::Request { target, ref request } => self.request(self.resolve(target), request),
             Move::Probe { .. } => {}
+            Move::FillLog { node, ref requests, max_us } => self.fill_log(node, requests, max_us),
             Move::Wait { until, max_us } => self.wait(until, max_us),
             Move::Apply(ref act) => self.apply([act.clone()]),
             Move::Crash { target, unsynced, unsent } => {
@@ -195,6 +196,17 @@ impl Player {
         let idle = clients.find(|it| it.target == node && it.outstanding.is_none() && it.waiting.is_empty());
         self.focus = node;
         self.apply(idle.map(|it| Intervention::Command { client: it.id, command: request.body() }));
+    }
+
+    fn fill_log(&mut self, node: NodeId, requests: &[Request], max_us: u64) {
+        for request in requests {
+            self.request(node, request);
+            self.wait(Until::Does(node, Activity::Responds), max_us);
+            if self.cluster.node(node).and_then(|it| it.view().number("snapshot")) > Some(0) {
+                return;
+            }
+            self.wait(Until::Delivered, max_us);
+        }
     }
 
     /// Delivers a held message, also across a partition.

@@ -30,9 +30,20 @@ pub(super) struct Turn {
     pub quorum: &'static [NodeId],
     /// The nodes that get its other messages.
     pub reach: &'static [NodeId],
+    /// The nodes that miss its first kind of message, and get the others only when it resumes.
+    pub late: &'static [NodeId],
     pub start: Start,
-    pub requests: u8,
+    pub load: Load,
     pub intent: Intent,
+}
+
+/// How many requests a Raft leader gets in its turn.
+#[derive(Clone, Copy)]
+pub(super) enum Load {
+    Requests(u8),
+    /// Up to the one that makes it compact its log. The followers then compact when they next hear from a leader,
+    /// whatever threshold the program has chosen.
+    UntilCompaction,
 }
 
 #[derive(Clone, Copy, PartialEq)]
@@ -53,7 +64,15 @@ const fn whole(driver: NodeId, quorum: &'static [NodeId]) -> Turn {
 }
 
 const fn partial(driver: NodeId, quorum: &'static [NodeId], reach: &'static [NodeId]) -> Turn {
-    Turn { driver, quorum, reach, start: Start::Anew, requests: 1, intent: Intent::Update }
+    Turn {
+        driver,
+        quorum,
+        reach,
+        late: &[],
+        start: Start::Anew,
+        load: Load::Requests(1),
+        intent: Intent::Update,
+    }
 }
 
 const fn read(driver: NodeId, quorum: &'static [NodeId]) -> Turn {
@@ -66,7 +85,11 @@ impl Turn {
     }
 
     const fn requests(self, requests: u8) -> Turn {
-        Turn { requests, ..self }
+        Turn { load: Load::Requests(requests), ..self }
+    }
+
+    const fn late(self, late: &'static [NodeId]) -> Turn {
+        Turn { late, ..self }
     }
 }
 
@@ -94,7 +117,7 @@ pub(super) fn all(workload: Workload) -> Vec<Schedule> {
         Workload::Register => register(),
         Workload::Election => elections(),
         Workload::Replication => logs().into_iter().chain(elections()).collect(),
-        Workload::Kv => logs().into_iter().chain([snapshot()]).chain(elections()).collect(),
+        Workload::Kv => logs().into_iter().chain(snapshots()).chain(elections()).collect(),
         _ => Vec::new(),
     }
 }
@@ -115,6 +138,17 @@ fn paxos() -> Vec<Schedule> {
     let mut schedules = vec![
         Schedule::of(&duel).slow(B),
         Schedule::of(&duel).mirrored(),
+        // The same duel for an acceptor that has already accepted a value.
+        Schedule::of(&[
+            stalled,
+            partial(B, &[B, C], &[B]).late(&[A]),
+            partial(C, &[A, C], &[C]),
+            whole(B, &[A, B]).start(Start::Resume),
+            whole(C, &[A, C]).start(Start::Resume),
+        ])
+        .slow(A),
+        // B's last write is a promise, but only B knows the chosen value.
+        Schedule::of(&[whole(A, &[A, B]), partial(C, &[B, C], &[]), whole(C, &[B, C]).start(Start::Reboot)]),
         // B accepts E's proposal without having promised.
         Schedule::of(&[
             partial(A, &[A, B, C], &[A]),
@@ -145,8 +179,12 @@ fn paxos() -> Vec<Schedule> {
 }
 
 fn register() -> Vec<Schedule> {
+    // Two writes pick the same version, and a read has to finish the one that wins the tie.
+    let tie = [partial(C, &[B, C], &[C]), whole(A, &[A, B]), read(B, &[B, C]), read(A, &[A, B])];
     let mut schedules = Vec::from(handovers());
     schedules.extend([
+        Schedule::of(&tie),
+        Schedule::of(&tie).mirrored(),
         // A read has to finish the write.
         Schedule::of(&[partial(A, &[A, B], &[A]), read(A, &[A, B]), read(C, &[B, C])]).slow(B),
         // Only an old reply can complete A's second operation.
@@ -218,7 +256,18 @@ fn logs() -> Vec<Schedule> {
     ]
 }
 
-/// C gets the log as a snapshot.
-fn snapshot() -> Schedule {
-    Schedule::of(&[whole(A, &[A, B]).requests(12), whole(A, &[A, C]), read(C, &[A, B, C])]).slow(C)
+/// A snapshot replaces all that a node has on disk, so its term, its vote and its last entry have to survive that.
+fn snapshots() -> Vec<Schedule> {
+    let fill = |quorum| Turn { load: Load::UntilCompaction, ..whole(A, quorum) };
+    // B votes, and then takes or receives a snapshot of an older term's entries.
+    let again = whole(A, &[A, B]).start(Start::Reboot).requests(0);
+    let rival = whole(C, &[B, C]).start(Start::Rival).requests(0);
+    vec![
+        // C gets the log as a snapshot.
+        Schedule::of(&[whole(A, &[A, B]).requests(12), whole(A, &[A, C]), read(C, &[A, B, C])]).slow(C),
+        Schedule::of(&[fill(&[A, B, C]), again, rival]),
+        Schedule::of(&[fill(&[A, C]), again, rival]),
+        // No entry commits unless B can continue from its snapshot.
+        Schedule::of(&[fill(&[A, B]), again]),
+    ]
 }

@@ -3,21 +3,25 @@
 use lamplight_protocol::{NodeId, NodeSet};
 use lamplight_sim::{DiskOptions, Intervention, Unsynced};
 
-use super::schedules::{Schedule, Start, Turn};
+use super::schedules::{Load, Schedule, Start, Turn};
 use super::{ELECTION_US, OPERATION_US, Planner, ROUND_US};
 use crate::grader::search::plan::{
     Activity, Anchor, Fate, Filter, MS, Move, OPENING_KIND, Release, Selection, Until,
 };
+use crate::grader::search::requests::Intent;
 use crate::grader::search::strikes::{CrashPoints, Moment};
 
 /// Longer than a round trip, but so short that several turns fit into a common timeout.
 const LAGGING_DISK: DiskOptions = DiskOptions { sync_us_min: 10 * MS, sync_us_max: 10 * MS };
+/// The task requires a compaction after 10 entries. A retry may get no entry of its own.
+const FILLING_REQUESTS_MAX: usize = 20;
 
 /// A turn with its actual nodes.
 struct Cast {
     at: Moment,
     quorum: NodeSet,
     reach: NodeSet,
+    late: NodeSet,
 }
 
 impl Planner {
@@ -37,7 +41,7 @@ impl Planner {
                 _ => CrashPoints::All,
             };
             self.begin_turn(at, crash_points, schedule.slow.is_some());
-            let cast = Cast { at, quorum: set(turn.quorum), reach: set(turn.reach) };
+            let cast = Cast { at, quorum: set(turn.quorum), reach: set(turn.reach), late: set(turn.late) };
             self.restrict(&cast);
             if self.workload.is_raft() {
                 let returns = |node: &NodeId| {
@@ -84,27 +88,31 @@ impl Planner {
     }
 
     /// Keeps each of the driver's messages from the nodes of its side that should not get it.
-    fn restrict(&mut self, &Cast { at, quorum, reach }: &Cast) {
+    fn restrict(&mut self, &Cast { at, quorum, reach, late }: &Cast) {
         let from = Some(Anchor::First.plus(at.driver.0));
         let later_fate = if self.workload.is_raft() { Fate::Drop } else { Fate::Hold };
         for (nodes, kinds, fate) in [
-            (reach.without(quorum), OPENING_KIND, Fate::Drop),
-            (quorum.without(reach), !OPENING_KIND, later_fate),
+            (reach.without(quorum).union(late), OPENING_KIND, Fate::Drop),
+            (quorum.without(reach).union(late), !OPENING_KIND, later_fate),
         ] {
             for node in nodes.iter() {
                 let to = Some(Anchor::First.plus(node.0));
-                let selection = Selection::Link { from, to, kinds, ppm: 1_000_000 };
+                let selection = if node == at.driver {
+                    Selection::OwnCopy { node, kinds }
+                } else {
+                    Selection::Link { from, to, kinds, ppm: 1_000_000 }
+                };
                 self.moves.push(Move::Filter(Filter { selection, fate }));
             }
         }
     }
 
-    fn operate(&mut self, turn: &Turn, &Cast { at, quorum, reach }: &Cast) {
+    fn operate(&mut self, turn: &Turn, &Cast { at, quorum, reach, late }: &Cast) {
         if turn.start == Start::Reboot {
             self.cut_power(NodeSet::of(at.driver));
         }
         self.moves.push(Move::Restart(NodeSet::all(self.nodes)));
-        self.separate(quorum.union(reach));
+        self.separate(quorum.union(reach).union(late));
         if turn.start == Start::Resume {
             self.moves.push(Move::Release(Release::SentBy(at.driver)));
             return self.wait(Until::Quiet, OPERATION_US);
@@ -120,7 +128,7 @@ impl Planner {
 
     /// The other nodes are down until the driver campaigns, which works however a program keeps its timers. Only those
     /// that drive again stay up, because what they remember of their last term may be the mistake.
-    fn elect(&mut self, turn: &Turn, &Cast { at, quorum, reach }: &Cast, returning: NodeSet) {
+    fn elect(&mut self, turn: &Turn, &Cast { at, quorum, reach, .. }: &Cast, returning: NodeSet) {
         let driver = NodeSet::of(at.driver);
         let side = quorum.union(reach);
         let others = returning.without(driver);
@@ -142,20 +150,29 @@ impl Planner {
     /// The waits allow for a leader that replicates only with its heartbeats.
     fn replicate(&mut self, turn: &Turn, &Cast { at, reach, .. }: &Cast) {
         let driver = Anchor::First.plus(at.driver.0);
+        let Load::Requests(requests) = turn.load else { return self.fill_log(at.driver, turn.intent) };
         let is_stalled = 2 * reach.len() <= self.nodes;
-        for _ in 0..turn.requests {
+        for _ in 0..requests {
             self.request(driver, turn.intent);
             if !is_stalled {
                 self.wait(Until::Does(at.driver, Activity::Responds), OPERATION_US);
                 self.wait(Until::Quiet, OPERATION_US);
             }
         }
-        if is_stalled && turn.requests > 0 {
+        if is_stalled && requests > 0 {
             self.wait(Until::Deadline, 2 * ROUND_US);
             self.reach(at, 3);
-        } else if turn.requests == 0 && turn.start == Start::Reboot {
+        } else if requests == 0 && turn.start == Start::Reboot {
             // It repairs the other logs with the entries that it had on disk.
             self.wait(Until::Deadline, OPERATION_US);
         }
+    }
+
+    fn fill_log(&mut self, node: NodeId, intent: Intent) {
+        let requests = (0..FILLING_REQUESTS_MAX).filter_map(|_| self.requests.next(node, intent)).collect();
+        self.moves.push(Move::FillLog { node, requests, max_us: OPERATION_US });
+        // A heartbeat would make the followers compact in this term.
+        self.separate(NodeSet::of(node));
+        self.wait(Until::Quiet, OPERATION_US);
     }
 }
