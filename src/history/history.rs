@@ -1,6 +1,6 @@
 //! A history after reading: operations and faults, whatever the file's format was.
 
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
 
 use serde::Serialize;
 
@@ -122,8 +122,8 @@ pub(crate) struct Caveats {
     /// The first line whose time is before that of an earlier line.
     pub time_reversal: Option<u32>,
     pub empty_is_nil: bool,
-    /// The first line on which a transaction reads a register value that nothing writes.
-    pub unwritten_read: Option<u32>,
+    /// The initial values, other than nil, that the reads of transactions imply for their keys.
+    pub initial_values: BTreeMap<Value, Value>,
 }
 
 /// The operations on a set or a counter, in the order of their invocations.

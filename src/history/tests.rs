@@ -315,11 +315,28 @@ fn other_workloads_and_malformed_transactions_are_refused() {
 #[test]
 fn an_unwritten_register_value_is_an_anomaly_once_the_initial_value_is_known() {
     let file = "0 :invoke :txn [[:w 1 1]]\n0 :ok :txn [[:w 1 1]]\n0 :invoke :txn [[:r 1 nil] [:r 2 nil]]\n0 :ok :txn [[:r 1 1] [:r 2 0]]";
-    assert!(report(file).contains("Line 4 reads a value that no transaction wrote."));
+    assert!(report(file).contains("checked as initial values: 2 = 0."));
     let is_valid = |initial: Option<&str>| {
         is_valid(file, &Options { initial: initial.map(Into::into), ..Options::default() })
     };
     assert_eq!([None, Some("nil"), Some("0")].map(is_valid), [true, false, true]);
+}
+
+#[test]
+fn a_key_has_one_unknown_initial_value_and_its_reads_are_checked() {
+    let serial = |ops: &[&str]| {
+        String::from_iter(ops.iter().map(|op| format!("0 :invoke :txn [[{op}]]\n0 :ok :txn [[{op}]]\n")))
+    };
+    let valid = serial(&[":r 1 999", ":r 2 7", ":w 1 1", ":r 1 1"]);
+    assert!(is_valid(&valid, &Options::default()));
+    for (ops, anomaly) in [
+        ([":w 1 1", ":r 1 1", ":r 1 999", ":r 1 1"], "G-single"),
+        ([":r 1 7", ":r 1 999", ":w 1 1", ":r 1 1"], "garbage-read"),
+        ([":r 1 999", ":r 1 nil", ":w 1 1", ":r 1 1"], "garbage-read"),
+    ] {
+        let report = report(serial(&ops));
+        assert!(report.contains(anomaly), "{report}");
+    }
 }
 
 #[test]

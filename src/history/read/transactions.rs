@@ -35,15 +35,16 @@ pub(super) fn interpret(
         history.operations.push(call.operation(function, Action::Other(label.into())));
         all.push(ops);
     }
+    if datatype == Datatype::Register && options.initial.is_none() {
+        let completed = calls.iter().zip(&all).filter(|(call, _)| call.success().is_some());
+        history.caveats.initial_values =
+            infer_initial_values(completed.flat_map(|(_, ops)| external_reads(ops)), &written);
+    }
     let mut processes = BTreeMap::new();
     let mut transactions = Vec::new();
     for (call, mut ops) in calls.iter().zip(all) {
-        if let Some(success) = call.success().filter(|_| datatype == Datatype::Register) {
-            if options.initial.is_some() {
-                rename_initial(&mut ops, &history.initial);
-            } else if remove_unwritten_reads(&mut ops, &written) {
-                history.caveats.unwritten_read.get_or_insert(success.at.line);
-            }
+        if call.success().is_some() && datatype == Datatype::Register {
+            rename_initial(&mut ops, history);
         }
         let count = processes.len();
         let process = match call.invocation.has_process {
@@ -82,33 +83,44 @@ fn verify_orders(calls: &[Call], models: &[Consistency]) -> Result<(), Problem> 
 }
 
 /// The checker calls the initial value nil.
-fn rename_initial(ops: &mut [MicroOp], initial: &Value) {
+fn rename_initial(ops: &mut [MicroOp], history: &History) {
     for op in ops {
-        match op {
-            MicroOp::Read { value, .. } if value == initial => *value = Value::Nil,
-            MicroOp::Read { value: value @ Value::Nil, .. } => *value = Value::Atom("nil".into()),
-            _ => {}
+        let MicroOp::Read { key, value } = op else { continue };
+        if value == history.caveats.initial_values.get(key).unwrap_or(&history.initial) {
+            *value = Value::Nil;
+        } else if *value == Value::Nil {
+            *value = Value::Atom("nil".into());
         }
     }
 }
 
-/// Elle accepts a register value that nothing wrote, unless the reader contradicts itself. It may predate the history.
-/// Returns whether there was one.
-fn remove_unwritten_reads(ops: &mut Vec<MicroOp>, written: &BTreeMap<Value, BTreeSet<Value>>) -> bool {
-    let mut latest = BTreeMap::new();
-    let mut contradicted = BTreeSet::new();
-    for op @ (MicroOp::Read { key, value } | MicroOp::Write { key, value }) in &*ops {
-        if latest.insert(key, value).is_some_and(|old| old != value) && matches!(op, MicroOp::Read { .. }) {
-            contradicted.insert(key.clone());
+/// The keys and values that a transaction reads before it writes those keys.
+fn external_reads(ops: &[MicroOp]) -> impl Iterator<Item = (&Value, &Value)> {
+    let mut own = BTreeSet::new();
+    ops.iter().filter_map(move |op| match op {
+        MicroOp::Read { key, value } => (!own.contains(key)).then_some((key, value)),
+        MicroOp::Write { key, .. } => {
+            own.insert(key);
+            None
+        }
+    })
+}
+
+/// A value that nothing wrote can only be its key's initial value, and a key has only one. That is nil if any read
+/// says so, and otherwise the first such value. Returns those that are not nil.
+fn infer_initial_values<'a>(
+    reads: impl Iterator<Item = (&'a Value, &'a Value)>,
+    written: &BTreeMap<Value, BTreeSet<Value>>,
+) -> BTreeMap<Value, Value> {
+    let mut initial = BTreeMap::new();
+    for (key, value) in reads {
+        let is_written = written.get(key).is_some_and(|all| all.contains(value));
+        if *value == Value::Nil || !is_written && !initial.contains_key(key) {
+            initial.insert(key.clone(), value.clone());
         }
     }
-    let count = ops.len();
-    ops.retain(|(MicroOp::Read { key, value } | MicroOp::Write { key, value })| {
-        *value == Value::Nil
-            || contradicted.contains(key)
-            || written.get(key).is_some_and(|all| all.contains(value))
-    });
-    ops.len() < count
+    initial.retain(|_, value| *value != Value::Nil);
+    initial
 }
 
 /// With the results of its reads, if it succeeded.

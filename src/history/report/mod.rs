@@ -300,8 +300,7 @@ fn why_undecided(history: &History, keys: &[usize], limit: Limit, lang: Lang) ->
     if history.model == Model::Register {
         return cause;
     }
-    let names = keys.iter().take(NAMED_MAX).filter_map(|key| history.keys.get(*key)).map(Value::brief);
-    let names = Vec::from_iter(names.chain((keys.len() > NAMED_MAX).then(|| "…".to_owned()))).join(", ");
+    let names = first_few(keys.iter().filter_map(|key| history.keys.get(*key)).map(Value::brief));
     say!(
         lang,
         "{cause} Undecided keys ({} of {}): {names}",
@@ -311,16 +310,24 @@ fn why_undecided(history: &History, keys: &[usize], limit: Limit, lang: Lang) ->
     )
 }
 
+fn first_few(mut items: impl Iterator<Item = String>) -> String {
+    let mut named = Vec::from_iter(items.by_ref().take(NAMED_MAX));
+    named.extend(items.next().map(|_| "…".to_owned()));
+    named.join(", ")
+}
+
 fn notes(history: &History, lang: Lang) -> Vec<String> {
     let caveats = &history.caveats;
     let (skipped, s) = (caveats.skipped_lines, plural(caveats.skipped_lines));
     let fields = Vec::from_iter(caveats.ignored_fields.iter().map(String::as_str)).join(", ");
     let notes = [
-        caveats.unwritten_read.map(|line| {
+        (!caveats.initial_values.is_empty()).then(|| {
+            let values = caveats.initial_values.iter();
+            let values = first_few(values.map(|(key, value)| format!("{} = {}", key.brief(), value.brief())));
             say!(
                 lang,
-                "Line {line} reads a value that no transaction wrote. As in Elle, such reads were ignored. To make them anomalies, state the initial value (--initial nil).",
-                "第 {line} 行读到了没有任何事务写过的值。与 Elle 一样，这类读取已被忽略。如需将其视为异常，请指定初始值（--initial nil）。"
+                "No transaction wrote these values, so they were checked as initial values: {values}. If you know the initial value, set it (--initial).",
+                "没有任何事务写过这些值，因此将它们作为初始值来检查：{values}。如果已知初始值，请指定（--initial）。"
             )
         }),
         (skipped > 0).then(|| {

@@ -75,7 +75,8 @@ pub(super) fn report(
                         "增大预算或许能找到更小的环（--budget）。"
                     )
                 }));
-                report.notes.extend((history.initial != Value::Nil).then(|| {
+                let is_renamed = history.initial != Value::Nil || !history.caveats.initial_values.is_empty();
+                report.notes.extend(is_renamed.then(|| {
                     say!(lang, "The reasons call the initial value nil.", "以上说明用 nil 表示初始值。")
                 }));
                 report.anomalies =
