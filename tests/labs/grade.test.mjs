@@ -76,6 +76,8 @@ function write(path, content) {
 
 test("a class's folder gets a row for each student, and what cannot be read never fails", () => {
   const escaped = reference.replaceAll("&", "&amp;").replaceAll("<", "&lt;").replaceAll(">", "&gt;");
+  const linked = JSON.parse(handIn("saved-run-a.json")).setup.options.program.join("\n");
+  const report = (...blocks) => [`My run: ${LINK}.`, ...blocks.map((code) => `~~~js\n${code}\n~~~`)].join("\n\n");
   const files = {
     ...Object.fromEntries(["link-with-words-a.txt", "lms-text-a.html", "saved-run-a.json"].map((name) => [`passed ${name}`, handIn(name)])),
     "passed mail.txt": `${LINK.replace(/.{1,72}/g, "> $&\r\n")}Thanks`,
@@ -83,6 +85,10 @@ test("a class's folder gets a row for each student, and what cannot be read neve
     "passed pasted.html": `<p>${escaped.replaceAll("  ", "&nbsp; ").replaceAll("\n", "<br>")}</p>`,
     "passed block.md": `My answer:\n\n\`\`\`js\n${reference}\`\`\`\n`,
     "passed run.md": `~~~json\n${handIn("saved-run-a.json")}\n~~~`,
+    "passed link and copy.md": report(`// My program\n${linked.replaceAll("  ", "\t")}`),
+    "passed link and excerpts.md": report(`${/node\.on\(.*/.exec(linked)[0]}\n  // ...\n});`, "await node.sleep(123);"),
+    "unreadable link and another.md": report('node.on("echo", () => {});'),
+    "unreadable link and typo.md": report(`${linked}}`),
     "passed folder/src/echo.js": reference,
     "passed folder/report.pdf": "%PDF-1.7",
     "failed comment.js": `// ${LINK}\n${text.en.starter}`,
@@ -101,7 +107,7 @@ test("a class's folder gets a row for each student, and what cannot be read neve
   symlinkSync("../right.js", join(cwd, "class/unreadable symlink.js"));
   const { status, stdout } = grade("lab/echo", "--class", "class");
   const [header, ...rows] = stdout.trimEnd().split("\n");
-  assert.deepEqual([status, header, rows.length], [2, '\ufeff"submission","verdict","reason"', 20]);
+  assert.deepEqual([status, header, rows.length], [2, '\ufeff"submission","verdict","reason"', 24]);
   for (const row of rows) assert.match(row, /^"(\w+) [^"]+","\1",/);
 });
 

@@ -8,11 +8,15 @@ import type { Run } from "./assignment.ts";
 import { hasLink, linksIn } from "./links.ts";
 import { say } from "./text.ts";
 
-export type Content = Run | { source: string };
+/** A `listing` is code beside a link, which may only quote the link's program. */
+export type Content = Run | { source: string } | { listing: string };
 
 const BLOCK_TAG = /^(br|div|h\d|li|p|td|tr)$/;
 const HIDDEN_TAG = /^(script|style|title)$/;
 const API_CALL = /\bnode\.\w+\(/;
+/** Code without a handler cannot be a whole program. */
+const HANDLER = /\bnode\.on\(/;
+const ELISION = /^[ \t]*(?:\/[/*][ \t]*(?:\.\.\.|…).*|(?:\.\.\.|…)[ \t]*)$/m;
 const SAVED_RUN = /^\s*\{[^]*"protocol"\s*:/;
 const SCRIPT = /^(scenario|protocol) [\w/-]+ *$/m;
 
@@ -22,6 +26,26 @@ function isProgram(text: string) {
 }
 
 const ofBlock = (code: string): Content[] => (isProgram(code) ? [{ source: code }] : SAVED_RUN.test(code) ? [{ file: code.trim() }] : []);
+
+/** The tokens, so that neither comments nor layout matter. */
+function codeOf(text: string) {
+  try {
+    return [...tokenizer(text, { ecmaVersion: "latest" })].map(({ start, end }) => text.slice(start, end)).join(" ");
+  } catch {
+    return text;
+  }
+}
+
+/** Whether a listing is the program, or parts of it. */
+export function quotes(listing: string, program: string) {
+  const code = codeOf(program);
+  return listing.split(ELISION).every((part) => code.includes(codeOf(part)));
+}
+
+function ofBlockBesideLink(code: string): Content[] {
+  if (!HANDLER.test(code)) return [];
+  return SAVED_RUN.test(code) ? ofBlock(code) : [{ listing: code }];
+}
 
 /** The text of a page, with its code in fences, and the targets of its links. */
 function readHtml(html: string) {
@@ -53,7 +77,7 @@ export function contentsOf(file: string, name: string): Content[] {
   // In a source file, a syntax error is the student's. Elsewhere it may come from the words around the code.
   if (/\.[cm]?js$/i.test(name) && !isHtml && !blocks.length && API_CALL.test(text)) return [{ source: text }];
   const runs = [...new Set([...links, ...linksIn(text)])].map((link) => ({ link }));
-  const contents = runs.length ? runs : blocks.flatMap(({ content }) => ofBlock(content));
+  const contents = [...runs, ...blocks.map(({ content }) => content).flatMap(runs.length ? ofBlockBesideLink : ofBlock)];
   if (contents.length) return contents;
   if (API_CALL.test(text)) throw new Error(say("The code has a syntax error or is mixed with other text. Save the program as a .js file, or put it in a Markdown code block.", "代码有语法错误，或与其他文字混在一起。请将程序单独保存为 .js 文件，或放入 Markdown 代码块。"));
   throw new Error(say("Found no program, saved run or link to a run.", "没有找到程序、保存的运行或运行链接。"));

@@ -3,7 +3,7 @@
 import { readdirSync, statSync } from "node:fs";
 import { join } from "node:path";
 import type { Assignment, Work } from "./assignment.ts";
-import { type Content, contentsOf } from "./contents.ts";
+import { type Content, contentsOf, quotes } from "./contents.ts";
 import { linksIn } from "./links.ts";
 import { readText, say } from "./text.ts";
 
@@ -26,13 +26,19 @@ function filesIn(folder: string, files: string[] = []) {
   return files;
 }
 
+function open(assignment: Assignment, content: Content) {
+  if ("listing" in content) return assignment.openSource?.(content.listing);
+  return "source" in content ? assignment.openSource?.(content.source) : assignment.openRun(content);
+}
+
 async function openOnly(assignment: Assignment, contents: Content[]): Promise<Work | undefined> {
   const works = new Map<string, Work>();
   const openedLinks: string[] = [];
   for (const content of contents) {
     // A page may show a shortened copy of a link's target.
     if ("link" in content && openedLinks.some((link) => link.startsWith(content.link))) continue;
-    const work = "source" in content ? assignment.openSource?.(content.source) : await assignment.openRun(content);
+    if ("listing" in content && [...works.keys()].some((program) => quotes(content.listing, program))) continue;
+    const work = await open(assignment, content);
     if ("link" in content) openedLinks.push(content.link);
     if (work && !works.has(work.identity)) works.set(work.identity, work);
   }
