@@ -209,7 +209,13 @@ fn maelstroms_commands_are_accepted() {
         let text = folder.expect(&format!("test {flags} --bin missing"), 2, &["cannot start ./missing"]);
         assert!(!text.contains("warning"), "{text}");
     }
-    folder.expect("test --bin missing –-nemesis partition", 2, &["two hyphens"]);
+    for (flags, why) in [
+        ("–-nemesis partition", "two hyphens"),
+        ("--node-count 1 --nemesis kill,partition", "partition needs at least two nodes"),
+    ] {
+        let text = folder.expect(&format!("test --bin missing {flags}"), 2, &[why]);
+        assert!(!text.contains("cannot start"), "{text}");
+    }
     folder.expect(
         "test --bin missing --node-count 25 --concurrency 50n",
         2,

@@ -6,6 +6,7 @@ use std::ops::Range;
 use std::path::{Path, PathBuf};
 use std::time::Duration;
 
+use clap::builder::{OsStringValueParser, TypedValueParser};
 use clap::{Args, ValueEnum};
 use lamplight_history::transactions::Consistency;
 use lamplight_lab::external::{Nemesis, Printer, Settings, Topology, is_reserved};
@@ -70,6 +71,7 @@ impl LabArgs {
 )]
 pub(in crate::cli) struct TestArgs {
     /// The program's arguments
+    #[arg(value_parser = OsStringValueParser::new().try_map(program_argument))]
     arguments: Vec<OsString>,
     #[command(flatten)]
     flags: Flags,
@@ -77,13 +79,6 @@ pub(in crate::cli) struct TestArgs {
 
 impl TestArgs {
     pub(in crate::cli) fn flags(self) -> Flags {
-        // Web pages turn hyphens into dashes, and the run would silently lack that flag.
-        for word in self.arguments.iter().filter(|it| it.to_string_lossy().starts_with(['–', '—'])) {
-            warn(format_args!(
-                "{} goes to the program, because a flag starts with two hyphens",
-                word.display()
-            ));
-        }
         Flags { words: self.arguments, prints_stderr: self.flags.log_stderr, ..self.flags }
     }
 }
@@ -196,6 +191,14 @@ fn word<T: DeserializeOwned>(text: &str) -> Result<T, String> {
         .map_err(|error| error.to_string().replace("variant", "name"))
 }
 
+/// Web pages turn hyphens into dashes, and the run would silently lack that flag.
+fn program_argument(word: OsString) -> Result<OsString, &'static str> {
+    if word.to_string_lossy().starts_with(['–', '—']) {
+        return Err("a flag starts with two hyphens, and this is a dash");
+    }
+    Ok(word)
+}
+
 /// An ID also names its node's log file.
 fn node_id(text: &str) -> Result<String, String> {
     let id = text.trim();
@@ -272,8 +275,8 @@ impl Flags {
         nemeses.dedup();
         let names = self.names()?;
         let nodes = if names.is_empty() { self.node_count.unwrap_or(3) } else { names.len() as u16 };
-        for kind in nemeses.extract_if(.., |it| nodes == 1 && *it != Nemesis::Kill) {
-            warn(format_args!("--nemesis {kind} has no effect on a single node"));
+        if let Some(kind) = nemeses.iter().find(|it| nodes == 1 && **it != Nemesis::Kill) {
+            return Err(format!("--nemesis {kind} needs at least two nodes; remove it, or add nodes"));
         }
         Ok(Settings {
             program,

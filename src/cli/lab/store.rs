@@ -60,15 +60,16 @@ impl Store {
         has_failed: bool,
         output: &mut dyn Write,
     ) -> Result<(), CliError> {
+        let path = self.tape.clone().unwrap_or_else(|| self.free_name());
+        write_file(&path, |file| file.write_all(tape.as_bytes()))?;
         if tape.len() > TAPE_BYTES_MAX {
             warn(format_args!(
-                "the tape was not saved: it has {} bytes, and the limit is {TAPE_BYTES_MAX}; lower --rate or --time-limit",
+                "saved the tape as {}, but Lamplight cannot open it: it has {} bytes, and the limit is {TAPE_BYTES_MAX}; lower --rate or --time-limit",
+                path.display(),
                 tape.len()
             ));
             return Ok(());
         }
-        let path = self.tape.clone().unwrap_or_else(|| self.free_name());
-        write_file(&path, |file| file.write_all(tape.as_bytes()))?;
         let command = if has_failed { "explain --all" } else { "run --narrate" };
         Ok(writeln!(
             output,
@@ -107,4 +108,19 @@ fn new_folder(root: &Path, workload: &str) -> io::Result<PathBuf> {
         return Ok(root.join(name));
     }
     Err(io::ErrorKind::AlreadyExists.into())
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_tape_that_is_too_large_to_open_is_still_saved() {
+        let path = std::env::temp_dir().join(format!("lamplight-{}.tape.json", std::process::id()));
+        let store = Store { workload: String::new(), folder: None, tape: Some(path.clone()) };
+        store.save_tape(&" ".repeat(TAPE_BYTES_MAX + 1), true, &mut io::sink()).unwrap();
+        let bytes = fs::metadata(&path).unwrap().len();
+        fs::remove_file(path).unwrap();
+        assert_eq!(bytes, TAPE_BYTES_MAX as u64 + 1);
+    }
 }
