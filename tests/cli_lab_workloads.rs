@@ -131,9 +131,13 @@ fn each_anomaly_of_a_log_is_named() {
         ("skip", "Poll skip"),
         ("rewind", "Nonmonotonic poll"),
         ("descending", "Nonmonotonic send"),
+        ("ahead", "Invented commit"),
     ] {
         lab.expect(&format!("kafka {defect}"), ONE, "failed", part);
     }
+    let busy = format!("{ONE} --rate 150");
+    lab.expect("kafka uncommitted", &busy, "undecided", "commits are kept");
+    lab.expect("kafka next", &busy, "passed", "");
 }
 
 #[test]

@@ -80,12 +80,17 @@ def poll(body):
 
 
 def commit_offsets(body):
-    committed.update(body["offsets"])
+    if defect != "uncommitted":
+        committed.update(body["offsets"])
     return {}
 
 
 def list_committed_offsets(body):
     unassigned.update(key for key, log in logs.items() if log and key not in body["keys"])
+    if defect == "ahead":
+        return {"offsets": dict.fromkeys(body["keys"], 1000)}
+    if defect == "next":
+        return {"offsets": {key: committed.get(key, -1) + 1 for key in body["keys"]}}
     return {"offsets": {key: committed[key] for key in body["keys"] if key in committed}}
 
 

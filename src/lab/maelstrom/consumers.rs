@@ -83,7 +83,7 @@ impl Consumers {
                 self.unpolled.insert(key.clone(), *offset);
             }
             // Maelstrom's client looks for the keys outside of the response's `offsets`, so a new key starts at 0.
-            (Request::ListCommittedOffsets { keys }, Reply::Done) => {
+            (Request::ListCommittedOffsets { keys }, Reply::Listed(_)) => {
                 let positions = self.positions.entry(client).or_default();
                 *positions =
                     keys.iter().map(|key| (key.clone(), positions.get(key).copied().unwrap_or(0))).collect();

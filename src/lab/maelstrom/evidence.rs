@@ -31,6 +31,8 @@ pub enum Missing {
     Dependency,
     /// No read shows that an update took effect and was kept.
     Observation,
+    /// No `list_committed_offsets` shows that a commit was kept.
+    CommittedOffset,
 }
 
 impl Missing {
@@ -56,6 +58,11 @@ impl Missing {
                 lang,
                 "No update was sent during a {kind} fault, so the run does not test that fault. Raise --rate or --time-limit.",
                 "没有任何更新是在 {kind} 故障期间发出的，因此这次运行没有测到该故障。请调大 --rate 或 --time-limit。"
+            ),
+            Missing::CommittedOffset => say!(
+                lang,
+                "No list_committed_offsets returned a committed offset, even at the node that had acknowledged the commit, so the run does not show that commits are kept.",
+                "list_committed_offsets 从未返回过已提交的偏移量，即使在确认过该提交的节点上也是如此，因此无法确认提交是否被保留。"
             ),
             Missing::Dependency => Doubt::NoEvidence.text(lang),
             Missing::Observation => say!(

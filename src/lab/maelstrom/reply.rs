@@ -29,6 +29,7 @@ pub(crate) enum Reply {
     Count(i64),
     Offset(i64),
     Polled(Polled),
+    Listed(Offsets),
     Txn(Arc<[MicroOp]>),
     /// A read found no such key.
     Absent,
@@ -138,7 +139,7 @@ fn read(workload: Workload, request: &Request, json: &str) -> Option<Reply> {
             let logs: BTreeMap<_, Option<_>> = parse(json)?;
             Some(Reply::Polled(logs.into_iter().map(|(key, log)| (key, log.unwrap_or_default())).collect()))
         }
-        (_, Request::ListCommittedOffsets { .. }) => parse::<Offsets>(json).map(|_| Reply::Done),
+        (_, Request::ListCommittedOffsets { .. }) => parse(json).map(Reply::Listed),
         (_, Request::Txn { txn }) => transaction(workload, txn, parse(json)?),
         _ => Some(Reply::Value(canonical(json, NESTING_MAX))),
     }

@@ -29,6 +29,10 @@ struct Log<'a> {
     polls: Vec<Poll<'a>>,
     /// Each acknowledged send after the previous one of its client.
     successive_sends: Vec<[Sighting<'a>; 2]>,
+    /// The highest offset that any client had asked to commit, by the step of each request.
+    commits: BTreeMap<u32, i64>,
+    /// The offsets that `list_committed_offsets` returned.
+    listings: Vec<(&'a Call, i64)>,
 }
 
 struct Poll<'a> {
@@ -41,7 +45,14 @@ pub(super) fn check(case: &Case) -> Compared {
     let logs = logs(case);
     let checked = logs.iter().flat_map(|(key, log)| {
         let check = LogCheck { case, key, name: clipped(key, VALUE_CHARS_MAX), log };
-        [check.sources(), check.offsets(), check.send_order(), check.poll_order(), check.delivery()]
+        [
+            check.sources(),
+            check.offsets(),
+            check.send_order(),
+            check.poll_order(),
+            check.listed_offsets(),
+            check.delivery(),
+        ]
     });
     let has_delivered = logs.values().flat_map(|log| &log.polls).any(|poll| !poll.entries.is_empty());
     checked.filter_map(Result::err).min_by_key(|it| it.finding.step).map_or(Ok(has_delivered), Err)
@@ -52,6 +63,13 @@ fn logs<'a>(case: &Case<'a>) -> BTreeMap<&'a LogKey, Log<'a>> {
     for call in &case.history.calls {
         if let Request::Send { key, msg } = &call.request {
             logs.entry(key).or_default().sends.entry(i64::from(*msg)).or_insert(call);
+        }
+        if let Request::CommitOffsets { offsets } = &call.request {
+            for (key, &offset) in offsets {
+                let commits = &mut logs.entry(key).or_default().commits;
+                let highest = commits.last_key_value().map_or(offset, |(_, earlier)| offset.max(*earlier));
+                commits.insert(call.asked, highest);
+            }
         }
     }
     let mut last_sends = BTreeMap::<ClientId, BTreeMap<&LogKey, Sighting>>::new();
@@ -65,8 +83,11 @@ fn logs<'a>(case: &Case<'a>) -> BTreeMap<&'a LogKey, Log<'a>> {
                 log.successive_sends.extend(own_sends.insert(key, send).map(|previous| [previous, send]));
             }
             // Jepsen forgets the sends to keys that a client gives up, and replaces a client whose outcome is unknown.
-            (Request::ListCommittedOffsets { keys }, Reply::Done) => {
-                own_sends.retain(|key, _| keys.contains(key))
+            (Request::ListCommittedOffsets { keys }, Reply::Listed(listed)) => {
+                own_sends.retain(|key, _| keys.contains(key));
+                for (key, &offset) in listed {
+                    logs.entry(key).or_default().listings.push((call, offset));
+                }
             }
             (_, Reply::Unknown) => own_sends.clear(),
             (Request::Poll { offsets }, Reply::Polled(polled)) => {
@@ -202,6 +223,34 @@ impl LogCheck<'_> {
                     return Err(self.lost(call.ended.max(skipped.call.ended), skipped, call, evidence));
                 }
             }
+        }
+        Ok(())
+    }
+
+    /// A consumer that starts at a listed offset skips no uncommitted message (`commit_offsets!` in Maelstrom's
+    /// `workload/kafka.clj`). The offset may be old, and may name either the last processed message or the next one.
+    fn listed_offsets(&self) -> Checked {
+        let LogCheck { case, name, log, .. } = self;
+        let known = BTreeMap::from_iter(log.sightings.iter().rev().map(|it| (it.offset, it)));
+        for &(call, listed) in &log.listings {
+            let committed = log.commits.range(..call.ended).next_back().map(|(_, offset)| *offset);
+            let last_skipped = known.range(..listed).next_back();
+            let Some((_, skipped)) = last_skipped.filter(|(offset, _)| Some(**offset) > committed) else {
+                continue;
+            };
+            let evidence = say!(
+                case.lang,
+                "Invented commit: {} listed offset {listed} of key {name} as committed, so a consumer would miss message {} at offset {}, which no client had committed.",
+                "虚构的提交：{} 称键 {name} 已提交到偏移量 {listed}，消费者会因此漏掉消息 {}（偏移量 {}），而没有任何客户端提交过它。",
+                case.node(call),
+                skipped.msg,
+                skipped.offset
+            );
+            return Err(Contradiction::new(
+                call.ended.max(skipped.call.ended),
+                [skipped.call, call],
+                evidence,
+            ));
         }
         Ok(())
     }

@@ -1,6 +1,7 @@
 //! Checks the client history of a Maelstrom workload.
 
 mod aggregates;
+mod commits;
 mod kafka;
 mod store;
 mod transactions;
@@ -112,7 +113,10 @@ pub(crate) fn verdict(tape: &Tape, history: &History, lang: Lang) -> Verdict {
         Workload::UniqueIds => values::unique_ids(case).map_or_else(Verdict::Violated, |()| Verdict::Holds),
         Workload::Broadcast | Workload::GSet => decided(aggregates::set(case)),
         Workload::GCounter | Workload::PnCounter => decided(aggregates::counter(case)),
-        Workload::Kafka => decided(kafka::check(case)),
+        Workload::Kafka => match kafka::check(case) {
+            Ok(true) if commits::seem_discarded(history) => Verdict::Lacks(Missing::CommittedOffset),
+            compared => decided(compared),
+        },
         Workload::LinKv => store::check(case),
         Workload::TxnRwRegister => transactions::check(case, Datatype::Register),
         Workload::TxnListAppend => transactions::check(case, Datatype::List),
