@@ -20,7 +20,7 @@ pub(super) struct HistoryArgs {
     /// What transactions must satisfy, by Elle's names, separated by commas [default: strict-serializable]
     #[arg(long, value_name = "MODELS", value_delimiter = ',')]
     consistency_models: Vec<Consistency>,
-    /// What every register holds at first [default: nil]
+    /// What every register holds at first [default: nil, or inferred for each key in transactions]
     #[arg(long, value_name = "VALUE", allow_negative_numbers = true)]
     initial: Option<String>,
     /// Accept a read of nil in any state, as Knossos does
