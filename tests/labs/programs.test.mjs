@@ -199,7 +199,7 @@ test("a seek runs no program, and a branch equals a fresh run", () => {
 
 test("a shrunk failure is replayed against an edited program", async () => {
   const failure = await firstFailure(echo, echo.text.en.starter, echo.checks.slice(-1));
-  assert.ok(failure.kept.length <= 6, `${failure.kept.length} events remain`);
+  assert.ok(failure.kept.moves.length <= 6, `${failure.kept.moves.length} events remain`);
   const shifted = failure.outcome.text.replace(/line (\d+)/g, (_, line) => `line ${Number(line) + 1}`);
   assert.equal((await runTrial(grading("echo", `\n${echo.text.en.starter}`), failure)).outcome.text, shifted);
   assert.equal((await runTrial(grading("echo", echo.reference), failure)).outcome.status, "passed");
