@@ -98,21 +98,21 @@ test("a reader's own value survives a crash of the leader, and a link keeps that
   await expect(page.locator(".command-box input")).toHaveValue("pot y");
   await expect(place(page)).toHaveText("5 of 26");
 
-  // A slot takes no markup, so this command begins the reader's own run.
-  await send(page, "put y <b>tea");
+  // A slot takes one word, so this command begins the reader's own run.
+  await send(page, 'put y "<b>a tea"');
   await expect(stage(page)).toContainText("✓ done");
   await page.locator(".stage [data-key=n3]").first().click();
   await chooseItem(page, "Crash");
   await expect(page.locator(".caption")).toContainText("now leads");
   await expect(page.locator(".command-box input")).toHaveValue("get y");
   await button(page, "Send").click();
-  await expect(stage(page)).toContainText("✓ <b>tea");
-  for (const move of ["put y <b>tea", "crash n3", "get y"]) await expect(page.locator(".tour-track")).toContainText(move);
+  await expect(stage(page)).toContainText("✓ <b>a tea");
+  for (const move of ['put y "<b>a tea"', "crash n3", "get y"]) await expect(page.locator(".tour-track")).toContainText(move);
   await expect(page.locator(".page b", { hasText: "tea" })).toHaveCount(0);
 
   await addressWritten(page);
   await page.reload();
-  await expect(stage(page)).toContainText("✓ <b>tea");
+  await expect(stage(page)).toContainText("✓ <b>a tea");
   await button(page, "Back to the tour").press("Enter");
   await expect(button(page, "Next")).toBeFocused();
   await expect(place(page)).toContainText("5 of 26");
