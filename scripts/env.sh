@@ -79,7 +79,7 @@ copy_for_sweep() {
     shift
     rm -rf "$tree"
     mkdir -p "$tree/docs" "$tree/scripts" "$tree/tests"
-    cp -Rp Cargo.toml Cargo.lock rust-toolchain.toml build.rs benches src "$tree/"
+    cp -Rp Cargo.toml Cargo.lock rust-toolchain.toml benches src "$tree/"
     cp -Rp docs/examples "$tree/docs/"
     cp -Rp scripts/sweep scripts/workspace-hack "$tree/scripts/"
     cp -Rp tests/*.rs tests/browser tests/shared "$tree/tests/"

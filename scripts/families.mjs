@@ -53,7 +53,7 @@ export function siteEngines(families = []) {
   const known = new Set(all.map(({ family }) => family));
   for (const name of families.filter((name) => !known.has(name))) {
     if (!existsSync(`src/families/${name}/Cargo.toml`)) throw new Error(`Unknown family "${name}". The families: ${[...known].join(" ")}`);
-    throw new Error(`The family "${name}" is not in the catalogue. Register it (docs/guides/ADDING_A_PROTOCOL.md) and run \`make generate\`.`);
+    throw new Error(`The family "${name}" is not in the catalogue. Register it (docs/internals/ADDING_A_PROTOCOL.md) and run \`make generate\`.`);
   }
   const needed = [...families, ...families.flatMap(usedBy)];
   return all.filter(({ family }) => !families.length || needed.includes(family));

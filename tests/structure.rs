@@ -1,4 +1,4 @@
-//! `docs/internals/ARCHITECTURE.md` and `docs/guides/ADDING_A_PROTOCOL.md` say how the code is laid out. Here the code is held against them.
+//! `docs/internals/ARCHITECTURE.md` and `docs/internals/ADDING_A_PROTOCOL.md` say how the code is laid out. Here the code is held against them.
 
 use std::collections::{BTreeMap, BTreeSet, VecDeque};
 use std::fs;

@@ -71,7 +71,6 @@ impl Audit {
     }
 
     /// Like [`Audit::skipped`], for a step checker that lost track of the run and left steps unchecked.
-    #[doc(hidden)]
     pub fn paused(&mut self, property: &'static str, reason: &'static str) {
         self.skipped(property, reason);
         self.undecided_runs = self.undecided_runs.max(1);

@@ -60,7 +60,6 @@ pub trait Checkable: Watched + Commands {
     const NON_BLOCKING: bool = false;
 
     /// Further checkers of every step, for a cluster that has not yet started.
-    #[doc(hidden)]
     fn step_checkers(_setup: &ClusterSetup<Self>) -> Vec<Box<dyn StepChecker<Self>>> {
         Vec::new()
     }
@@ -74,7 +73,6 @@ pub trait Checkable: Watched + Commands {
 
     /// Whether the cluster must survive a fault that has just been injected, if that depends on its state. With `None`,
     /// [`Checkable::fault_model`] decides.
-    #[doc(hidden)]
     fn tolerates(_cluster: &Cluster<Self>, _fault: &InterventionOf<Self>) -> Option<bool> {
         None
     }
@@ -84,7 +82,6 @@ pub trait Checkable: Watched + Commands {
     fn harden(_setup: &mut ClusterSetup<Self>, _faults: &mut FaultModel, _stream: &mut Stream) {}
 
     /// Raises timeouts that are too short for the network and disks that were drawn, if clients do not retry.
-    #[doc(hidden)]
     fn fit_timeouts(_setup: &mut ClusterSetup<Self>) {}
 
     /// Draws an idle client's next command from every variant and shape that the protocol accepts, including those that
@@ -121,13 +118,11 @@ pub trait Checkable: Watched + Commands {
     }
 
     /// Whether runs of this setup have successive leaders begin competing membership changes.
-    #[doc(hidden)]
     fn has_competing_changes(_setup: &ClusterSetup<Self>) -> bool {
         false
     }
 
     /// Whether this node has begun a change of voters that is not committed yet.
-    #[doc(hidden)]
     fn is_changing_voters(&self) -> bool {
         false
     }
@@ -205,11 +200,9 @@ pub trait Checkable: Watched + Commands {
     fn judge(setup: &ClusterSetup<Self>, history: &[OperationOf<Self>]) -> Judgement;
 
     /// Whether [`Checkable::judge_run`] reads the judge, which must then see every step even if no rule is checked.
-    #[doc(hidden)]
     const HISTORY_NEEDS_JUDGE: bool = false;
 
     /// [`Checkable::judge`], for a protocol whose operators can change what clients are promised.
-    #[doc(hidden)]
     fn judge_run(
         setup: &ClusterSetup<Self>,
         _judge: &Self::Judge,

@@ -2,7 +2,7 @@
 //!
 //! [`Evidence`] about an effect is data. Its values come from `Serialize`, so a protocol needs no wording of its own.
 //!
-//! A finding is a `String` in the released traits, which take no language. Like a locale, the language therefore belongs to
+//! A finding is a `String` in the checkers' traits, which take no language. Like a locale, the language therefore belongs to
 //! the thread. It is English except inside [`in_language`], and it never affects what is found.
 
 mod action;
@@ -45,7 +45,6 @@ pub fn in_language<T>(lang: Lang, check: impl FnOnce() -> T) -> T {
 }
 
 /// A finding, or a part of one, in the current language: `evidence!("{node} voted twice", "{node} 投了两次票")`.
-#[doc(hidden)]
 #[macro_export]
 macro_rules! evidence {
     ($en:literal, $zh:literal $(, $argument:expr)* $(,)?) => {
@@ -54,7 +53,6 @@ macro_rules! evidence {
 }
 
 /// The same for fixed text, as a `&'static str`.
-#[doc(hidden)]
 #[macro_export]
 macro_rules! evidence_word {
     ($en:literal, $zh:literal $(,)?) => {

@@ -50,7 +50,6 @@ impl<P: Participant> OperationLog<P> {
     }
 
     /// The operations as they were after the first `steps` steps, with their steps counted from 1 as readers see them.
-    #[doc(hidden)]
     pub fn until(&self, steps: u32) -> Vec<OperationOf<P>> {
         let sent = self.operations.iter().take_while(|operation| operation.asked < steps);
         let mut history: Vec<_> = sent.cloned().collect();

@@ -164,7 +164,6 @@ impl<J, R: Clone + DeserializeOwned> DiskReader<J, R> {
     }
 
     /// [`DiskReader::step`] with the name of the rule.
-    #[doc(hidden)]
     pub fn violation<P: Participant<Record = R>>(
         &mut self,
         cluster: &Cluster<P>,

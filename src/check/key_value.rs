@@ -98,7 +98,6 @@ pub fn judge<A>(history: &[Operation<Command, A>], outcome: impl Fn(&A) -> Optio
 }
 
 /// [`judge`] for a store that already has values when the history begins.
-#[doc(hidden)]
 pub fn judge_from<A>(
     initial: &Store,
     history: &[Operation<Command, A>],

@@ -17,46 +17,38 @@ use crate as check;
 use lamplight_protocol::{self as protocol, sorted};
 use lamplight_sim as sim;
 
-#[doc(hidden)]
-#[allow(missing_docs, reason = "only for Lamplight's other crates")]
+#[allow(missing_docs, reason = "internal, and most names explain themselves")]
 pub mod adversary;
 pub mod annotations;
 pub mod audit;
-#[doc(hidden)]
 pub mod calm;
 pub mod checkable;
-#[doc(hidden)]
 pub mod draw;
-#[doc(hidden)]
+#[allow(missing_docs, reason = "internal, and most names explain themselves")]
 pub mod evidence;
-#[doc(hidden)]
-#[allow(missing_docs, reason = "only for Lamplight's other crates")]
+#[allow(missing_docs, reason = "internal, and most names explain themselves")]
 pub mod examiner;
 pub mod expectations;
 pub mod explore;
-#[doc(hidden)]
-#[allow(missing_docs, reason = "only for Lamplight's other crates")]
+#[allow(missing_docs, reason = "internal, and most names explain themselves")]
 pub mod fault_watch;
 pub mod faults;
 pub mod history;
 pub mod judge;
 pub mod key_value;
 pub mod linearizability;
-#[doc(hidden)]
-#[allow(missing_docs, reason = "only for Lamplight's other crates")]
+#[allow(missing_docs, reason = "internal, and most names explain themselves")]
 pub mod liveness;
-#[doc(hidden)]
+#[allow(missing_docs, reason = "internal, and most names explain themselves")]
 pub mod node_step;
-#[doc(hidden)]
 pub mod odds;
 #[cfg(not(target_arch = "wasm32"))]
 pub mod range;
-#[doc(hidden)]
-#[allow(missing_docs, reason = "only for Lamplight's other crates")]
+#[allow(missing_docs, reason = "internal, and most names explain themselves")]
 pub mod replay;
 pub mod rule;
 pub mod run;
-#[doc(hidden)]
+#[allow(missing_docs, reason = "internal, and most names explain themselves")]
 pub mod step_checker;
 
 pub use checkable::{Checkable, Judgement, Tolerance};

@@ -19,7 +19,6 @@ pub type Verdict<T = ()> = Result<T, String>;
 
 /// Fails unless the node's state has the value that the rules derive: `agree!(node.term, term, "its term", "任期")`.
 /// With a prefix, as in `agree!(Zab: …)`, the finding uses that protocol's notations.
-#[doc(hidden)]
 #[macro_export]
 macro_rules! agree {
     ($protocol:ident: $has:expr, $derived:expr, $en:literal, $zh:literal $(,)?) => {

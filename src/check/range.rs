@@ -99,7 +99,6 @@ where
 }
 
 /// Like [`check_audited`], with a function that runs one seed.
-#[doc(hidden)]
 pub fn check_each<P>(
     seeds: Range<u64>,
     failures_max: u64,

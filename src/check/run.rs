@@ -29,7 +29,6 @@ use self::aimed::Outbox;
 use self::commands::WideCommands;
 use self::competing::Competition;
 use self::late::{Occasion, Post};
-#[doc(hidden)]
 pub use self::prologue::Prologue;
 use self::rarity::Rarity;
 use self::stall::Stall;
@@ -296,7 +295,7 @@ fn run_after<P: Checkable>(
 /// What is written down during a run.
 struct Log<P: Checkable> {
     examiner: Examiner<P>,
-    /// The rule behind a [`Finding::Disk`], which is a released type.
+    /// The rule behind a [`Finding::Disk`].
     violated_rule: Option<CheckedRule>,
     rules: RuleCounts,
     /// How often each client was served.

@@ -1,6 +1,4 @@
 //! Checkers that see every step of a run, beside a protocol's [`Judge`].
-//!
-//! The type of a released protocol's [`Checkable::Judge`] cannot change, so this is how it gains a checker.
 
 use super::Checkable;
 use super::audit::Audit;
@@ -10,7 +8,6 @@ use crate::protocol::{NodeId, Participant};
 use crate::sim::{Cluster, ClusterSetup, Step};
 
 /// Returns a finding unless the condition holds. The caller's error type must implement `From<String>`.
-#[doc(hidden)]
 #[macro_export]
 macro_rules! require {
     ($condition:expr, $en:literal, $zh:literal $(, $argument:expr)* $(,)?) => {{

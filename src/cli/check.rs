@@ -46,7 +46,7 @@ const NODES_DEFAULT: u16 = 5;
 
 /// Puts a protocol or a scenario through random faults.
 #[derive(Args, Clone, Debug)]
-pub struct CheckArgs {
+pub(crate) struct CheckArgs {
     /// A protocol, a built-in scenario, a JSON file or a script (- for standard input), or a link
     #[arg(value_name = "PROTOCOL|SCENARIO")]
     pub subject: String,
@@ -54,10 +54,10 @@ pub struct CheckArgs {
     #[arg(long, value_name = "N|A..B", default_value = "100")]
     pub seeds: Seeds,
     /// Number of nodes; a protocol with other roles adds those [default: the scenario's, or 5]
-    #[arg(long, value_name = "N")]
+    #[arg(long, value_name = "N", value_parser = values::number::<u16>, allow_negative_numbers = true)]
     pub nodes: Option<u16>,
     /// Number of steps with fault injection in each run [default: depends on the protocol]
-    #[arg(long, value_name = "N")]
+    #[arg(long, value_name = "N", value_parser = values::number::<u32>, allow_negative_numbers = true)]
     pub steps: Option<u32>,
     /// Break one rule of the protocol on purpose, to test whether the checker detects it
     #[arg(long = "break", value_name = "RULE")]
@@ -65,11 +65,6 @@ pub struct CheckArgs {
     /// Break each rule in turn and report how many seeds detect it, the first such seed, and the time taken
     #[arg(long, conflicts_with = "broken")]
     pub each_rule: bool,
-}
-
-/// The flags of `check` that [`CheckArgs`], as a released struct, cannot gain.
-#[derive(Args, Clone, Debug, Default)]
-pub(super) struct ReportArgs {
     /// Run only part I of N equal parts of the seeds, counted from 0; `merge` adds up the reports
     #[arg(long, value_name = "I/N", conflicts_with = "each_rule")]
     shard: Option<Shard>,
@@ -90,7 +85,7 @@ pub(super) struct ReportArgs {
     lang: Option<String>,
 }
 
-impl ReportArgs {
+impl CheckArgs {
     fn scope(&self) -> Scope {
         if self.guarantees_only { Scope::default().guarantees_only() } else { Scope::default() }
     }
@@ -98,7 +93,7 @@ impl ReportArgs {
 
 /// A range of seeds as it is written on the command line: `0..2000`, or `2000` for the same.
 #[derive(Clone, PartialEq, Eq, Debug)]
-pub struct Seeds(pub Range<u64>);
+pub(crate) struct Seeds(pub Range<u64>);
 
 impl FromStr for Seeds {
     type Err = String;
@@ -109,7 +104,7 @@ impl FromStr for Seeds {
 }
 
 impl Seeds {
-    /// For the commands whose released counts start at seed 1.
+    /// For the commands whose counts start at seed 1.
     pub(super) fn from_one(text: &str) -> Result<Seeds, String> {
         values::seeds(text, 1).map(Seeds)
     }
@@ -127,7 +122,7 @@ struct Line {
     check: Check,
 }
 
-type Check = fn(&CheckArgs, &ReportArgs, Option<Input<'_>>, Lang, &mut dyn Write) -> Result<Ending, CliError>;
+type Check = fn(&CheckArgs, Option<Input<'_>>, Lang, &mut dyn Write) -> Result<Ending, CliError>;
 
 /// A scenario to check.
 #[derive(Clone, Copy)]
@@ -154,19 +149,11 @@ const PROTOCOLS: &[Line] = &crate::families::each_protocol!(line);
 ///
 /// # Errors
 /// It cannot be checked as it was asked for.
-pub fn run(args: &CheckArgs, output: &mut dyn Write) -> Result<Ending, CliError> {
-    run_with(args, &ReportArgs::default(), output)
-}
-
-pub(super) fn run_with(
-    args: &CheckArgs,
-    wanted: &ReportArgs,
-    output: &mut dyn Write,
-) -> Result<Ending, CliError> {
-    let lang = wanted.lang.as_deref().map_or(Lang::En, language_of);
-    let changes = Changes { set: wanted.set.clone(), ..Changes::default() };
+pub(crate) fn run(args: &CheckArgs, output: &mut dyn Write) -> Result<Ending, CliError> {
+    let lang = args.lang.as_deref().map_or(Lang::En, language_of);
+    let changes = Changes { set: args.set.clone(), ..Changes::default() };
     let opened = match PROTOCOLS.iter().find(|line| line.name == args.subject) {
-        Some(line) if wanted.set.is_empty() => return (line.check)(args, wanted, None, lang, output),
+        Some(line) if args.set.is_empty() => return (line.check)(args, None, lang, output),
         Some(line) => changes.default_cluster(line.name).map(|bench| (bench, None)),
         None => input::Input { scenario: args.subject.clone(), seed: None, changes: changes.clone() }
             .open_for_seeds(),
@@ -182,9 +169,9 @@ pub(super) fn run_with(
     let line = line.ok_or_else(|| CliError::Input(format!("{} cannot be checked", scenario.protocol())))?;
     let file = scenario.json();
     let input = Input { file: &file, script: script.as_deref(), changes: &changes.overrides() };
-    let ending = (line.check)(args, wanted, Some(input), lang, output)?;
+    let ending = (line.check)(args, Some(input), lang, output)?;
     if ending == Ending::Violation
-        && !wanted.json
+        && !args.json
         && let Some(told) = shown_by_itself(scenario.as_mut(), lang)
     {
         writeln!(output, "the scenario also violates an invariant without random faults: {told}")?;
@@ -203,7 +190,6 @@ fn shown_by_itself(scenario: &mut dyn Workbench, lang: Lang) -> Option<String> {
 
 fn check_one<P: Portray + Checkable>(
     args: &CheckArgs,
-    wanted: &ReportArgs,
     scenario: Option<Input<'_>>,
     lang: Lang,
     output: &mut dyn Write,
@@ -213,7 +199,7 @@ where
     Report<P>: Send,
 {
     if args.each_rule {
-        return check_each_rule::<P>(args, wanted.scope(), scenario.is_some(), output);
+        return check_each_rule::<P>(args, scenario.is_some(), output);
     }
     let broken = args.broken.as_deref().map(rule_named::<P>).transpose()?;
     let subject = match scenario {
@@ -245,25 +231,25 @@ where
         nodes: example.nodes,
         steps: plan.steps,
         broken_rule: args.broken.clone(),
-        guarantees_only: wanted.guarantees_only,
+        guarantees_only: args.guarantees_only,
         seeds: args.seeds.0.clone(),
         fault_kinds: model.kinds().iter().chain(P::OPERATION_KINDS).map(|kind| (*kind).to_owned()).collect(),
         rules: P::RULES.iter().map(|rule| rule.name.to_owned()).collect(),
     };
-    let seeds = wanted.shard.map_or(job.seeds.clone(), |shard| shard.of(&job.seeds));
+    let seeds = args.shard.map_or(job.seeds.clone(), |shard| shard.of(&job.seeds));
     let progress = Progress::start(seeds.end.saturating_sub(seeds.start), "seeds");
     let (report, audit) = check_each(seeds.clone(), FAILURES_MAX, &|| proceed(&progress), &|seed| {
         in_language(lang, || match (&script, &subject) {
-            (Some(script), Subject::Setup(setup)) => script.check(setup, seed, plan, wanted.scope()),
-            _ => run_audited(&subject, seed, plan, wanted.scope()),
+            (Some(script), Subject::Setup(setup)) => script.check(setup, seed, plan, args.scope()),
+            _ => run_audited(&subject, seed, plan, args.scope()),
         })
     });
     drop(progress);
     let covered = std::iter::once(seeds.start..seeds.start + report.runs).collect();
     let totals = Totals { script: script.map(Script::finish), ..totals(&report, &audit, lang) };
     print(
-        &Summary { check_report: summary::FORMAT, job, shard: wanted.shard, covered, totals },
-        wanted.json,
+        &Summary { check_report: summary::FORMAT, job, shard: args.shard, covered, totals },
+        args.json,
         lang,
         output,
     )
@@ -287,7 +273,6 @@ fn rule_named<P: Checkable>(name: &str) -> Result<u8, CliError> {
 #[expect(clippy::disallowed_types, reason = "how long a check takes is the machine's time")]
 fn check_each_rule<P: Portray + Checkable>(
     args: &CheckArgs,
-    scope: Scope,
     of_scenario: bool,
     output: &mut dyn Write,
 ) -> Result<Ending, CliError>
@@ -298,6 +283,7 @@ where
     if of_scenario {
         return Err(CliError::Input("--each-rule takes a protocol, not a scenario".to_owned()));
     }
+    let scope = args.scope();
     let (nodes, Seeds(seeds)) = (args.nodes.unwrap_or(NODES_DEFAULT), &args.seeds);
     let plan = Plan { steps: args.steps.unwrap_or(P::STEPS), ..Plan::of::<P>() };
     valid_setup(&Subject::<P>::Protocol { nodes, adjust: |_| {}, broken: None })?;
@@ -406,7 +392,7 @@ fn digest_of(input: &Input<'_>) -> String {
 fn text<P: Portray + Checkable>(finding: &Finding<P>, rule: Option<CheckedRule>, lang: Lang) -> String {
     match finding {
         Finding::Invariant(violation) => {
-            let (name, facts) = P::violation_text(violation, lang);
+            let (name, facts) = P::violation_text(violation, &lang);
             format!("{name}: {facts}")
         }
         Finding::Clients(why) => why.replace('\n', "\n    "),

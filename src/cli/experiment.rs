@@ -11,7 +11,8 @@ use serde_json::{Value, json};
 
 use lamplight_scenario::form_error::FormError;
 use lamplight_scenario::json::FileError;
-use lamplight_scene::source::{self, Rejected, SourceError};
+use lamplight_scene::source;
+use lamplight_scene::registry::{OpenError, OpenCause};
 use lamplight_scene::{say, word};
 
 use super::check::Seeds;
@@ -21,7 +22,8 @@ use super::progress::{Progress, interrupted};
 use super::{CliError, Ending, language_of, script};
 use crate::lang::Lang;
 use crate::scene::FILE_BYTES_READ;
-use crate::scene::registry::PROTOCOLS;
+use crate::scene::registry;
+use lamplight::scene::registry::PROTOCOLS;
 use crate::scene::script::protocol_of;
 use crate::wire::experiment::{Experiment, Report, Run, SEEDS_MAX, Verdict};
 use crate::wire::{Host, Remote, at_once};
@@ -101,16 +103,16 @@ fn scenario_file(scenario: &str, experiment: &Path) -> Result<String, CliError> 
         return Ok(scenario.to_owned());
     }
     if scenario.starts_with('{') {
-        let refused = |rejected: Rejected| {
+        let refused = |rejected: OpenError| {
             CliError::Input(match rejected.cause {
                 // A position would refer to a copy of the object, not to the experiment file.
-                SourceError::File(FileError::Form(error)) => {
+                OpenCause::File(FileError::Form(error)) => {
                     FormError::new(error.path, error.cause).to_string()
                 }
                 other => other.to_string(),
             })
         };
-        let bench = source::finish(source::begin(PROTOCOLS, scenario, None)).map_err(refused)?;
+        let bench = registry::finish(source::begin(PROTOCOLS, scenario, None)).map_err(refused)?;
         warn_about(bench.as_ref());
         return Ok(bench.json());
     }

@@ -18,7 +18,7 @@ const STEPS_DEFAULT: u32 = 60;
 
 /// What is written.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, ValueEnum)]
-pub enum Format {
+pub(crate) enum Format {
     /// A Mermaid sequence diagram of up to 500 steps
     Mermaid,
     /// A ShiViz log with vector clocks
@@ -37,7 +37,7 @@ pub enum Format {
 
 /// The languages of what is told.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, ValueEnum)]
-pub enum Language {
+pub(crate) enum Language {
     /// English
     #[value(aliases = ["en-US", "en-GB", "english"])]
     En,
@@ -48,7 +48,7 @@ pub enum Language {
 
 /// Writes a run in the form of another tool.
 #[derive(Args, Clone, Debug)]
-pub struct ExportArgs {
+pub(crate) struct ExportArgs {
     /// A built-in scenario, a JSON or script file (- for standard input), or a link
     pub scenario: String,
     /// Output format
@@ -69,15 +69,17 @@ pub struct ExportArgs {
     /// Write to this file instead of standard output
     #[arg(long, value_name = "FILE")]
     pub output: Option<PathBuf>,
+    #[command(flatten)]
+    changes: Changes,
 }
 
 /// Like `run`, it writes a run whose script has a false claim, because that helps to find the cause.
-pub(super) fn run(args: &ExportArgs, changes: Changes, output: &mut dyn Write) -> Result<Ending, CliError> {
+pub(super) fn run(args: &ExportArgs, output: &mut dyn Write) -> Result<Ending, CliError> {
     let content =
         if matches!(args.format, Format::Stage | Format::Diagram) { Content::Svg } else { Content::Text };
     files::check_outputs(&[&args.scenario], &[Output::new("--output", &args.output, content)])?;
     let (mut bench, report) =
-        Input { scenario: args.scenario.clone(), seed: args.seed, changes }.open(Lang::En)?;
+        Input { scenario: args.scenario.clone(), seed: args.seed, changes: args.changes.clone() }.open(Lang::En)?;
     let to = match (args.to_step, bench.cursor()) {
         (Some(step), _) => {
             seek(bench.as_mut(), step)?;

@@ -13,7 +13,8 @@ use crate::scene::facts::{
     FactKind, FactName, OF_EVERY_CLIENT, OF_EVERY_CLUSTER, OF_EVERY_NODE, VERBS_OF_EVERY_CLIENT,
     VERBS_OF_EVERY_NODE, Verb, VerbTest,
 };
-use crate::scene::registry::{PROTOCOLS, Protocol};
+use lamplight::scene::registry::PROTOCOLS;
+use crate::scene::registry::Protocol;
 
 #[derive(Args, Clone, Debug)]
 pub(super) struct FactsArgs {
@@ -68,7 +69,7 @@ fn to_json(protocol: &Protocol, lang: Lang) -> Value {
 ///
 /// # Errors
 /// The output cannot be written.
-pub fn write(output: &mut dyn Write) -> io::Result<()> {
+pub(crate) fn write(output: &mut dyn Write) -> io::Result<()> {
     write_tables(PROTOCOLS, Lang::En, output)
 }
 

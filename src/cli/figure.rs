@@ -9,7 +9,7 @@ mod scripts;
 use std::ops::Range;
 
 use lamplight_scenario::aliases;
-pub use markup::find;
+pub(crate) use markup::find;
 pub(super) use markup::find_with;
 pub(super) use rendered::MDBOOK_OPTIONS;
 pub(super) use scripts::fences;
@@ -17,51 +17,17 @@ use serde_json::Value;
 
 use self::rendered::Damage;
 use crate::lang::Lang;
-use crate::scene::registry::PROTOCOLS;
+use lamplight::scene::registry::PROTOCOLS;
 use crate::scene::settings::from_json;
-use crate::scene::{catalogue, protocols};
+use lamplight::scene::catalogue;
 use crate::wire::Host;
 
 /// How far a condition is looked for, in steps, as the element does (`src/embed/cluster.js`).
 const UNTIL_STEPS_MAX: u32 = 20_000;
 
-/// The attributes of release 0.1.0. `src/embed/attributes.json` defines the current ones.
-pub const ATTRIBUTES: [&str; 22] = [
-    "protocol",
-    "scenario",
-    "seed",
-    "nodes",
-    "settings",
-    "link",
-    "start",
-    "end",
-    "until",
-    "speed",
-    "autoplay",
-    "loop",
-    "controls",
-    "views",
-    "theme",
-    "lang",
-    "loading",
-    "poster",
-    "caption",
-    "point",
-    "site",
-    "challenge",
-];
-
-/// Attributes that take one of a few words, or several of them.
-pub const WORDS: [(&str, &[&str]); 4] = [
-    ("controls", &["none", "transport", "faults"]),
-    ("views", &["stage", "sentence", "diagram", "table", "inspector"]),
-    ("theme", &["auto", "light", "dark"]),
-    ("loading", &["lazy", "eager", "manual"]),
-];
-
 /// An element in a text.
 #[derive(Debug)]
-pub struct Figure {
+pub(crate) struct Figure {
     attributes: Vec<(String, String)>,
     /// The text of its `<script type="application/json">` or `<script type="text/lamplight">` child.
     file: Option<String>,
@@ -82,7 +48,7 @@ pub struct Figure {
 }
 
 /// Where a figure begins, as a picture and in words.
-pub struct Poster {
+pub(crate) struct Poster {
     /// An SVG that stands alone.
     pub svg: String,
     /// What it shows.
@@ -134,7 +100,7 @@ impl Figure {
     ///
     /// # Errors
     /// What is wrong, and what there is instead.
-    pub fn try_out(&self, lang: Lang) -> Result<Poster, String> {
+    pub(crate) fn try_out(&self, lang: Lang) -> Result<Poster, String> {
         self.try_with_notices(lang).map(|tried| tried.poster)
     }
 
@@ -250,7 +216,7 @@ impl Figure {
         let protocol = self.get("protocol").unwrap_or("raft");
         let first = catalogue(Lang::En).into_iter().find(|card| aliases::names(protocol, card.protocol));
         first.map(|card| card.id).ok_or_else(|| {
-            let all: Vec<_> = protocols(Lang::En).into_iter().map(|(name, _)| name).collect();
+            let all: Vec<_> = PROTOCOLS.iter().map(|protocol| protocol.name).collect();
             format!("unknown protocol {protocol:?}; expected one of {}", all.join(", "))
         })
     }

@@ -22,7 +22,7 @@ use self::controls::Controls;
 use super::input::Input;
 use super::listing::print_rows;
 use super::{CliError, Ending, Source, open_saved};
-use crate::scene::registry::PROTOCOLS;
+use lamplight::scene::registry::PROTOCOLS;
 use crate::scene::{Lang, Workbench};
 use crate::wire::Host;
 
@@ -37,7 +37,7 @@ const OF_THE_RUN: [&str; 6] = ["$schema", "cursor", "description", "fingerprint"
 
 /// Grades submitted runs against a lesson's challenge, or lists the challenges.
 #[derive(Args, Clone, Debug)]
-pub struct GradeArgs {
+pub(crate) struct GradeArgs {
     /// The challenge, such as raft/1-an-election#2 for the lesson's challenge 2. Or a lab, such as lab/echo,
     /// followed by source files and optionally --seeds 100..150
     pub challenge: Option<String>,
@@ -188,7 +188,7 @@ impl Verdict {
 ///
 /// # Errors
 /// There is no such challenge; or, after all other runs were graded, that some could not be read.
-pub fn run(args: &GradeArgs, output: &mut dyn Write) -> Result<Ending, CliError> {
+pub(crate) fn run(args: &GradeArgs, output: &mut dyn Write) -> Result<Ending, CliError> {
     run_with(args, false, output)
 }
 

@@ -8,15 +8,12 @@ use super::keys::{Keys, is_invisible, is_quoted};
 use super::notices::warn;
 use super::values;
 use crate::protocol::NodeId;
-use crate::protocol::consistent_hashing::jump::jump_bucket;
-use crate::protocol::consistent_hashing::{
-    Algorithm, Anchor, BoundedLoads, Maglev, MultiProbe, NODES_MAX, Node, Placement, PlacementError,
-    Settings, UnknownAlgorithm,
-};
+use lamplight_hashing::protocol::jump::jump_bucket;
+use lamplight_hashing::protocol::{Algorithm, Anchor, BoundedLoads, Maglev, MultiProbe, NODES_MAX, Node, Placement, PlacementError, Settings, UnknownAlgorithm};
 
 /// Reads keys from standard input, a line each, and prints `key<TAB>node` for each of them.
 #[derive(Args, Clone, Debug)]
-pub struct HashArgs {
+pub(crate) struct HashArgs {
     /// modulo, ring, ketama, ketama-libmemcached, bounded-loads, rendezvous, jump, maglev, multi-probe or anchor
     #[arg(long, value_name = "NAME", value_parser = values::algorithm)]
     pub algorithm: Algorithm,
@@ -46,14 +43,14 @@ pub struct HashArgs {
 
 /// A node on the command line: `NAME` or `NAME=WEIGHT`.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct NodeArg {
+pub(crate) struct NodeArg {
     name: String,
     weight: u32,
 }
 
 /// Why a node on the command line is none.
 #[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
-pub enum NodeArgError {
+pub(crate) enum NodeArgError {
     /// Its weight is no number.
     #[error("{0:?} is not a weight; a node is NAME or NAME=WEIGHT")]
     Weight(String),
@@ -85,7 +82,7 @@ const KEY_CHARS_SHOWN: usize = 40;
 
 /// Why `lamplight hash` stopped.
 #[derive(Debug, thiserror::Error)]
-pub enum HashError {
+pub(crate) enum HashError {
     /// A limit of the algorithm.
     #[error(transparent)]
     Placement(#[from] PlacementError),
@@ -113,7 +110,7 @@ pub enum HashError {
 ///
 /// # Errors
 /// A limit of the algorithm, or a stream that fails.
-pub fn run(args: &HashArgs, input: impl BufRead, mut output: impl Write) -> Result<(), HashError> {
+pub(crate) fn run(args: &HashArgs, input: impl BufRead, mut output: impl Write) -> Result<(), HashError> {
     let settings = Settings {
         virtual_nodes: args.virtual_nodes,
         load_factor_thousandths: args.load_factor_thousandths,

@@ -24,7 +24,6 @@ struct Group {
     entries: &'static [Entry],
 }
 
-/// Released commands keep the order in which their releases listed them.
 const GROUPS: &[Group] = &[
     Group {
         task: "Run a scenario",

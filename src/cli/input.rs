@@ -10,7 +10,8 @@ use serde_json::Value;
 use super::notices::{warn, warn_about};
 use super::{CliError, open_saved, script, seek, source_of, values};
 use crate::lang::Lang;
-use crate::scene::registry::PROTOCOLS;
+use crate::scene::registry;
+use lamplight::scene::registry::PROTOCOLS;
 use crate::scene::script::{FORMAT, Report};
 use crate::scene::source::{self, Variation};
 use crate::scene::{Workbench, condition};
@@ -54,7 +55,7 @@ impl Changes {
         let refused = |why: String| {
             CliError::Input(format!("--set or --break: {why} (see lamplight options and lamplight rules)"))
         };
-        let open = |begun| source::finish(begun).map_err(|rejected| refused(rejected.cause.to_string()));
+        let open = |begun| registry::finish(begun).map_err(|rejected| refused(rejected.cause.to_string()));
         let read = |file: &str| file.parse::<Value>().map_err(|error| refused(error.to_string()));
         let changed = open(source::vary(PROTOCOLS, file, Variation::Setup(&self.overrides())))?;
         let (original, mut changed) = (read(file)?, read(&changed.json())?);
@@ -118,7 +119,7 @@ impl Input {
             None => {
                 let template = bench.for_other_seeds();
                 template.warning(Lang::En).into_iter().for_each(warn);
-                let opened = source::finish(source::begin(PROTOCOLS, &template.file, None));
+                let opened = registry::finish(source::begin(PROTOCOLS, &template.file, None));
                 Ok((opened.map_err(|rejected| CliError::Input(rejected.cause.to_string()))?, None))
             }
         }
@@ -164,7 +165,7 @@ impl Input {
 /// A condition for a command that runs a script's setup without its names and groups.
 pub(super) fn with_addresses(condition: &str, bench: &dyn Workbench, lang: Lang) -> Result<String, CliError> {
     let parsed = condition::read(bench, condition, lang).map_err(CliError::Input)?;
-    let unnamed = source::finish(source::begin(PROTOCOLS, &bench.json(), None));
+    let unnamed = registry::finish(source::begin(PROTOCOLS, &bench.json(), None));
     let has_no_names = unnamed.is_ok_and(|unnamed| unnamed.condition(condition).is_ok_and(|it| it == parsed));
     Ok(if has_no_names { condition.to_owned() } else { parsed.to_string() })
 }

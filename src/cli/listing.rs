@@ -11,7 +11,8 @@ use super::{CliError, language_of};
 use crate::lang::Lang;
 use crate::scenario::spelling::unquote;
 use crate::scene::Portray;
-use crate::scene::registry::{PROTOCOLS, Protocol};
+use lamplight::scene::registry::PROTOCOLS;
+use crate::scene::registry::Protocol;
 
 #[derive(Args, Clone, Debug)]
 pub(super) struct ListArgs {

@@ -31,7 +31,7 @@ const STYLE: &str = include_str!("../embed/lamplight.css");
 /// Validates a book's figures and adds preview images. To enable it, add to book.toml: [preprocessor.lamplight]
 /// command = "lamplight mdbook"
 #[derive(Args, Clone, Debug)]
-pub struct MdbookArgs {
+pub(crate) struct MdbookArgs {
     #[command(subcommand)]
     question: Option<Question>,
 }
@@ -61,7 +61,7 @@ struct Book {
 ///
 /// # Errors
 /// What came is no book, or figures in it are wrong: each has been told, in a line of its own.
-pub fn run(args: &MdbookArgs, output: &mut dyn Write) -> Result<Ending, CliError> {
+pub(crate) fn run(args: &MdbookArgs, output: &mut dyn Write) -> Result<Ending, CliError> {
     if let Some(Question::Supports { renderer }) = &args.question {
         return Ok(if renderer == "html" { Ending::Well } else { Ending::Never });
     }

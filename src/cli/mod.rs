@@ -25,21 +25,24 @@ use crate::scenario::link;
 use crate::scenario::schema::{document, part};
 use crate::scenario::slips;
 use crate::scenario::spelling::{same_name, unquote};
-use crate::scene::registry::{PROTOCOLS, text_of_file};
-use crate::scene::source::{self, Rejected, SourceError, Variation};
-use crate::scene::{FILE_BYTES_READ, Workbench, catalogue};
+use crate::scene::registry::{self, text_of_file};
+use lamplight::scene::registry::PROTOCOLS;
+use crate::scene::source::{self, Variation};
+use crate::scene::registry::{OpenError, OpenCause};
+use crate::scene::{FILE_BYTES_READ, Workbench};
+use lamplight::scene::catalogue;
 use crate::sim::limits;
 
-pub mod check;
+mod check;
 mod distribution;
 mod experiment;
 mod explain;
-pub mod export;
-pub mod facts;
-pub mod figure;
+mod export;
+mod facts;
+mod figure;
 mod files;
-pub mod grade;
-pub mod hash;
+mod grade;
+mod hash;
 mod help;
 mod history;
 mod input;
@@ -47,20 +50,20 @@ mod keys;
 mod lab;
 mod lab_grade;
 mod listing;
-pub mod manifest;
-pub mod mdbook;
+mod manifest;
+mod mdbook;
 mod narrate;
 mod notices;
 mod options;
 mod pipe;
-pub mod poster;
+mod poster;
 mod printable;
 mod progress;
 mod render;
-pub mod run;
+mod run;
 mod script;
 mod search;
-pub mod sentences;
+mod sentences;
 mod shrink;
 mod simulate;
 mod values;
@@ -82,19 +85,9 @@ enum Command {
     /// List the settings of a protocol that --set can change, with their defaults
     Options(options::OptionsArgs),
     /// Run a scenario and print a summary, optionally with a trace or metrics
-    Run {
-        #[command(flatten)]
-        args: run::RunArgs,
-        #[command(flatten)]
-        more: run::MoreArgs,
-    },
+    Run(run::RunArgs),
     /// Inject random faults into a protocol or scenario and check safety and liveness
-    Check {
-        #[command(flatten)]
-        args: check::CheckArgs,
-        #[command(flatten)]
-        report: check::ReportArgs,
-    },
+    Check(check::CheckArgs),
     /// Combine the reports of `check --shard I/N --json`, and report missing or overlapping shards
     Merge(check::merge::MergeArgs),
     /// Find a short run in which a broken rule causes a violation, or in which a condition holds
@@ -114,12 +107,7 @@ enum Command {
     /// Check a Jepsen or NDJSON history of registers, transactions, sets or counters
     History(history::HistoryArgs),
     /// Export a run for Mermaid, ShiViz, Prometheus or other tools
-    Export {
-        #[command(flatten)]
-        args: export::ExportArgs,
-        #[command(flatten)]
-        changes: Changes,
-    },
+    Export(export::ExportArgs),
     /// Draw the cluster as SVG: at one step, or animated
     Render(render::RenderArgs),
     /// Print a link to a scenario, as a URL fragment to append to the site's address
@@ -169,7 +157,7 @@ enum Command {
 
 /// Why a command stopped.
 #[derive(Debug, thiserror::Error)]
-pub enum CliError {
+pub(crate) enum CliError {
     /// The input cannot be used.
     #[error("{0}")]
     Input(String),
@@ -191,7 +179,7 @@ pub enum CliError {
 
 /// How a command ended that did what it was asked.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub enum Ending {
+pub(crate) enum Ending {
     /// All is well.
     Well,
     /// A check found a violation.
@@ -201,7 +189,7 @@ pub enum Ending {
 }
 
 /// Runs the command line and returns the exit status.
-pub fn main() -> ExitCode {
+pub(crate) fn main() -> ExitCode {
     if let Some(graded) = lab_grade::grade() {
         return graded.unwrap_or_else(|why| {
             print_line(why);
@@ -224,7 +212,7 @@ pub fn main() -> ExitCode {
         }
     };
     let stdout: Box<dyn Write> = match arguments.command {
-        Command::Check { .. }
+        Command::Check(_)
         | Command::Merge(_)
         | Command::Experiment(_)
         | Command::Grade { .. }
@@ -232,7 +220,7 @@ pub fn main() -> ExitCode {
         | Command::Shrink(_)
         | Command::Lab(_)
         | Command::Test(_)
-        | Command::Run { args: run::RunArgs { until: Some(_), .. }, .. } => {
+        | Command::Run(run::RunArgs { until: Some(_), .. }) => {
             Box::new(pipe::IgnoreClosed(io::stdout().lock()))
         }
         _ => Box::new(io::stdout().lock()),
@@ -242,10 +230,7 @@ pub fn main() -> ExitCode {
         arguments.command,
         Command::Hash(_)
             | Command::Render(_)
-            | Command::Export {
-                args: export::ExportArgs { format: export::Format::Stage | export::Format::Diagram, .. },
-                ..
-            }
+            | Command::Export(export::ExportArgs { format: export::Format::Stage | export::Format::Diagram, .. })
     );
     let stdout: Box<dyn Write> =
         if is_verbatim && !io::stdout().is_terminal() { stdout } else { Box::new(Printable(stdout)) };
@@ -272,14 +257,8 @@ fn parse_arguments() -> Result<Arguments, clap::Error> {
     Arguments::from_arg_matches(&parser().try_get_matches()?)
 }
 
-/// The commands and their flags. The numbers of `check` are read like those of the other commands.
 fn parser() -> clap::Command {
-    let command = Arguments::command().mut_subcommand("check", |check| {
-        check
-            .mut_arg("nodes", |flag| flag.value_parser(values::number::<u16>).allow_negative_numbers(true))
-            .mut_arg("steps", |flag| flag.value_parser(values::number::<u32>).allow_negative_numbers(true))
-    });
-    help::arrange(command)
+    help::arrange(Arguments::command())
 }
 
 /// What is wrong, in one line: the first paragraph of what the argument parser says.
@@ -294,15 +273,15 @@ fn execute(command: Command, output: &mut dyn Write) -> Result<Ending, CliError>
         Command::List(args) => listing::scenarios(&args, output)?,
         Command::Rules(args) => listing::rules(&args, output)?,
         Command::Options(args) => options::run(&args, output)?,
-        Command::Run { args, more } => return run::run_with(&args, &more, output),
-        Command::Check { mut args, report } => {
+        Command::Run(args) => return run::run(&args, output),
+        Command::Check(mut args) => {
             let named = aliases::find(PROTOCOLS, unquote(&args.subject), |protocol| protocol.name);
             if let Some(protocol) = named.filter(|_| !Path::new(&args.subject).is_file()) {
                 protocol.name.clone_into(&mut args.subject);
             }
             args.broken = args.broken.as_deref().map(values::rule);
-            args.seeds = report.seed.clone().unwrap_or(args.seeds);
-            return check::run_with(&args, &report, output);
+            args.seeds = args.seed.clone().unwrap_or(args.seeds);
+            return check::run(&args, output);
         }
         Command::Merge(args) => return check::merge::run(&args, output),
         Command::Search(args) => return search::run(&args, output),
@@ -313,7 +292,7 @@ fn execute(command: Command, output: &mut dyn Write) -> Result<Ending, CliError>
         Command::Lab(args) => return lab::run(args, output),
         Command::Test(args) => return lab::test(&args.flags(), output),
         Command::History(args) => return history::run(&args, output),
-        Command::Export { args, changes } => return export::run(&args, changes, output),
+        Command::Export(args) => return export::run(&args, output),
         Command::Render(args) => return render::run(&args, output),
         Command::Link { input, step } => writeln!(output, "#{}", input.link(step)?)?,
         Command::Show(input) if input.is_varied() => writeln!(output, "{}", input.open(Lang::En)?.0.json())?,
@@ -322,7 +301,7 @@ fn execute(command: Command, output: &mut dyn Write) -> Result<Ending, CliError>
                 notices::warn_about(bench.as_ref());
                 writeln!(output, "{}", bench.json())?;
             }
-            Err(Rejected { cause, salvaged }) => {
+            Err(OpenError { cause, salvaged }) => {
                 if let Some(bench) = salvaged {
                     writeln!(output, "{}", bench.json())?;
                     output.flush()?;
@@ -432,9 +411,9 @@ fn built_in_named(name: &str) -> Result<String, CliError> {
 }
 
 /// Opens what was given.
-fn open_source(source: Source, seed: Option<u64>) -> Result<Box<dyn Workbench>, Rejected> {
+fn open_source(source: Source, seed: Option<u64>) -> Result<Box<dyn Workbench>, OpenError> {
     let among = |text: &str| protocols_for(text).unwrap_or(PROTOCOLS);
-    source::finish(match source {
+    registry::finish(match source {
         Source::Text(text) => source::begin(among(&text), &text, seed),
         Source::File(bytes, length) => {
             source::begin_file(among(&text_of_file(&bytes, length).unwrap_or_default()), &bytes, length, seed)
@@ -443,7 +422,7 @@ fn open_source(source: Source, seed: Option<u64>) -> Result<Box<dyn Workbench>, 
 }
 
 /// Opens an argument for `show`, which also prints what could be saved of a damaged link.
-fn show_source(input: &Input) -> Result<Result<Box<dyn Workbench>, Rejected>, CliError> {
+fn show_source(input: &Input) -> Result<Result<Box<dyn Workbench>, OpenError>, CliError> {
     let source = source_of(&input.scenario)?;
     Ok(match script::text_of(&input.scenario, &source) {
         Some(text) => Ok(script::run(&input.scenario, &text, None, &[], Lang::En)?.0),
@@ -453,10 +432,10 @@ fn show_source(input: &Input) -> Result<Result<Box<dyn Workbench>, Rejected>, Cl
 
 /// Opens a source that is not a script.
 fn open_saved(argument: &str, source: Source, seed: Option<u64>) -> Result<Box<dyn Workbench>, CliError> {
-    let refused = |error: Rejected| CliError::Input(error.cause.to_string());
+    let refused = |error: OpenError| CliError::Input(error.cause.to_string());
     // What was wrong with a file is said with its name.
-    let refused_here = |error: Rejected| match (&error.cause, argument) {
-        (SourceError::File(cause), name) if name != "-" => CliError::Input(format!("{name}: {cause}")),
+    let refused_here = |error: OpenError| match (&error.cause, argument) {
+        (OpenCause::File(cause), name) if name != "-" => CliError::Input(format!("{name}: {cause}")),
         _ => refused(error),
     };
     let bench = open_source(source, seed).map_err(refused_here)?;
@@ -471,7 +450,7 @@ fn open_saved(argument: &str, source: Source, seed: Option<u64>) -> Result<Box<d
             }
             // Only built-in scenarios take a seed as they are opened; in others it is replaced.
             let begun = source::vary(PROTOCOLS, &bench.json(), Variation::Seed(seed));
-            let reseeded = source::finish(begun).map_err(refused)?;
+            let reseeded = registry::finish(begun).map_err(refused)?;
             reseeded.notices(Lang::En).iter().for_each(warn);
             Ok(reseeded)
         }

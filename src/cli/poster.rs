@@ -4,7 +4,7 @@ use crate::scene::draw::Paint;
 use crate::scene::svg;
 
 /// The picture with a dark color for each light one. A viewer that knows no media queries, such as CairoSVG, shows it light.
-pub fn in_both_themes(picture: &str) -> String {
+pub(crate) fn in_both_themes(picture: &str) -> String {
     let mut rules = String::new();
     for (paint, name) in Paint::ALL.iter().flat_map(|paint| [(paint, "fill"), (paint, "stroke")]) {
         let selector = format!(".lamplight-poster [{name}='{}']", paint.light());
@@ -18,7 +18,7 @@ pub fn in_both_themes(picture: &str) -> String {
 }
 
 /// A picture as an element of HTML that needs no other file, in one line.
-pub fn as_image(picture: &str, text: &str) -> String {
+pub(crate) fn as_image(picture: &str, text: &str) -> String {
     use base64::Engine as _;
     let (width, height) = svg::size_of(picture);
     let data = base64::engine::general_purpose::STANDARD.encode(in_both_themes(picture));

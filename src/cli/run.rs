@@ -26,11 +26,11 @@ use crate::sim::limits;
 const STEPS_DEFAULT: u32 = 1_000;
 
 /// How far a condition is waited for, if nothing else is said.
-pub const UNTIL_STEPS_DEFAULT: u32 = 100_000;
+pub(crate) const UNTIL_STEPS_DEFAULT: u32 = 100_000;
 
 /// Runs a scenario and prints its digest.
 #[derive(Args, Clone, Debug)]
-pub struct RunArgs {
+pub(crate) struct RunArgs {
     /// A built-in scenario, a JSON or script file (- for standard input), or a link
     pub scenario: String,
     /// Use this seed instead of the scenario's
@@ -53,11 +53,6 @@ pub struct RunArgs {
     /// Write the final metrics to this file in Prometheus text format (- for standard output)
     #[arg(long, value_name = "FILE")]
     pub metrics: Option<PathBuf>,
-}
-
-/// The flags of `run` that [`RunArgs`], as a released struct, cannot gain.
-#[derive(Args, Clone, Debug, Default)]
-pub(super) struct MoreArgs {
     /// Print what happened before the summary: the notable steps, or with --narrate=all every step
     #[arg(long, value_name = "STEPS", num_args = 0..=1, require_equals = true, default_missing_value = "notable", ignore_case = true)]
     narrate: Option<Narration>,
@@ -75,16 +70,12 @@ pub(super) struct MoreArgs {
 ///
 /// # Errors
 /// The scenario or the condition cannot be used, or a file cannot be written.
-pub fn run(args: &RunArgs, output: &mut dyn Write) -> Result<Ending, CliError> {
-    run_with(args, &MoreArgs::default(), output)
-}
-
-pub(super) fn run_with(args: &RunArgs, more: &MoreArgs, output: &mut dyn Write) -> Result<Ending, CliError> {
+pub(crate) fn run(args: &RunArgs, output: &mut dyn Write) -> Result<Ending, CliError> {
     if let Some(steps) = args.steps.filter(|steps| *steps > limits::STEPS_MAX && args.until.is_none()) {
         let most = limits::STEPS_MAX;
         return Err(CliError::Input(format!("--steps: a run has at most {most} steps, not {steps}")));
     }
-    let narration = more.narrate.map(|_| PathBuf::from("-"));
+    let narration = args.narrate.map(|_| PathBuf::from("-"));
     files::check_outputs(
         &[&args.scenario],
         &[
@@ -93,8 +84,8 @@ pub(super) fn run_with(args: &RunArgs, more: &MoreArgs, output: &mut dyn Write) 
             Output::new("--metrics", &args.metrics, Content::Text),
         ],
     )?;
-    let lang = more.lang.as_deref().map_or(Lang::En, language_of);
-    let input = Input { scenario: args.scenario.clone(), seed: args.seed, changes: more.changes.clone() };
+    let lang = args.lang.as_deref().map_or(Lang::En, language_of);
+    let input = Input { scenario: args.scenario.clone(), seed: args.seed, changes: args.changes.clone() };
     let (mut bench, report) = input.open(lang)?;
     let first_run_expectations = report.as_ref().map_or(0, |report| report.first_run_expectations);
     let outcome = report.as_ref().and_then(|report| report.guide.outcomes.label(lang)).map(str::to_owned);
@@ -130,7 +121,7 @@ pub(super) fn run_with(args: &RunArgs, more: &MoreArgs, output: &mut dyn Write) 
     tally.outcome = outcome.filter(|_| stop.is_none());
     let failures = tally.failed;
     let written =
-        write_results(args, more, lang, bench, holds, &tally, output).and_then(|()| Ok(output.flush()?));
+        write_results(args, lang, bench, holds, &tally, output).and_then(|()| Ok(output.flush()?));
     match written {
         // A reader that closes the pipe must not hide a failed expectation.
         Err(CliError::Output(error)) if failures > 0 && error.kind() == io::ErrorKind::BrokenPipe => {
@@ -197,7 +188,6 @@ fn stop_text(stop: &Stop, args: &RunArgs) -> String {
 /// Writes the trace, the metrics and the summary, as far as they were asked for.
 fn write_results(
     args: &RunArgs,
-    more: &MoreArgs,
     lang: Lang,
     bench: &mut dyn Workbench,
     holds: bool,
@@ -212,7 +202,7 @@ fn write_results(
     if let Some(path) = file_of(&args.metrics) {
         write_file(path, |file| file.write_all(prometheus::write(bench).as_bytes()))?;
     }
-    if let Some(narration) = more.narrate {
+    if let Some(narration) = args.narrate {
         narrate::write_steps(bench, narration, lang, output)?;
     }
     if prints_trace {
@@ -221,7 +211,7 @@ fn write_results(
     if prints_metrics {
         return Ok(output.write_all(prometheus::write(bench).as_bytes())?);
     }
-    let mut summary = Summary { output, json: more.json.then(Map::new) };
+    let mut summary = Summary { output, json: args.json.then(Map::new) };
     write_summary(bench, args.until.is_some().then_some(holds), tally, lang, &mut summary)?;
     if let Some(fields) = summary.json {
         writeln!(output, "{:#}", Value::Object(fields))?;

@@ -8,7 +8,8 @@ use super::progress::Progress;
 use super::{CliError, Source};
 use crate::lang::Lang;
 use crate::scene::Workbench;
-use crate::scene::registry::{PROTOCOLS, run_script_with, text_of_file};
+use lamplight::scene::registry::PROTOCOLS;
+use crate::scene::registry::{run_script_with, text_of_file};
 use crate::scene::script::{Report, protocol_of};
 
 /// The text of a source that is a script. A `.lamp` file is one even without a header, so that the error says what is missing.

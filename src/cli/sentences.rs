@@ -8,7 +8,8 @@ use std::collections::BTreeSet;
 use std::io::{self, Write};
 
 use crate::lang::Lang;
-use crate::scene::{Workbench, catalogue, open};
+use crate::scene::Workbench;
+use lamplight::scene::{catalogue, open};
 
 /// How far a scenario is run at most.
 const STEPS_MAX: u32 = 1_200;
@@ -21,7 +22,7 @@ const FIRST_STEPS: u32 = 8;
 ///
 /// # Errors
 /// The output cannot be written.
-pub fn write(output: &mut dyn Write) -> io::Result<()> {
+pub(crate) fn write(output: &mut dyn Write) -> io::Result<()> {
     // A protocol says in one scenario what it has said in the one before: that is read once.
     let mut told: (&str, BTreeSet<String>) = ("", BTreeSet::new());
     for (card, zh) in catalogue(Lang::En).into_iter().zip(catalogue(Lang::Zh)) {

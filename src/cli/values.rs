@@ -2,7 +2,7 @@
 
 use std::ops::Range;
 
-use crate::protocol::consistent_hashing::{Algorithm, UnknownAlgorithm};
+use lamplight_hashing::protocol::{Algorithm, UnknownAlgorithm};
 use crate::scenario::spelling::{duration_us, join_words, same_name, unquote, whole_number};
 
 /// A whole number that fits `T`.

@@ -26,9 +26,3 @@ pub fn key_depth(position: u64, radius: f64) -> f64 {
     let part = (position & 0xffff) as f64 / 65_536.0;
     (0.1 + 0.2 * part) * radius
 }
-
-/// The place at a turn and a distance from the centre.
-#[deprecated(note = "use `scene::turn::at`")]
-pub fn at(centre: (f64, f64), radius: f64, turn: f64) -> (f64, f64) {
-    super::turn::at(centre, radius, turn)
-}

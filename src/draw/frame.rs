@@ -39,50 +39,31 @@ impl Frame {
 #[derive(Clone, PartialEq, Eq, Debug, Default, Serialize, Deserialize)]
 #[non_exhaustive]
 pub struct Annotations {
-    #[doc(hidden)]
     pub violation: Option<Violation>,
     /// The names of the quorums on the stage, by tone.
-    #[doc(hidden)]
     pub quorum_names: Vec<(super::model::Tone, String)>,
-    #[doc(hidden)]
     pub durable: Vec<Durable>,
-    #[doc(hidden)]
     pub hazard: Option<String>,
-    #[doc(hidden)]
     pub timeline: Option<Timeline>,
-    #[doc(hidden)]
     pub tree: Option<TreeView>,
-    #[doc(hidden)]
     pub load: Load,
-    #[doc(hidden)]
     pub sliders: Vec<Slider>,
-    #[doc(hidden)]
     pub grid: Option<Grid>,
-    #[doc(hidden)]
     pub zones: Vec<Zone>,
-    #[doc(hidden)]
     pub pipeline: Vec<Address>,
-    #[doc(hidden)]
     pub picture: Option<Arc<Picture>>,
-    #[doc(hidden)]
     pub traffic: Arc<Traffic>,
     /// The reader's place, if the run is a script with stops.
-    #[doc(hidden)]
     pub tour: Option<super::kit::tour::TourView>,
     /// Whether a script's stops introduce the run.
-    #[doc(hidden)]
     pub is_guided: bool,
     /// What replaces or follows the narration.
-    #[doc(hidden)]
     pub commentary: Option<super::kit::commentary::Commentary>,
     /// The names of the rules that the run breaks on purpose.
-    #[doc(hidden)]
     pub broken_rules: Vec<String>,
     /// Set if the frame has only what one node knows.
-    #[doc(hidden)]
     pub fog: Option<Fog>,
     /// The names that a script gives to machines.
-    #[doc(hidden)]
     pub names: Vec<(Address, Label)>,
 }
 
@@ -102,7 +83,6 @@ pub struct Load {
 
 impl Annotations {
     /// The headline above a system's own picture.
-    #[doc(hidden)]
     pub fn headline<'a>(&'a self, stage: &'a Stage) -> &'a str {
         // A tour's reader does not know the invariants yet.
         let is_plain_harm = |own: &Headline| self.is_guided && own.tone == super::model::Tone::Bad;
@@ -119,7 +99,6 @@ impl Annotations {
     }
 
     /// Whether that headline reports harm.
-    #[doc(hidden)]
     pub fn shows_harm(&self) -> bool {
         let own = self.picture.as_ref().and_then(|picture| picture.headline.as_ref());
         self.violation.is_some() || own.is_some_and(|own| own.tone == super::model::Tone::Bad)

@@ -10,18 +10,16 @@ use lamplight_lang::{self as lang, Lang, say, word};
 use lamplight_protocol::{self as protocol, sorted};
 use lamplight_sim as sim;
 
-#[doc(hidden)]
+#[allow(missing_docs, reason = "internal, and most names explain themselves")]
 pub mod animation;
 mod area;
 pub mod as_json;
 pub mod circle;
 pub mod circle_svg;
-mod compat;
-#[doc(hidden)]
-#[allow(missing_docs, reason = "only for Lamplight's other crates")]
+#[allow(missing_docs, reason = "internal, and most names explain themselves")]
 pub mod defect;
 pub mod diagram;
-#[doc(hidden)]
+#[allow(missing_docs, reason = "internal, and most names explain themselves")]
 pub mod frame;
 pub mod ink;
 pub mod kit;
@@ -32,36 +30,27 @@ pub mod palette;
 mod path;
 mod scale;
 mod selection;
-#[doc(hidden)]
 pub mod slide;
-#[doc(hidden)]
 pub mod sort;
 mod stage;
-#[doc(hidden)]
 pub mod story;
-#[doc(hidden)]
-#[allow(missing_docs, reason = "only for Lamplight's other crates")]
+#[allow(missing_docs, reason = "internal, and most names explain themselves")]
 pub mod strip;
 pub mod svg;
 mod text;
-#[doc(hidden)]
-#[allow(missing_docs, reason = "only for Lamplight's other crates")]
+#[allow(missing_docs, reason = "internal, and most names explain themselves")]
 pub mod track;
 pub mod turn;
 mod view;
 pub mod viewport;
 
-#[allow(deprecated, reason = "a released path")]
-pub use compat::Painters;
 pub use frame::{Annotations, Frame};
 pub use list::{Anchor, DisplayList, Font, Item, Layer, Shape, Style, Target};
 pub use motion::{Effect, Motion};
 pub use palette::Paint;
 pub use path::{Path, Point, Segment};
-#[doc(hidden)]
 pub use scale::Scale;
 pub use selection::Selection;
-#[doc(hidden)]
 pub use stage::hash_ring::circle_alone;
 pub use stage::{StageLayout, stage};
 pub use view::View;

@@ -26,15 +26,13 @@ pub struct DisplayList {
     /// The layers, back to front.
     pub layers: Vec<Layer>,
     /// The scales that its charts need for their own values.
-    #[doc(hidden)]
     #[serde(skip_serializing_if = "Vec::is_empty")]
     pub scales: Vec<crate::Scale>,
     /// The inputs that a host lays over it.
-    #[doc(hidden)]
     #[serde(skip_serializing_if = "Vec::is_empty")]
     pub controls: Vec<crate::kit::control::Control>,
-    #[doc(hidden)]
     #[serde(skip_serializing_if = "Vec::is_empty")]
+    /// Where the host places its input fields.
     pub inputs: Vec<crate::kit::control::PlacedInput>,
 }
 
@@ -106,7 +104,6 @@ pub struct Item {
     #[serde(skip_serializing_if = "Option::is_none")]
     pub motion: Option<Motion>,
     /// Whether a picture that must be small in bytes can leave it out, as it can the keys on a ring.
-    #[doc(hidden)]
     #[serde(skip)]
     pub is_dispensable: bool,
 }

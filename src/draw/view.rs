@@ -23,7 +23,6 @@ pub struct View {
     /// Parties that a lesson points at.
     pub highlighted: Vec<Address>,
     /// The names of the events that it points at, in a space-time picture.
-    #[doc(hidden)]
     pub pointed_events: Vec<String>,
     /// The position of the key under the pointer.
     pub hovered_key: Option<u64>,
@@ -32,22 +31,16 @@ pub struct View {
     /// Revisions of layers that the caller has already drawn. Those layers come back without items.
     pub known_revisions: Vec<u32>,
     /// Whether to draw the system's own picture, if it has one, instead of its network.
-    #[doc(hidden)]
     pub composed: bool,
     /// Whether that picture draws its headline, because nothing around it does.
-    #[doc(hidden)]
     pub draws_headline: bool,
     /// Whether the host lays native inputs over the list's controls. Otherwise a picture has none.
-    #[doc(hidden)]
     pub has_controls: bool,
     /// Whether a still message does without its label rather than touch a machine with it.
-    #[doc(hidden)]
     pub keeps_machines_clear: bool,
     /// Whether the stage will be as high as the picture asks, so that there is always room for a command box.
-    #[doc(hidden)]
     pub can_grow: bool,
     /// The scales of a stage that this one is compared with. Each chart's axis also covers its counterpart.
-    #[doc(hidden)]
     pub scales: Vec<crate::Scale>,
 }
 

@@ -67,7 +67,6 @@ impl Viewport {
     }
 
     /// Sets the start and the length. A window that follows the cursor keeps doing so.
-    #[doc(hidden)]
     pub fn place(&mut self, from_us: f64, span_us: f64) {
         (self.from_us, self.span_us) = (from_us.max(0.0), span_us.clamp(SPAN_US_MIN, SPAN_US_MAX));
     }

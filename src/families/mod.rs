@@ -1,7 +1,6 @@
 //! The list of protocols. The CLI, the page, the widget and the JSON Schema all follow from it.
 
 /// Expands to an array with `f::<P>()` for each protocol `P`, in the order in which the page lists them.
-/// `scripts/cli` sets `lamplight_without` for the families that it leaves out.
 macro_rules! each_protocol {
     ($f:ident) => {
         [
@@ -12,25 +11,25 @@ macro_rules! each_protocol {
             $f::<lamplight_commit::ThreePhaseCommit>(),
             $f::<lamplight_hashing::Server>(),
             $f::<lamplight_commit::PaxosCommit>(),
-            #[cfg(not(lamplight_without = "zab"))]
+            #[cfg(feature = "zab")]
             $f::<lamplight_zab::Zab>(),
-            #[cfg(not(lamplight_without = "locks"))]
+            #[cfg(feature = "locks")]
             $f::<lamplight_locks::Locks>(),
-            #[cfg(not(lamplight_without = "swim"))]
+            #[cfg(feature = "swim")]
             $f::<lamplight_swim::Swim>(),
-            #[cfg(not(lamplight_without = "queue"))]
+            #[cfg(feature = "queue")]
             $f::<lamplight_queue::Queue>(),
-            #[cfg(not(lamplight_without = "dfs"))]
+            #[cfg(feature = "dfs")]
             $f::<lamplight_dfs::Hdfs>(),
-            #[cfg(not(lamplight_without = "dfs"))]
+            #[cfg(feature = "dfs")]
             $f::<lamplight_dfs::Gluster>(),
-            #[cfg(not(lamplight_without = "balancing"))]
+            #[cfg(feature = "balancing")]
             $f::<lamplight_balancing::Balancing>(),
-            #[cfg(not(lamplight_without = "cache"))]
+            #[cfg(feature = "cache")]
             $f::<lamplight_cache::Cache>(),
-            #[cfg(not(lamplight_without = "monitoring"))]
+            #[cfg(feature = "monitoring")]
             $f::<lamplight_monitoring::Monitoring>(),
-            #[cfg(not(lamplight_without = "transactions"))]
+            #[cfg(feature = "transactions")]
             $f::<lamplight_transactions::Transactions>(),
         ]
     };

@@ -13,7 +13,6 @@ pub trait Commands: Participant {
     fn random_command(client: ClientId, nodes: u16, keys: u16, random: &mut dyn rand::Rng) -> Self::Command;
 
     /// [`Commands::random_command`], for a protocol whose commands depend on its options. `count` numbers the client's commands.
-    #[doc(hidden)]
     fn workload_command(
         _options: &Self::Options,
         client: ClientId,
@@ -31,13 +30,11 @@ pub trait Commands: Participant {
     }
 
     /// Whether clients currently count one of [`Commands::client_targets`] among the servers. A node that is down is `None`.
-    #[doc(hidden)]
     fn is_known_to_clients(_node: NodeId, _nodes: &[Option<Self>], _options: &Self::Options) -> bool {
         true
     }
 
     /// The node that must get this command, in place of the client's usual one.
-    #[doc(hidden)]
     fn command_target(
         _options: &Self::Options,
         _client: ClientId,

@@ -75,7 +75,6 @@ pub enum Outcome {
 
 impl Outcome {
     /// Whether the command did what it was asked to.
-    #[doc(hidden)]
     pub fn is_success(&self) -> bool {
         !matches!(self, Outcome::Swapped(false) | Outcome::Stale)
     }
@@ -225,13 +224,11 @@ impl Store {
     }
 
     /// Forgets the session of a client: where a rule is broken on purpose.
-    #[doc(hidden)]
     pub fn forget_session(&mut self, client: ClientId) {
         Arc::make_mut(&mut self.contents).sessions.remove(&client);
     }
 
     /// Forgets all sessions: where a rule is broken on purpose.
-    #[doc(hidden)]
     pub fn forget_sessions(&mut self) {
         Arc::make_mut(&mut self.contents).sessions.clear();
     }

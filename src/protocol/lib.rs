@@ -6,7 +6,7 @@
 //!
 //! * [`participant`]: the contract. [`context`]: its arguments as one value.
 //! * [`watched`] and [`commands`]: what the simulator and its readers want to know besides, which is no part of a protocol.
-//! * [`option_error`] and [`invalid`]: what can be wrong with options.
+//! * [`option_error`] and [`bound_error`]: what can be wrong with options.
 //! * [`fault`]: the injected faults that a monitor is told of.
 //! * [`node_set`]: who has voted, who holds a role.
 //! * [`wal`]: a write-ahead log of checksummed frames, shared by all protocols that keep a log.
@@ -25,49 +25,43 @@
 use crate as protocol;
 
 pub mod after_sync;
+pub mod bound_error;
 pub mod channel;
 pub mod chunked;
 pub mod commands;
-#[doc(hidden)]
-pub mod compat;
 pub mod context;
 pub mod disk_clock;
 pub mod fault;
 pub mod gauges;
-pub mod invalid;
 pub mod key_value;
-#[doc(hidden)]
+#[allow(missing_docs, reason = "internal, and most names explain themselves")]
 pub mod latencies;
 pub mod load;
 pub mod node_set;
 pub mod option_error;
 pub mod participant;
 pub mod rules;
-#[doc(hidden)]
+#[allow(missing_docs, reason = "internal, and most names explain themselves")]
 pub mod run_event;
 #[cfg(feature = "schema")]
-#[doc(hidden)]
 pub mod schema;
 pub mod shared;
 pub mod sorted;
 pub mod wal;
 pub mod watched;
-#[doc(hidden)]
 pub mod zipf;
 
 pub use after_sync::AfterSync;
 pub use commands::Commands;
 pub use context::{Context, HasRules};
 pub use fault::Fault;
-pub use invalid::{Invalid, Problem};
 pub use node_set::NodeSet;
-pub use option_error::{Cause, OptionError};
+pub use option_error::{OptionError, Problem};
 pub use participant::{
     ClientId, Disposition, Effect, EffectBody, Effects, Input, Monitor, NODES_MAX, NodeId, Observation,
     Participant, RequestId, Setup, Surroundings, SyncId,
 };
 // `Commands` names its traits.
-#[doc(hidden)]
 pub use rand;
 pub use rules::{RuleName, RuleSet};
 #[cfg(feature = "schema")]

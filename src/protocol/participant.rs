@@ -10,10 +10,7 @@ use std::panic::Location;
 
 use serde::{Deserialize, Serialize, de::DeserializeOwned};
 
-use super::{Invalid, RuleName, RuleSet};
-// Release 5588e95 defined these here.
-#[doc(hidden)]
-pub use super::{Lane, Standing};
+use super::{OptionError, RuleName, RuleSet};
 
 /// A node, numbered from 0. Displayed as `n1`, `n2`, …
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug, Serialize, Deserialize)]
@@ -219,7 +216,6 @@ impl<P: Participant> Effects<P> {
     }
 
     /// Lets the code of another participant, which has the same messages, timers, records and reasons, add to this list.
-    #[doc(hidden)]
     #[inline]
     pub fn lend<Q, T>(&mut self, borrower: impl FnOnce(&mut Effects<Q>) -> T) -> T
     where
@@ -238,7 +234,6 @@ impl<P: Participant> Effects<P> {
     }
 
     /// Like [`Effects::lend`], for a participant that has only some of these reasons. It sees none of the earlier effects.
-    #[doc(hidden)]
     #[inline]
     pub fn lend_narrower<Q, T>(&mut self, borrower: impl FnOnce(&mut Effects<Q>) -> T) -> T
     where
@@ -434,21 +429,11 @@ pub trait Participant: Clone + PartialEq + Debug + Sized + 'static {
     /// The rules that can be broken on purpose, in the order of their places.
     const RULES: &'static [RuleName] = &[];
     /// Whether a view may call [`Participant::start`] to show what a crashed node would recover.
-    #[doc(hidden)]
     const PREVIEWS_RECOVERY: bool = true;
 
     /// Everything that is wrong with these options in a cluster of `nodes`, so that a form can show it all at once.
-    fn option_errors(_options: &Self::Options, _nodes: u16) -> Vec<super::OptionError> {
+    fn option_errors(_options: &Self::Options, _nodes: u16) -> Vec<OptionError> {
         Vec::new()
-    }
-
-    /// Whether a cluster of `nodes` can be run with these options. Implement either this or
-    /// [`Participant::option_errors`], which can also word problems of its own.
-    ///
-    /// # Errors
-    /// All that is wrong, a line for each option.
-    fn validate(options: &Self::Options, nodes: u16) -> Result<(), Vec<Invalid>> {
-        super::compat::validated(Self::option_errors(options, nodes))
     }
 
     /// Breaks the rule at this place of [`Participant::RULES`].
@@ -503,38 +488,32 @@ pub trait Participant: Clone + PartialEq + Debug + Sized + 'static {
     fn message_kind(message: &Self::Message) -> u8;
 
     /// [`Participant::MESSAGE_KINDS`], for a protocol whose kinds depend on its options.
-    #[doc(hidden)]
     fn message_kinds(_options: &Self::Options) -> &'static [&'static str] {
         Self::MESSAGE_KINDS
     }
 
     /// The name of the message's kind. Override this together with `message_kinds`.
-    #[doc(hidden)]
     fn message_kind_name(message: &Self::Message) -> &'static str {
         Self::MESSAGE_KINDS.get(usize::from(Self::message_kind(message))).copied().unwrap_or_default()
     }
 
     /// With `Some`, clients behave as in Jepsen: each stays with one node, its request arrives at most once, and after a
     /// timeout it takes this as the response instead of retrying.
-    #[doc(hidden)]
     fn timeout_answer() -> Option<Self::Answer> {
         None
     }
 
     /// A lower limit on the steps of a run than the simulator's.
-    #[doc(hidden)]
     fn run_steps_max(_options: &Self::Options) -> u32 {
         u32::MAX
     }
 
     /// Another limit on the clients than the simulator's.
-    #[doc(hidden)]
     fn run_clients_max(_options: &Self::Options) -> Option<u16> {
         None
     }
 
     /// A fixed latency for the messages from and to clients, in place of the network's.
-    #[doc(hidden)]
     fn client_latency_us(_options: &Self::Options) -> Option<u64> {
         None
     }
@@ -575,7 +554,6 @@ pub trait Monitor<P: Participant>: Clone + PartialEq + Debug {
     type Violation: Clone + PartialEq + Debug + Serialize;
 
     /// Whether `observe_run` is called.
-    #[doc(hidden)]
     const OBSERVES_RUN: bool = false;
 
     /// The monitor of a cluster that has not yet started.
@@ -594,7 +572,6 @@ pub trait Monitor<P: Participant>: Clone + PartialEq + Debug {
     fn observe_fault(&mut self, _now_us: u64, _fault: super::Fault) {}
 
     /// Receives a client's step or a change of the faults, and the true time in µs, before [`Monitor::observe`].
-    #[doc(hidden)]
     fn observe_run(
         &mut self,
         _now_us: u64,
@@ -605,13 +582,11 @@ pub trait Monitor<P: Participant>: Clone + PartialEq + Debug {
 
     /// The command that a client sends in place of this one. The simulator's clients remember nothing, so a monitor
     /// keeps the state of those whose requests depend on earlier responses.
-    #[doc(hidden)]
     fn prepare_command(&mut self, _client: ClientId, command: P::Command) -> P::Command {
         command
     }
 
     /// What a client sends at once after the response that `observe_run` has just received.
-    #[doc(hidden)]
     fn take_follow_up(&mut self) -> Option<P::Command> {
         None
     }

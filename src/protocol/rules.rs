@@ -191,7 +191,6 @@ macro_rules! rules {
 /// The effect `let NAME = VALUE` shadows a variable, which so needs no `mut`.
 ///
 /// Deleting the statement leaves the correct rule. "The code that ran" does that while the rule is kept.
-#[doc(hidden)]
 #[macro_export]
 macro_rules! deliberate_bug {
     (let $pattern:pat = $value:expr, $guard:expr => $effect:expr) => {
@@ -214,7 +213,6 @@ macro_rules! deliberate_bug {
 /// Declares more rules for a protocol whose `Rule` and `BreakRules` are released, and so cannot grow.
 ///
 /// `AddedRule` names their guards, and its places follow those of `Rule`. `AllRules` is the `break_rules` of a file.
-#[doc(hidden)]
 #[macro_export]
 macro_rules! added_rules {
     ($( $(#[doc = $meaning:literal])+ $field:ident => $rule:ident, )+) => {
@@ -279,7 +277,6 @@ macro_rules! added_rules {
 }
 
 /// Two lists of rules as one. Only [`added_rules!`] calls it, at compile time.
-#[doc(hidden)]
 #[allow(clippy::indexing_slicing, reason = "a wrong index fails the build")]
 pub const fn joined<const N: usize>(first: &[RuleName], second: &[RuleName]) -> [RuleName; N] {
     let mut all = [RuleName { index: 0, name: "", meaning: "" }; N];
@@ -292,7 +289,6 @@ pub const fn joined<const N: usize>(first: &[RuleName], second: &[RuleName]) -> 
 }
 
 /// The names of the rules. Only [`added_rules!`] calls it, at compile time.
-#[doc(hidden)]
 #[allow(clippy::indexing_slicing, reason = "a wrong index fails the build")]
 pub const fn fields<const N: usize>(rules: &[RuleName]) -> [&'static str; N] {
     let mut all = [""; N];
@@ -305,7 +301,6 @@ pub const fn fields<const N: usize>(rules: &[RuleName]) -> [&'static str; N] {
 }
 
 #[cfg(not(feature = "schema"))]
-#[doc(hidden)]
 #[macro_export]
 macro_rules! rules_schema {
     ($($anything:tt)*) => {};

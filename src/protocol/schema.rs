@@ -32,7 +32,6 @@ pub fn of_rules(rules: &[RuleName]) -> Schema {
 }
 
 /// The part of `rules!` that depends on this crate's `schema` feature. A `cfg` inside `rules!` would test the caller's.
-#[doc(hidden)]
 #[macro_export]
 macro_rules! rules_schema {
     () => {

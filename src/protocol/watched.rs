@@ -41,7 +41,6 @@ pub trait Watched: Participant {
 
     /// The latency in µs of the request that succeeds for this reason, if the protocol generates its own load. Metrics
     /// count such requests together with the commands of clients.
-    #[doc(hidden)]
     fn served_latency_us(_why: &Self::Reason) -> Option<u64> {
         None
     }

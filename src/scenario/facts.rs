@@ -182,9 +182,10 @@ impl<P: Participant> FactOf<P> {
 /// Reads a running node's fact that depends on more than the node's state, such as on its clock or on the leader. It takes the
 /// place of [`FactOf::read`] for the fact with this key. It can also read a fact of the cluster that the monitor does not have,
 /// and then ignores the node.
-#[doc(hidden)]
 pub struct FactInCluster<P: Participant> {
+    /// The fact's name.
     pub key: &'static str,
+    /// Computes its value for a node.
     pub read: fn(&Cluster<P>, NodeId) -> FactValue,
 }
 
@@ -337,19 +338,15 @@ pub const VERBS_OF_EVERY_CLIENT: &[Verb] = &[
 ];
 
 /// Writes a response as the `result` of its client.
-#[doc(hidden)]
 pub type ResultText<P> = fn(&<P as Participant>::Answer) -> String;
 
 /// Reads a field of a lab's program by its path, as text, a number or names. `None` if it is missing, or not of that kind.
-#[doc(hidden)]
 pub type ReadField<P> = fn(&Cluster<P>, crate::sim::Address, &str, FactKind) -> Option<FactValue>;
 
 /// The fact that lists a program's fields. Only a protocol that has it accepts `shows` and `got` in conditions.
-#[doc(hidden)]
 pub const SHOWN_FIELDS: &str = "shown_fields";
 
 /// Any fact of a client.
-#[doc(hidden)]
 pub fn client_fact<P: Participant>(
     cluster: &Cluster<P>,
     client: &Client<P>,

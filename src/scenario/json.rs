@@ -10,16 +10,13 @@ use super::normalize::{self, FieldKinds};
 use super::saved::{Evidence, Fingerprint};
 use super::text::NotText;
 use super::{About, Preset, Presets, Scenario, aliases, first_release, numbers, slips, spelling};
-use crate::protocol::{Invalid, OptionError, Participant, Problem};
+use crate::protocol::{OptionError, Participant, Problem};
 use crate::sim::{ClusterSetup, InterventionOf, Target, limits};
 use crate::sorted::SortedMap;
-
-pub use super::compat::{canonical, protocol_of, read};
 
 /// The longest file that is read, in bytes.
 pub const JSON_BYTES_MAX: usize = 4 * 1024 * 1024;
 /// The same for a tape, which also holds all that an external program printed.
-#[doc(hidden)]
 pub const TAPE_BYTES_MAX: usize = 64 * 1024 * 1024;
 
 /// The version of the form that is written.
@@ -35,7 +32,7 @@ const SHOWN_CHARS: usize = 60;
 
 /// Why a file is refused.
 #[derive(Clone, PartialEq, Debug, thiserror::Error)]
-pub enum JsonError {
+pub enum FileError {
     /// It is too long to be read.
     #[error("the file is {0} bytes long; the limit is {JSON_BYTES_MAX}")]
     TooLong(usize),
@@ -46,8 +43,8 @@ pub enum JsonError {
     #[error("this is not a scenario file; if it is a script, start it with a `protocol` or `scenario` line")]
     NotAScenario,
     /// It is not JSON, or not of this form.
-    #[error("{}", FormError::from_released(.0))]
-    Form(String),
+    #[error("{0}")]
+    Form(#[from] FormError),
     /// It was written by a later version.
     #[error("the file uses format {0}; this version supports up to {FORMAT_MAX}")]
     Newer(u32),
@@ -59,20 +56,7 @@ pub enum JsonError {
     Preset(String),
     /// Its figures are not valid.
     #[error("{}", .0.iter().map(ToString::to_string).collect::<Vec<_>>().join("; "))]
-    Invalid(Vec<Invalid>),
-}
-
-/// Why a file is refused. [`JsonError`] is its released form.
-#[doc(hidden)]
-#[derive(Clone, PartialEq, Debug, thiserror::Error)]
-pub enum FileError {
-    #[error("{0}")]
-    Form(#[from] FormError),
-    #[error("{}", .0.iter().map(ToString::to_string).collect::<Vec<_>>().join("; "))]
     Invalid(Vec<OptionError>),
-    /// Any variant but `Form` and `Invalid`.
-    #[error("{0}")]
-    Other(#[from] JsonError),
 }
 
 /// What every scenario file begins with, whatever the protocol.
@@ -83,19 +67,14 @@ struct Head {
 }
 
 /// The protocol that a scenario file is about.
-#[doc(hidden)]
-pub fn read_protocol(text: &str) -> Result<String, FileError> {
-    match read_protocol_with(text, &[]) {
+pub fn protocol_of(text: &str) -> Result<String, FileError> {
+    match leniently(text, &[], protocol_of_plain) {
         // An unquoted word may be one of the protocol's own choices or nodes, so only its reader can find a real error.
         Err(FileError::Form(error)) if matches!(error.cause, FormCause::Syntax(_)) => {
             super::scanner::top_level_word(text, "protocol").map(str::to_owned).ok_or(error.into())
         }
         other => other,
     }
-}
-
-pub(crate) fn read_protocol_with(text: &str, kinds: FieldKinds) -> Result<String, FileError> {
-    leniently(text, kinds, protocol_of_plain)
 }
 
 /// Reads a text as it is or, if its form is wrong, after [`normalize`] has rewritten it.
@@ -106,7 +85,7 @@ fn leniently<T>(
 ) -> Result<T, FileError> {
     let is_tape = || super::scanner::top_level_word(text, "protocol") == Some("lab");
     if text.len() > TAPE_BYTES_MAX || text.len() > JSON_BYTES_MAX && !is_tape() {
-        return Err(JsonError::TooLong(text.len()).into());
+        return Err(FileError::TooLong(text.len()));
     }
     let error = match read(&numbers::plain(text)) {
         Err(FileError::Form(error)) => error,
@@ -132,7 +111,7 @@ fn protocol_of_plain(text: &str) -> Result<String, FileError> {
     match head.format {
         1..=FORMAT_MAX => Ok(head.protocol),
         0 => Err(FormError::new("", FormCause::FormatZero).into()),
-        newer => Err(JsonError::Newer(newer).into()),
+        newer => Err(FileError::Newer(newer)),
     }
 }
 
@@ -216,8 +195,12 @@ struct Done<I> {
     skipped: bool,
 }
 
+/// Reads a scenario of this protocol, in canonical form or as people type it (`docs/reference/SCENARIOS.md`).
+pub fn read<P: Presets>(text: &str) -> Result<Scenario<P>, FileError> {
+    Ok(read_saved(text)?.0)
+}
+
 /// Reads a scenario of this protocol, with what the file says about the run that was saved.
-#[doc(hidden)]
 pub fn read_saved<P: Presets>(text: &str) -> Result<(Scenario<P>, Evidence), FileError> {
     leniently(text, P::FIELD_KINDS, read_plain::<P>)
 }
@@ -247,7 +230,7 @@ fn error_in_setup(error: serde_path_to_error::Error<serde_json::Error>) -> FormE
 fn read_plain<P: Presets>(text: &str) -> Result<(Scenario<P>, Evidence), FileError> {
     let protocol = protocol_of_plain(text)?;
     if !aliases::names(&protocol, P::NAME) {
-        return Err(JsonError::Protocol(protocol, P::NAME.to_owned()).into());
+        return Err(FileError::Protocol(protocol, P::NAME.to_owned()));
     }
     let form = |error: serde_json::Error| FormError::in_text(text, &error);
     let file: File<P> = serde_json::from_str(text).map_err(form)?;
@@ -258,7 +241,7 @@ fn read_plain<P: Presets>(text: &str) -> Result<(Scenario<P>, Evidence), FileErr
     let evidence = evidence_of(&file, &given);
     let (preset, mut setup, seed) = match (file.preset, file.setup) {
         (Some(name), None) => {
-            let preset = preset_of::<P>(&name).ok_or(JsonError::Preset(name))?;
+            let preset = preset_of::<P>(&name).ok_or(FileError::Preset(name))?;
             (Some(preset.name), (preset.setup)(), file.seed.unwrap_or(preset.seed))
         }
         (None, _) if file.format > 1 => {
@@ -363,7 +346,6 @@ pub fn write<P: Participant>(scenario: &Scenario<P>) -> String {
 }
 
 /// Like [`write()`], with what lets a later version verify the run.
-#[doc(hidden)]
 pub fn write_saved<P: Participant>(scenario: &Scenario<P>, evidence: &Evidence) -> String {
     let file = File::<P> {
         schema: scenario.about.schema.clone(),

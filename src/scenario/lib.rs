@@ -6,8 +6,6 @@
 //! * [`link`]: an exact run in a few hundred characters.
 //! * [`facts`]: what a node is and knows, by name; [`condition`]: predicates over them.
 //! * `plan`: the faults of a run as typed data, which `script`, `experiment` and saved runs all produce.
-//!
-//! Use these through `lamplight_scene`. The hidden items are for Lamplight's other crates.
 
 #![cfg_attr(test, allow(clippy::unwrap_used, clippy::expect_used, clippy::indexing_slicing, clippy::panic))]
 
@@ -22,42 +20,38 @@ use crate::protocol::{Commands, Participant, Watched};
 use crate::sim::{ClusterSetup, InterventionOf, Problem, Recording};
 use crate::sorted::SortedMap;
 
-#[doc(hidden)]
 pub mod aliases;
-#[doc(hidden)]
+#[allow(missing_docs, reason = "internal, and most names explain themselves")]
 pub mod attachment;
-#[doc(hidden)]
 pub mod branches;
-mod compat;
 pub mod condition;
 mod envelope;
-#[doc(hidden)]
+#[allow(missing_docs, reason = "internal, and most names explain themselves")]
 pub mod experiment;
 pub mod facts;
 mod first_release;
-#[doc(hidden)]
+#[allow(missing_docs, reason = "internal, and most names explain themselves")]
 pub mod form_error;
 pub mod json;
 pub mod link;
-#[doc(hidden)]
+#[allow(missing_docs, reason = "internal, and most names explain themselves")]
 pub mod names;
-#[doc(hidden)]
+#[allow(missing_docs, reason = "internal, and most names explain themselves")]
 pub mod naming;
 mod normalize;
 pub mod numbers;
-#[doc(hidden)]
+#[allow(missing_docs, reason = "internal, and most names explain themselves")]
 pub mod overrides;
-#[doc(hidden)]
+#[allow(missing_docs, reason = "internal, and most names explain themselves")]
 pub mod plan;
 pub mod preset;
 pub mod problems;
 mod replay;
-#[doc(hidden)]
 pub mod saved;
 mod scanner;
 #[cfg(feature = "schema")]
 pub mod schema;
-#[doc(hidden)]
+#[allow(missing_docs, reason = "internal, and most names explain themselves")]
 pub mod script;
 mod shared_readers;
 pub mod slips;
@@ -66,9 +60,7 @@ pub mod text;
 
 pub use preset::{FieldKind, Preset, Presets};
 pub use replay::Replay;
-#[doc(hidden)]
 pub use replay::SavedReplay;
-#[doc(hidden)]
 pub use scanner::starts_with_object;
 
 /// An exact run: what it starts from, what a person did, and where to look.

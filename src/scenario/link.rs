@@ -16,6 +16,7 @@ use std::sync::Arc;
 
 use base64::Engine;
 use base64::engine::general_purpose::{GeneralPurpose, NO_PAD};
+use percent_encoding::percent_decode_str;
 use serde::Deserialize;
 use serde::de::DeserializeOwned;
 use serde_json::Value;
@@ -24,7 +25,7 @@ use super::envelope::{self, CHECKSUM};
 use super::json::{text_of, value_of};
 use super::saved::{Evidence, Fingerprint};
 use super::{About, Presets, Scenario, first_release};
-use crate::protocol::Invalid;
+use crate::protocol::OptionError;
 use crate::sim::{ClusterSetup, InterventionOf, Target, limits};
 use crate::sorted::SortedMap;
 
@@ -75,7 +76,7 @@ pub enum LinkError {
     EarlierUnread,
     /// Its figures are not valid.
     #[error("{}", .0.iter().map(ToString::to_string).collect::<Vec<_>>().join("; "))]
-    Invalid(Vec<Invalid>),
+    Invalid(Vec<OptionError>),
 }
 
 /// What a link holds, before the protocol is known.
@@ -103,6 +104,8 @@ impl Unpacked {
 pub struct Read<P: Presets> {
     /// What could be read; `None` where not even the start of the run could.
     pub scenario: Option<Scenario<P>>,
+    /// What the link says about the run that was saved.
+    pub evidence: Evidence,
     /// What is missing.
     pub error: Option<LinkError>,
 }
@@ -121,28 +124,9 @@ pub fn fragment_of(text: &str) -> Option<Cow<'_, str>> {
     if text.len() > LINK_CHARS_MAX || !fragment.unwrap_or(text).contains('%') {
         return fragment.map(Cow::Borrowed);
     }
-    let text = (0..ENCODINGS_MAX).fold(fragment.unwrap_or(text).to_owned(), |text, _| without_escapes(&text));
+    let unescape = |text: String, _| percent_decode_str(&text).decode_utf8_lossy().into_owned();
+    let text = (0..ENCODINGS_MAX).fold(fragment.unwrap_or(text).to_owned(), unescape);
     begin(&text).and_then(|at| text.get(at..)).map(|fragment| Cow::Owned(fragment.to_owned()))
-}
-
-/// The text with `%3D` and its like written out, as far as they stand for ASCII.
-fn without_escapes(text: &str) -> String {
-    let mut parts = text.split('%');
-    let mut plain = parts.next().unwrap_or_default().to_owned();
-    for part in parts {
-        let code = part.get(..2).and_then(|digits| u8::from_str_radix(digits, 16).ok());
-        match code.filter(|code| code.is_ascii_graphic() || code.is_ascii_whitespace()).zip(part.get(2..)) {
-            Some((code, rest)) => {
-                plain.push(char::from(code));
-                plain.push_str(rest);
-            }
-            None => {
-                plain.push('%');
-                plain.push_str(part);
-            }
-        }
-    }
-    plain
 }
 
 /// Opens a link's envelope.
@@ -199,25 +183,17 @@ fn setup_checksum<P: Presets>(setup: &ClusterSetup<P>) -> u32 {
     CHECKSUM.checksum(text_of(setup).as_bytes())
 }
 
-/// Reads what an unpacked link says about a run of this protocol. What cannot be read is left out, and said.
-pub fn read<P: Presets>(unpacked: &Unpacked) -> Read<P> {
-    read_saved(unpacked, &mut Evidence::default()).unwrap_or_else(super::compat::invalid_link)
-}
-
 /// An intervention in a link: the steps since the one before, the intervention, and its target.
 #[derive(Deserialize)]
 struct Line<I>(u32, I, #[serde(default)] Option<String>);
 
-/// Like [`read`], and fills in what the link says about the run that was saved.
-#[doc(hidden)]
-pub fn read_saved<P: Presets>(
-    unpacked: &Unpacked,
-    evidence: &mut Evidence,
-) -> Result<Read<P>, Vec<crate::protocol::OptionError>> {
+/// Reads what an unpacked link says about a run of this protocol. What cannot be read is left out, and said.
+pub fn read<P: Presets>(unpacked: &Unpacked) -> Read<P> {
+    let mut evidence = Evidence::default();
     evidence.is_first_release = unpacked.version < 2;
     let mut error = if unpacked.whole { None } else { Some(LinkError::Damaged) };
     let mut rest: &str = &unpacked.rest;
-    let nothing = |error| Ok(Read { scenario: None, error: Some(error) });
+    let nothing = |error| Read { scenario: None, evidence: Evidence::default(), error: Some(error) };
     let is_earlier = unpacked.whole && evidence.is_first_release;
     if is_earlier {
         error = Some(LinkError::Earlier);
@@ -243,7 +219,9 @@ pub fn read_saved<P: Presets>(
     if evidence.is_first_release {
         first_release::migrate(&mut setup);
     }
-    setup.check()?;
+    if let Err(errors) = setup.check() {
+        return nothing(LinkError::Invalid(errors));
+    }
     let seed = take::<u64>(&mut rest);
     let cursor = take::<u32>(&mut rest);
     if unpacked.version >= 3 {
@@ -275,7 +253,7 @@ pub fn read_saved<P: Presets>(
     if seed.is_none() || cursor.is_none() || !rest.is_empty() {
         error.get_or_insert(LinkError::Damaged);
     }
-    Ok(Read { scenario: Some(scenario), error })
+    Read { scenario: Some(scenario), evidence, error }
 }
 
 /// Takes the first line. One that does not end was cut off, whatever it looks like.
@@ -303,7 +281,6 @@ pub fn write<P: Presets>(scenario: &Scenario<P>) -> String {
 }
 
 /// Like [`write()`], with what lets a later version verify the run.
-#[doc(hidden)]
 pub fn write_saved<P: Presets>(scenario: &Scenario<P>, evidence: &Evidence) -> String {
     let preset = scenario
         .preset

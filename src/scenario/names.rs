@@ -10,7 +10,6 @@ use crate::protocol::{NodeId, RuleSet};
 use crate::sim::Address;
 
 /// The grammar of a role name.
-#[doc(hidden)]
 #[derive(Clone, PartialEq, Eq, Debug, Default, Serialize, Deserialize)]
 pub enum Form {
     /// It has no article: `Prometheus`.
@@ -84,13 +83,11 @@ pub trait Names {
     }
 
     /// The grammar of a node's role name.
-    #[doc(hidden)]
     fn form(&self, _node: NodeId) -> Form {
         Form::Proper
     }
 
     /// The rules that the run breaks. A sentence must not claim what only those rules would guarantee.
-    #[doc(hidden)]
     fn broken_rules(&self) -> RuleSet {
         RuleSet::default()
     }
@@ -102,7 +99,6 @@ pub trait Names {
 }
 
 /// Whether the text stands beside a picture, whose reader must see no generated ID.
-#[doc(hidden)]
 pub fn is_for_picture(names: &dyn Names) -> bool {
     names.of_run().is_some_and(RunNames::is_for_picture)
 }
@@ -168,7 +164,6 @@ pub fn delimited(party: Address, names: &RunNames) -> String {
 }
 
 /// A party's name with the article that it needs in a sentence.
-#[doc(hidden)]
 pub fn with_article(party: Address, names: &dyn Names) -> String {
     let is_definite = party.node().is_some_and(|node| names.form(node) == Form::Definite);
     let article = if is_definite && names.lang().language == Language::En { "the " } else { "" };
@@ -176,7 +171,6 @@ pub fn with_article(party: Address, names: &dyn Names) -> String {
 }
 
 /// Makes the article part of each role name, for text that is written without articles.
-#[doc(hidden)]
 pub struct WithArticles<'a>(pub &'a dyn Names);
 
 impl Names for WithArticles<'_> {
@@ -226,7 +220,6 @@ pub fn around(name: &str, lang: Lang, write: &dyn Fn(&str) -> String) -> String 
 }
 
 /// Makes [`sentence`] and [`phrase`] fit this text in as they do a role name.
-#[doc(hidden)]
 pub fn as_name(text: &str) -> String {
     format!("{START}{text}{END}")
 }

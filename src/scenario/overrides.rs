@@ -8,7 +8,7 @@ use super::json::{self, FileError};
 use super::naming::Naming;
 use super::normalize::{self, FieldKinds};
 use super::{Presets, numbers};
-use crate::protocol::{Cause, OptionError};
+use crate::protocol::{Problem, OptionError};
 use crate::sim::ClusterSetup;
 
 /// A new value for one field of a setup. Links store it.
@@ -116,7 +116,7 @@ fn changed(
     for Override { path, value } in changes {
         if !json::set(&mut setup, path, resolve(value, &format!("setup.{path}"), kinds)?) {
             let shown: String = path.chars().take(PATH_CHARS_SHOWN).collect();
-            let cause = Cause::custom("is not a setting", "不是有效的设置项");
+            let cause = Problem::custom("is not a setting", "不是有效的设置项");
             return Err(FileError::Invalid(vec![OptionError::new(shown, cause)]));
         }
     }

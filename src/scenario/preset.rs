@@ -47,16 +47,13 @@ pub trait Presets: Watched + Commands {
     const FIELD_KINDS: &'static [(&'static str, FieldKind)] = &[];
 
     /// The nouns of its story that a script's `word` line can replace.
-    #[doc(hidden)]
     const NOUNS: &'static [crate::naming::Noun] = &[];
 
     /// The defaults of format 2 that differ from those of format 1: a path in the setup, and its value as a script writes it.
     /// They are the real system's behavior. Saved scripts depend on them, so they never change once released.
-    #[doc(hidden)]
     const FORMAT_2_DEFAULTS: &'static [(&'static str, &'static str)] = &[];
 
     /// The default number of nodes in format 2, if it depends on the options.
-    #[doc(hidden)]
     fn format_2_nodes(_options: &Self::Options) -> Option<u16> {
         None
     }
@@ -66,7 +63,6 @@ pub trait Presets: Watched + Commands {
 
     /// Whether release 5588e95 had the same effects for this reason, so that its event numbers still hold afterwards.
     /// A newer protocol has no use for this.
-    #[doc(hidden)]
     fn is_as_in_first_release(_reason: &Self::Reason) -> bool {
         false
     }

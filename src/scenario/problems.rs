@@ -1,11 +1,10 @@
 //! What is wrong with the options of a run, in the reader's language.
 
-#[doc(hidden)]
 pub mod refusal;
 
-use crate::lang::Lang;
-use crate::protocol::option_error::{Bound, BoundError};
-use crate::protocol::{Cause, Invalid, OptionError, Problem};
+use crate::lang::{Lang, Language};
+use crate::protocol::bound_error::{Bound, BoundError};
+use crate::protocol::{OptionError, Problem};
 use crate::say;
 
 /// What is wrong with one option, as a sentence that follows the option's name.
@@ -13,14 +12,12 @@ pub fn problem_text(problem: &Problem, lang: Lang) -> String {
     use Problem as P;
     match lang.language {
         // English is also what the command line says, and stands beside each problem.
-        crate::lang::Language::En => problem.to_string(),
-        crate::lang::Language::Zh => match problem {
+        Language::En => problem.to_string(),
+        Language::Zh => match problem {
             P::OutOfRange { value, low, high } => format!("{value} 不在 {low} 到 {high} 之间"),
-            P::UnknownWord { known } => match problem.custom_text() {
-                Some((_, chinese)) => chinese.to_owned(),
-                None => format!("必须是以下之一：{known}"),
-            },
-            P::PartOutOfBounds { what, most } => format!("{what} 超出范围（最大为 {most}）"),
+            P::UnknownWord { known } => format!("必须是以下之一：{known}"),
+            P::Bound(error) => bound_text(error, lang),
+            P::Custom { chinese, .. } => chinese.clone(),
             P::TooFarFromZero { most } => format!("必须在 ±{most} 之内"),
             P::TooMany { count, most } => format!("有 {count} 项，最多只能有 {most} 项"),
             P::MoreThanNodes => "项数多于节点数".to_owned(),
@@ -77,38 +74,23 @@ pub fn problem_text(problem: &Problem, lang: Lang) -> String {
     }
 }
 
-/// What is wrong with one option, with its name.
-pub fn invalid_text(invalid: &Invalid, lang: Lang) -> String {
-    say!(lang, "{}: {}", "{}：{}", invalid.field, problem_text(&invalid.problem, lang))
-}
-
-/// All that is wrong.
-pub fn invalid_texts(wrong: &[Invalid], lang: Lang) -> String {
-    let all: Vec<String> = wrong.iter().map(|invalid| invalid_text(invalid, lang)).collect();
-    all.join(crate::word!(lang, "; ", "；"))
-}
-
-/// [`problem_text`] for any cause.
-#[doc(hidden)]
-pub fn cause_text(cause: &Cause, lang: Lang) -> String {
-    match (cause, lang.language) {
-        (Cause::Known(problem), _) => problem_text(problem, lang),
-        (Cause::Custom { chinese, .. }, crate::lang::Language::Zh) => chinese.clone(),
-        (Cause::Bound(BoundError { field, crossed, max, .. }), crate::lang::Language::Zh) => match crossed {
-            Bound::Min(min) => format!("{field} 太小（最小为 {min}）"),
-            Bound::Magnitude => format!("{field} 必须在 ±{max} 之内"),
-            Bound::Field { name, value } => format!("{field} 大于 {name}（{value}）；请同时调大 {name}"),
-            _ => format!("{field} 超出范围（最大为 {max}）"),
-        },
-        _ => cause.to_string(),
+fn bound_text(error: &BoundError, lang: Lang) -> String {
+    let BoundError { field, crossed, max } = error;
+    match (lang.language, crossed) {
+        (Language::En, _) => error.to_string(),
+        (Language::Zh, Bound::Min(min)) => format!("{field} 太小（最小为 {min}）"),
+        (Language::Zh, Bound::Max) => format!("{field} 超出范围（最大为 {max}）"),
+        (Language::Zh, Bound::Magnitude) => format!("{field} 必须在 ±{max} 之内"),
+        (Language::Zh, Bound::Field { name, value }) => {
+            format!("{field} 大于 {name}（{value}）；请同时调大 {name}")
+        }
     }
 }
 
 /// All errors, each with the name of its option.
-#[doc(hidden)]
 pub fn errors_text(errors: &[OptionError], lang: Lang) -> String {
     let text =
-        |error: &OptionError| say!(lang, "{}: {}", "{}：{}", error.field, cause_text(&error.cause, lang));
+        |error: &OptionError| say!(lang, "{}: {}", "{}：{}", error.field, problem_text(&error.problem, lang));
     errors.iter().map(text).collect::<Vec<_>>().join(crate::word!(lang, "; ", "；"))
 }
 
@@ -123,7 +105,8 @@ mod tests {
         let all = vec![
             P::OutOfRange { value: 71, low: 72, high: 73 },
             P::UnknownWord { known: "`71`, `72`".to_owned() },
-            P::PartOutOfBounds { what: "latency_us", most: 71 },
+            P::Bound(BoundError::new("other_us", Bound::Max, 71)),
+            P::custom("is odd", "是奇数"),
             P::TooFarFromZero { most: 71 },
             P::TooMany { count: 71, most: 72 },
             P::MoreThanNodes,
@@ -154,7 +137,7 @@ mod tests {
         ];
         for problem in &all {
             match problem {
-                P::OutOfRange { .. } | P::PartOutOfBounds { .. } | P::TooFarFromZero { .. } => {}
+                P::OutOfRange { .. } | P::Bound(_) | P::Custom { .. } | P::TooFarFromZero { .. } => {}
                 P::UnknownWord { .. } => {}
                 P::TooMany { .. } | P::MoreThanNodes | P::LessThan { .. } | P::MoreThan { .. } => {}
                 P::TimeoutsEqual { .. } => {}
@@ -185,13 +168,13 @@ mod tests {
     #[test]
     fn a_list_of_problems_is_one_sentence() {
         let wrong = [
-            Invalid::new("nodes", Problem::OutOfRange { value: 0, low: 1, high: 100 }),
-            Invalid::new("weights", Problem::MoreThanNodes),
+            OptionError::new("nodes", Problem::OutOfRange { value: 0, low: 1, high: 100 }),
+            OptionError::new("weights", Problem::MoreThanNodes),
         ];
         assert_eq!(
-            invalid_texts(&wrong, Lang::En),
+            errors_text(&wrong, Lang::En),
             "nodes: 0 is not between 1 and 100; weights: has more entries than there are nodes"
         );
-        assert_eq!(invalid_texts(&wrong, Lang::Zh), "nodes：0 不在 1 到 100 之间；weights：项数多于节点数");
+        assert_eq!(errors_text(&wrong, Lang::Zh), "nodes：0 不在 1 到 100 之间；weights：项数多于节点数");
     }
 }

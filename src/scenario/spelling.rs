@@ -65,7 +65,6 @@ pub fn duration_us(text: &str) -> Option<u64> {
 }
 
 /// An operation whose duration has become a number of milliseconds, if it has this verb: `ttl 2s` is `ttl 2000`.
-#[doc(hidden)]
 pub fn with_milliseconds(text: &str, verb: &str) -> String {
     let words: Vec<&str> = text.split_whitespace().collect();
     let converted = |count: usize| {

@@ -105,7 +105,7 @@ pub(crate) fn settle<P: Portray>(
     lang: Lang,
 ) -> Result<Recording<P>, String> {
     let impossible = || say!(lang, "This cluster cannot run with that value.", "该集群无法使用这个值运行。");
-    scenario.setup.validate().map_err(|_| impossible())?;
+    scenario.setup.check().map_err(|_| impossible())?;
     let mut recording = scenario.record().map_err(|_| impossible())?;
     for until_us in (STRIDE_US..=SETTLING_US_MAX).step_by(STRIDE_US as usize) {
         let left = SETTLING_STEPS_MAX.saturating_sub(recording.steps());

@@ -80,7 +80,6 @@ pub struct Animation {
 
 impl Report {
     /// Animates all runs of the script. The caller has taken the first one out.
-    #[doc(hidden)]
     pub fn animate(
         &self,
         first: &dyn Workbench,

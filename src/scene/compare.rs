@@ -130,6 +130,6 @@ fn fields<P: Portray>(cluster: &Cluster<P>, node: NodeId, lang: Lang) -> Vec<Fie
         return vec![role(word!(lang, "crashed", "已崩溃").to_owned())];
     };
     let mut fields = vec![role(process.portrait(node, options, lang).role)];
-    fields.extend(process.fields(options, lang));
+    fields.extend(process.fields(options, &lang));
     fields
 }

@@ -63,7 +63,6 @@ pub fn parse(text: &str, vocabulary: &Vocabulary) -> Result<Condition, Condition
 }
 
 /// [`parse`] in a cluster whose nodes also have these names.
-#[doc(hidden)]
 pub fn parse_with_roles(
     text: &str,
     vocabulary: &Vocabulary,
@@ -73,7 +72,6 @@ pub fn parse_with_roles(
 }
 
 /// Reads a condition that a person typed. An error is a sentence, which lists the role names if a node is wanted.
-#[doc(hidden)]
 pub fn read(bench: &dyn Workbench, text: &str, lang: Lang) -> Result<Condition, String> {
     bench.condition(text).map_err(|error| error.text_with_roles(&bench.naming(), lang))
 }

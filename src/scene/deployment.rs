@@ -27,7 +27,6 @@ const TIMED_WIDTH_MIN: u16 = 400;
 const STEPS_BACK_MAX: usize = 20_000;
 const RESPONSES_MAX: usize = 4;
 
-#[doc(hidden)]
 impl<P: Portray> Moment<'_, P> {
     /// Whether the script has groups that the picture has room for.
     pub fn has_groups(&self) -> bool {

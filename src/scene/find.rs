@@ -179,7 +179,7 @@ pub fn last_change<P: Portray>(
         let details = Detail::of_all(recording, &mine.collect::<Vec<_>>());
         let options = &recording.head().setup().options;
         let value = |process: &Option<P>| {
-            let fields = process.as_ref()?.fields(options, TO_COMPARE);
+            let fields = process.as_ref()?.fields(options, &TO_COMPARE);
             fields.into_iter().find(|field| field.key == key).map(|field| field.value)
         };
         let changed = details.iter().rev().find(|detail| value(&detail.before) != value(&detail.after));

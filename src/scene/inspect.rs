@@ -85,8 +85,8 @@ fn node_inspection<P: Portray>(
     let name = P::name_of(node, options, lang);
     let names = run.names(lang);
     let fields_of = |process: &P| match audience {
-        Audience::Program => process.fields(options, lang),
-        Audience::Reader => process.named_fields(options, &names),
+        Audience::Program => process.fields(options, &lang),
+        Audience::Reader => process.fields(options, &names),
     };
     let mut fields = Vec::new();
     let role = match cluster.node(node) {

@@ -81,7 +81,6 @@ pub fn outcome_text(outcome: &Outcome, lang: Lang) -> String {
 }
 
 /// The same without its cause, if it has one.
-#[doc(hidden)]
 pub fn short_outcome_text(outcome: &Outcome, lang: Lang) -> Option<String> {
     match outcome {
         Outcome::Swapped(false) => Some(say!(lang, "not set", "未设置")),
@@ -91,7 +90,6 @@ pub fn short_outcome_text(outcome: &Outcome, lang: Lang) -> Option<String> {
 }
 
 /// The verdict on a command that has its response, without a cause unless the outcome implies one.
-#[doc(hidden)]
 pub fn served(command: &Command, outcome: &Outcome, lang: Lang) -> Conclusion {
     let done = |label: &str, text: String| Conclusion::new(State::Done, label, text);
     match outcome {
@@ -124,7 +122,6 @@ pub fn served(command: &Command, outcome: &Outcome, lang: Lang) -> Conclusion {
 }
 
 /// The outcome of a command that waits.
-#[doc(hidden)]
 pub fn unanswered(command: &Command, lang: Lang) -> String {
     match command.is_read() {
         true => say!(lang, "Your read gets no answer", "你的读取得不到答复"),
@@ -136,26 +133,22 @@ pub fn unanswered(command: &Command, lang: Lang) -> String {
 const QUOTE_CHARS_MAX: usize = 24;
 
 /// Whether a caption can quote a value.
-#[doc(hidden)]
 pub fn is_quotable(value: &str) -> bool {
     !is_generated(value) && value.chars().count() <= QUOTE_CHARS_MAX
 }
 
 /// A workload's values, such as `c1.1203`, mean nothing to a reader.
-#[doc(hidden)]
 pub fn is_generated(value: &str) -> bool {
     let numbers = value.strip_prefix('c').and_then(|rest| rest.split_once('.'));
     numbers.is_some_and(|(client, nonce)| [client, nonce].iter().all(|it| it.parse::<u32>().is_ok()))
 }
 
 /// A command as a caption mentions it: `“put a 1”`, or `a write of key a`.
-#[doc(hidden)]
 pub fn command_phrase(command: &Command, lang: Lang) -> String {
     paraphrase(command, lang).unwrap_or_else(|| format!("“{}”", command_text(command)))
 }
 
 /// A command in the narration. Beside a picture, it has no generated value, like its cell in a log.
-#[doc(hidden)]
 pub fn named_command(command: &Command, names: &dyn Names) -> String {
     let is_hidden = |value: &str| is_for_picture(names) && is_generated(value);
     match command {
@@ -166,7 +159,6 @@ pub fn named_command(command: &Command, names: &dyn Names) -> String {
 }
 
 /// The same for a value.
-#[doc(hidden)]
 pub fn named_value<'a>(value: &'a str, names: &dyn Names) -> &'a str {
     if is_for_picture(names) && is_generated(value) {
         word!(names.lang(), "a value", "一个值")
@@ -176,7 +168,6 @@ pub fn named_value<'a>(value: &'a str, names: &dyn Names) -> &'a str {
 }
 
 /// The same for an outcome.
-#[doc(hidden)]
 pub fn named_outcome(outcome: &Outcome, names: &dyn Names) -> String {
     match outcome {
         Outcome::Value(Some(value)) => named_value(value, names).to_owned(),
@@ -199,21 +190,18 @@ fn paraphrase(command: &Command, lang: Lang) -> Option<String> {
 }
 
 /// The caption of a request, unless quoting it is enough.
-#[doc(hidden)]
 pub fn request_cue(command: &Command, from: &Parties, to: &Parties, lang: Lang) -> Option<String> {
     let (s, command) = (from.s(), paraphrase(command, lang)?);
     Some(say!(lang, "{from} send{s} {command} to {to}.", "{from} 向 {to} 发送{command}。"))
 }
 
 /// The caption of a response, unless quoting it is enough.
-#[doc(hidden)]
 pub fn response_cue(outcome: &Outcome, from: &Parties, to: &Parties, lang: Lang) -> Option<String> {
     let Outcome::Value(Some(value)) = outcome else { return None };
     Some(value_cue(&[&**value], from, to, lang))
 }
 
 /// The caption of a response with the values that were read.
-#[doc(hidden)]
 pub fn value_cue(values: &[&str], from: &Parties, to: &Parties, lang: Lang) -> String {
     let s = from.s();
     let values = match values {

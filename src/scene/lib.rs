@@ -18,15 +18,12 @@ use lamplight_protocol::{self as protocol, sorted};
 use lamplight_sim as sim;
 
 pub mod account;
-#[doc(hidden)]
 pub mod adjusting;
-#[doc(hidden)]
+#[allow(missing_docs, reason = "internal, and most names explain themselves")]
 pub mod animation;
 mod broken_rules;
 pub mod compare;
-mod compat;
-#[doc(hidden)]
-#[allow(missing_docs, reason = "only for Lamplight's other crates")]
+#[allow(missing_docs, reason = "internal, and most names explain themselves")]
 pub mod conclusion;
 pub mod condition;
 pub mod cone;
@@ -43,56 +40,44 @@ pub mod inspect;
 pub mod key_value;
 mod listing;
 pub mod load;
-#[doc(hidden)]
-#[allow(missing_docs, reason = "only for Lamplight's other crates")]
+#[allow(missing_docs, reason = "internal, and most names explain themselves")]
 pub mod menu;
 pub mod metrics;
-#[doc(hidden)]
 pub mod moment;
 mod moves;
-#[doc(hidden)]
 pub mod names;
 mod narration;
 mod notices;
 mod open_error;
 pub mod open_run;
-#[doc(hidden)]
 pub mod option_group;
-#[doc(hidden)]
+#[allow(missing_docs, reason = "internal, and most names explain themselves")]
 pub mod parts;
-#[doc(hidden)]
+#[allow(missing_docs, reason = "internal, and most names explain themselves")]
 pub mod playback;
 pub mod player;
 pub mod portray;
-#[doc(hidden)]
 pub mod program;
 pub mod property;
 mod reader;
 mod recovered;
-#[doc(hidden)]
-#[allow(missing_docs, reason = "only for Lamplight's other crates")]
+#[allow(missing_docs, reason = "internal, and most names explain themselves")]
 pub mod referee;
 mod refusal;
 pub mod registry;
-#[doc(hidden)]
 pub mod replicas;
 mod routine;
-#[doc(hidden)]
 pub mod run_log;
 mod run_story;
 pub mod script;
-#[doc(hidden)]
-#[allow(missing_docs, reason = "only for Lamplight's other crates")]
+#[allow(missing_docs, reason = "internal, and most names explain themselves")]
 pub mod seeded;
 mod setting_value;
 pub mod settings;
-#[doc(hidden)]
-#[allow(missing_docs, reason = "only for Lamplight's other crates")]
+#[allow(missing_docs, reason = "internal, and most names explain themselves")]
 pub mod source;
 pub mod stage;
-#[doc(hidden)]
-#[doc(hidden)]
-#[allow(missing_docs, reason = "only for Lamplight's other crates")]
+#[allow(missing_docs, reason = "internal, and most names explain themselves")]
 pub mod stills;
 pub mod story;
 pub mod svg;
@@ -101,44 +86,36 @@ pub mod template;
 pub mod trace;
 mod typed;
 mod unperformed;
-#[doc(hidden)]
+#[allow(missing_docs, reason = "internal, and most names explain themselves")]
 pub mod verdict;
-#[doc(hidden)]
-#[allow(missing_docs, reason = "only for Lamplight's other crates")]
+#[allow(missing_docs, reason = "internal, and most names explain themselves")]
 pub mod viewpoint;
 pub mod warnings;
 pub mod workbench;
 
 pub use lamplight_draw::kit::picture;
 pub use lamplight_draw::kit::{chart, grid, slider, tiers, timeline, tree, zone};
-#[doc(hidden)]
 pub use lamplight_draw::kit::{commentary, control, tour};
 pub use lamplight_draw::{as_json, circle, circle_svg, ink, model, turn, viewport};
 pub use lamplight_lang::{self as lang, say, word};
 pub use lamplight_scenario::{facts, problems};
-// Released paths of the workbench's helpers.
-pub use lamplight_ui_support::{highlight, pacing, sparkline};
 
 /// One renderer: layouts produce a [`DisplayList`](draw::DisplayList), and back ends draw its primitives.
 pub mod draw {
-    #[allow(deprecated, reason = "a released path")]
-    pub use lamplight_draw::Painters;
     pub use lamplight_draw::{
         Anchor, Annotations, DisplayList, Effect, Font, Frame, Item, Layer, Motion, Paint, Path, Point,
         Segment, Shape, StageLayout, Style, Target, View, diagram, palette, stage, svg,
     };
-    #[doc(hidden)]
     pub use lamplight_draw::{Scale, defect, frame::Fog, slide, strip, track};
 }
 
 /// What to run, as data: built-in scenarios, scenario files and links.
 pub mod scenario {
-    #[doc(hidden)]
     pub use lamplight_scenario::branches;
     #[cfg(feature = "schema")]
     pub use lamplight_scenario::schema;
     pub use lamplight_scenario::{
-        About, FieldKind, Interrupted, Preset, Presets, Replay, Scenario, json, link, numbers, preset, slips,
+        About, FieldKind, Interrupted, Preset, Presets, Replay, Scenario, form_error, json, link, numbers, preset, slips,
         spelling, text,
     };
 }

@@ -31,7 +31,6 @@ pub struct Moment<'a, P: Portray> {
     /// The cluster.
     pub cluster: &'a Cluster<P>,
     /// The run that the cluster is a moment of, if it is recorded.
-    #[doc(hidden)]
     pub recording: Option<&'a Recording<P>>,
     /// The result of `Portray::circle`.
     pub circle: Option<&'a Circle>,
@@ -76,19 +75,16 @@ impl<'a, P: Portray> Moment<'a, P> {
 
 impl<P: Portray> Moment<'_, P> {
     /// The step that *Why?* explains, so that the picture can mark its evidence. Nothing may move for that.
-    #[doc(hidden)]
     pub fn explained(&self) -> Option<super::detail::Detail<P>> {
         super::detail::Detail::of(self.recording?, self.choice?.explained?.checked_sub(1)?)
     }
 
     /// Why a client has no response, once a verdict has said so.
-    #[doc(hidden)]
     pub fn wait_of(&self, client: ClientId) -> Option<&str> {
         self.choice?.wait.as_ref().filter(|(waiting, _)| *waiting == client).map(|(_, why)| why.as_str())
     }
 
     /// On the reader's run, the command that the script would have given to a client next.
-    #[doc(hidden)]
     pub fn planned_command(&self, client: ClientId) -> Option<P::Command> {
         self.choice?.planned.iter().find_map(|action| match action {
             Intervention::Command { client: sender, command } if *sender == client => {
@@ -99,14 +95,12 @@ impl<P: Portray> Moment<'_, P> {
     }
 
     /// The values that the stop's `expect` lines give for any of these facts.
-    #[doc(hidden)]
     pub fn claimed<'m>(&'m self, facts: &'m [&str]) -> impl Iterator<Item = &'m FactValue> {
         let claims = self.choice.into_iter().flat_map(|choice| &choice.claims);
         claims.filter(|claim| facts.contains(&claim.fact)).map(|claim| &claim.value)
     }
 
     /// Those of them that are numbers above 0.
-    #[doc(hidden)]
     pub fn claimed_numbers(&self, facts: &[&str]) -> Vec<u64> {
         let number = |value: &FactValue| match value {
             FactValue::Number(number @ 1..) => u64::try_from(*number).ok(),
@@ -129,13 +123,11 @@ impl<P: Portray> Moment<'_, P> {
     }
 
     /// The script's name for a machine, or else the picture's own.
-    #[doc(hidden)]
     pub fn name_or(&self, machine: impl Into<Address>, usual: impl Into<Label>) -> Label {
         self.names.naming().given_forms(machine.into()).map_or_else(|| usual.into(), Label::of_name)
     }
 
     /// Like [`Moment::name_or`], for a text that cannot have several forms and should have at most this many characters.
-    #[doc(hidden)]
     pub fn brief_name(
         &self,
         machine: impl Into<Address>,
@@ -146,7 +138,6 @@ impl<P: Portray> Moment<'_, P> {
     }
 
     /// The whole names, for a headline or a tooltip.
-    #[doc(hidden)]
     pub fn names(&self) -> &dyn Names {
         self.names
     }
@@ -156,25 +147,21 @@ impl<P: Portray> Moment<'_, P> {
     }
 
     /// What the reader has typed, dragged or chosen for a setting that the run does not have.
-    #[doc(hidden)]
     pub fn preview(&self, setting: &str) -> Option<&Value> {
         self.previews.get(setting)
     }
 
     /// The key that a script's `follow` line has chosen.
-    #[doc(hidden)]
     pub fn followed_key(&self) -> Option<&str> {
         self.choice?.followed_key()
     }
 
     /// Whether a script has said `follow none`.
-    #[doc(hidden)]
     pub fn follows_none(&self) -> bool {
         self.choice.is_some_and(|choice| choice.follows_none)
     }
 
     /// The timed actions and the interventions up to now. The latest comes last.
-    #[doc(hidden)]
     pub fn past_actions(&self) -> impl DoubleEndedIterator<Item = &InterventionOf<P>> {
         let timed = self.cluster.setup().script.iter().map(|line| (line.at_us, &line.act));
         let mut actions = Vec::from_iter(timed.filter(|(at_us, _)| *at_us <= self.cluster.now_us()));
@@ -189,7 +176,6 @@ impl<P: Portray> Moment<'_, P> {
     }
 
     /// A label that mentions machines. Where it does not fit, it gets their shorter names.
-    #[doc(hidden)]
     pub fn label<L: Into<Label>>(&self, write: impl Fn(&dyn Names) -> L) -> Label {
         mentioning(self.names, &|names| write(names).into())
     }
@@ -209,13 +195,11 @@ impl<P: Portray> Moment<'_, P> {
     }
 
     /// Whether a `hide` line names a part. Unlike with [`Self::shows`], `show` lines for other parts do not hide it.
-    #[doc(hidden)]
     pub fn is_hidden(&self, name: &str) -> bool {
         self.choice.is_some_and(|choice| choice.hides(name))
     }
 
     /// Whether a `word` line replaces exactly this label.
-    #[doc(hidden)]
     pub fn replaces_label(&self, label: &str) -> bool {
         self.naming().deployment().labels.iter().any(|words| words.ours == label)
     }
@@ -242,7 +226,6 @@ impl<P: Portray> Moment<'_, P> {
     }
 
     /// Whether a lesson or a script's `show` lines choose among the parts.
-    #[doc(hidden)]
     pub fn has_choice(&self) -> bool {
         self.parts.is_some()
     }
@@ -263,7 +246,6 @@ impl<P: Portray> Moment<'_, P> {
     }
 
     /// The run's timed actions and interventions, past and future. A picture makes room for them, so that nothing jumps.
-    #[doc(hidden)]
     pub fn actions(&self) -> impl Iterator<Item = &InterventionOf<P>> {
         let recorded = self.recording.into_iter().flat_map(|recording| recording.interventions().values());
         self.cluster.setup().script.iter().map(|line| &line.act).chain(recorded)
@@ -275,7 +257,6 @@ impl<P: Portray> Moment<'_, P> {
     }
 
     /// The same for a picture that has the reader's card.
-    #[doc(hidden)]
     pub fn other_client_cards(&self, most: usize) -> Vec<Block> {
         self.client_cards_without(self.reader(), most)
     }

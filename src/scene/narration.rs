@@ -76,7 +76,7 @@ pub(crate) fn named(text: String, names: &dyn Names) -> String {
 /// Keys and values stay text, so a node counts only after `@`, as it does when a command is read.
 pub(crate) fn command<P: Portray>(command: &P::Command, names: &dyn Names) -> String {
     let own = in_authors_words(names, |deployment| deployment.command(&P::command_text(command)));
-    own.unwrap_or_else(|| with_given(P::named_command(command, names), names, |mention| mention.is_place))
+    own.unwrap_or_else(|| with_given(P::command_in_sentence(command, names), names, |mention| mention.is_place))
 }
 
 /// The author's words for a response, unless it reports a failure.
@@ -118,7 +118,7 @@ pub(crate) fn reason<P: Portray>(
     step: &Detail<P>,
     names: &dyn Names,
 ) -> String {
-    named(P::reason_in_step(why, step, names).unwrap_or_else(|| P::named_reason(why, node, names)), names)
+    named(P::reason_in_step(why, step, names).unwrap_or_else(|| P::reason_text(why, node, names)), names)
 }
 
 pub(crate) fn step<P: Portray>(detail: &Detail<P>, names: &dyn Names) -> Option<String> {
@@ -126,12 +126,12 @@ pub(crate) fn step<P: Portray>(detail: &Detail<P>, names: &dyn Names) -> Option<
 }
 
 pub(crate) fn message<P: Portray>(message: &P::Message, names: &dyn Names) -> String {
-    named(P::named_message(message, names), names)
+    named(P::message_text(message, names), names)
 }
 
 /// A final response may be a user's value, so it is treated like a command.
 pub(crate) fn answer<P: Portray>(answer: &P::Answer, names: &dyn Names) -> String {
-    let text = P::named_answer(answer, names);
+    let text = P::answer_text(answer, names);
     match P::disposition(answer) {
         crate::protocol::Disposition::Done => with_given(text, names, |mention| mention.is_place),
         _ => named(text, names),
@@ -139,11 +139,11 @@ pub(crate) fn answer<P: Portray>(answer: &P::Answer, names: &dyn Names) -> Strin
 }
 
 pub(crate) fn headline<P: Portray>(headline: &P::Headline, names: &dyn Names) -> String {
-    named(P::named_headline(headline, names), names)
+    named(P::headline_text(headline, names), names)
 }
 
 pub(crate) fn violation<P: Portray>(violation: &ViolationOf<P>, names: &dyn Names) -> (String, String) {
-    let (invariant, facts) = P::named_violation(violation, names);
+    let (invariant, facts) = P::violation_text(violation, names);
     (invariant, named(facts, names))
 }
 

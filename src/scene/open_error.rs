@@ -1,80 +1,12 @@
 //! Why a scenario, a link or a file cannot be opened.
 
-use lamplight_scenario::form_error::FormError;
-use lamplight_scenario::json::FileError;
-
 use super::script::ScriptError;
 use super::workbench::Workbench;
 use super::{Lang, problems, telling};
-use crate::protocol::OptionError;
-use crate::scenario::json::JsonError;
+use crate::scenario::json::FileError;
 use crate::scenario::link::LinkError;
 use crate::scenario::text::NotText;
-use crate::word;
-
-/// Why a source is refused, and what could be saved of it. [`OpenError`] is its released form.
-pub struct Rejected {
-    /// What is wrong.
-    pub cause: SourceError,
-    /// What could be saved, paused.
-    pub salvaged: Option<Box<dyn Workbench>>,
-}
-
-/// What is wrong with a source. [`OpenCause`] is its released form.
-#[derive(Clone, PartialEq, Debug, thiserror::Error)]
-pub enum SourceError {
-    /// It is an invalid scenario file.
-    #[error("{0}")]
-    File(#[from] FileError),
-    /// It is a link with an invalid setup.
-    #[error("{}", lamplight_scenario::problems::errors_text(.0, Lang::En))]
-    LinkSetup(Vec<OptionError>),
-    /// It is a script that does not run to its end.
-    #[error("{0}")]
-    Script(Box<ScriptError>),
-    /// The protocol cannot read a command of a fault plan, for this reason.
-    #[error("{0}")]
-    Command(String),
-    /// Anything else.
-    #[error("{0}")]
-    Other(#[from] OpenCause),
-}
-
-impl SourceError {
-    /// What was wrong and what to do, for a person.
-    pub fn text(&self, lang: Lang) -> String {
-        match self {
-            SourceError::File(FileError::Form(error)) => form_text(error, lang),
-            SourceError::File(FileError::Invalid(errors)) | SourceError::LinkSetup(errors) => {
-                invalid_text(&lamplight_scenario::problems::errors_text(errors, lang), lang)
-            }
-            SourceError::File(FileError::Other(error)) => OpenCause::Json(error.clone()).text(lang),
-            SourceError::Script(_) | SourceError::Command(_) => self.to_string(),
-            SourceError::Other(cause) => cause.text(lang),
-        }
-    }
-}
-
-impl From<JsonError> for SourceError {
-    fn from(error: JsonError) -> Self {
-        SourceError::File(error.into())
-    }
-}
-
-impl From<LinkError> for SourceError {
-    fn from(error: LinkError) -> Self {
-        SourceError::Other(error.into())
-    }
-}
-
-fn form_text(error: &FormError, lang: Lang) -> String {
-    let what = error.text(lang);
-    crate::say!(lang, "Cannot read the scenario file: {what}.", "无法读取此场景文件：{what}。")
-}
-
-fn invalid_text(list: &str, lang: Lang) -> String {
-    crate::say!(lang, "Invalid settings: {list}.", "设置无效：{list}。")
-}
+use crate::{say, word};
 
 /// Why something could not be opened, and what could be saved of it.
 pub struct OpenError {
@@ -95,7 +27,13 @@ pub enum OpenCause {
     Link(#[from] LinkError),
     /// The file is wrong.
     #[error("{0}")]
-    Json(#[from] JsonError),
+    File(#[from] FileError),
+    /// The script does not run to its end.
+    #[error("{0}")]
+    Script(Box<ScriptError>),
+    /// The protocol cannot read a command of a fault plan, for this reason.
+    #[error("{0}")]
+    Command(String),
     /// Something that was done in the run cannot be done.
     #[error("at step {step}: {problem}")]
     Run {
@@ -111,22 +49,17 @@ impl OpenCause {
     pub fn text(&self, lang: Lang) -> String {
         let plain = |text: &'static str| text.to_owned();
         match self {
-            OpenCause::Unknown(name) | OpenCause::Link(LinkError::Preset(name)) => {
-                crate::say!(
+            OpenCause::Unknown(name)
+            | OpenCause::Link(LinkError::Preset(name))
+            | OpenCause::File(FileError::Preset(name)) => {
+                say!(
                     lang,
                     "Unknown scenario “{name}”. Choose one from the list.",
                     "未知场景“{name}”。请从列表中选择。"
                 )
             }
-            OpenCause::Json(JsonError::Preset(name)) => {
-                crate::say!(
-                    lang,
-                    "Unknown scenario “{name}”. Choose one from the list.",
-                    "未知场景“{name}”。请从列表中选择。"
-                )
-            }
-            OpenCause::Link(LinkError::Protocol(name)) | OpenCause::Json(JsonError::Protocol(name, _)) => {
-                crate::say!(lang, "Unknown protocol “{name}”.", "未知协议“{name}”。")
+            OpenCause::Link(LinkError::Protocol(name)) | OpenCause::File(FileError::Protocol(name, _)) => {
+                say!(lang, "Unknown protocol “{name}”.", "未知协议“{name}”。")
             }
             OpenCause::Link(LinkError::NotALink) => plain(word!(
                 lang,
@@ -136,7 +69,7 @@ impl OpenCause {
             OpenCause::Link(LinkError::TooLong(_)) => {
                 plain(word!(lang, "The link is too long.", "链接过长。"))
             }
-            OpenCause::Link(LinkError::Newer(_)) | OpenCause::Json(JsonError::Newer(_)) => plain(word!(
+            OpenCause::Link(LinkError::Newer(_)) | OpenCause::File(FileError::Newer(_)) => plain(word!(
                 lang,
                 "This run was saved by a newer version of Lamplight. Reload the page to update.",
                 "这次运行由更新版本的 Lamplight 保存。请刷新页面以更新。"
@@ -146,7 +79,7 @@ impl OpenCause {
                 "The link is damaged: characters are missing or were changed. Ask the sender for a new copy.",
                 "链接已损坏：字符缺失或被改动。请让发送者重新发送。"
             )),
-            OpenCause::Link(LinkError::PresetChanged(name)) => crate::say!(
+            OpenCause::Link(LinkError::PresetChanged(name)) => say!(
                 lang,
                 "The scenario “{name}” has changed since the link was created, so this is not the same run.",
                 "场景“{name}”在链接生成之后有改动，因此这不是同一次运行。"
@@ -161,26 +94,31 @@ impl OpenCause {
                 "The link was created by an earlier version of Lamplight, and its settings are no longer supported.",
                 "该链接由较早版本的 Lamplight 生成，其设置已不再受支持。"
             )),
-            OpenCause::Link(LinkError::Invalid(invalid)) | OpenCause::Json(JsonError::Invalid(invalid)) => {
-                invalid_text(&problems::invalid_texts(invalid, lang), lang)
+            OpenCause::Link(LinkError::Invalid(invalid)) | OpenCause::File(FileError::Invalid(invalid)) => {
+                let list = problems::errors_text(invalid, lang);
+                say!(lang, "Invalid settings: {list}.", "设置无效：{list}。")
             }
-            OpenCause::Json(JsonError::TooLong(_)) => {
+            OpenCause::File(FileError::TooLong(_)) => {
                 plain(word!(lang, "The file is too large.", "文件过大。"))
             }
-            OpenCause::Json(JsonError::NotAScenario) => plain(word!(
+            OpenCause::File(FileError::NotAScenario) => plain(word!(
                 lang,
                 "This is not a scenario file. If it is a script, start it with a `protocol` or `scenario` line.",
                 "这不是场景文件。如果它是脚本，请以 `protocol` 或 `scenario` 行开头。"
             )),
-            OpenCause::Json(JsonError::NotText(NotText { at, byte })) => crate::say!(
+            OpenCause::File(FileError::NotText(NotText { at, byte })) => say!(
                 lang,
                 "This is not a scenario file: byte 0x{byte:02X} at position {at} is not UTF-8. Save the file as UTF-8.",
                 "这不是场景文件：位置 {at} 处的字节 0x{byte:02X} 不是 UTF-8。请将文件保存为 UTF-8。"
             ),
-            OpenCause::Json(JsonError::Form(what)) => form_text(&FormError::from_released(what), lang),
+            OpenCause::File(FileError::Form(error)) => {
+                let what = error.text(lang);
+                say!(lang, "Cannot read the scenario file: {what}.", "无法读取此场景文件：{what}。")
+            }
+            OpenCause::Script(_) | OpenCause::Command(_) => self.to_string(),
             OpenCause::Run { step, problem } => {
-                let problem = telling::problem_text(problem, lang);
-                crate::say!(
+                let problem = telling::problem_text(problem, &lang);
+                say!(
                     lang,
                     "The run ends at step {step}: {problem}",
                     "运行在第 {step} 步中断：{problem}"

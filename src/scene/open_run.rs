@@ -369,7 +369,7 @@ impl<P: Portray> Position<'_, P> {
         annotations.violation = self.recording.and_then(|recording| {
             let (step, violation) = recording.violations().find(|(step, _)| *step < cluster.steps())?;
             let party = recording.info(*step).and_then(|info| info.party);
-            Some(Violation { invariant: P::violation_text(violation, lang).0, party })
+            Some(Violation { invariant: P::violation_text(violation, &lang).0, party })
         });
         annotations.hazard = P::hazard(cluster, lang);
         annotations.sliders = P::sliders(cluster, lang);

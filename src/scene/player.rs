@@ -12,25 +12,22 @@ use crate::sim::{Address, Intervention, Problem};
 use reading::Reading;
 
 pub use command::{Change, Command, Notice};
-#[doc(hidden)]
 pub use own_run::MovesPlace;
-#[doc(hidden)]
 pub use script::{SavedRun, ScriptSource, TourPlace};
-#[doc(hidden)]
 pub use script_controls::ControlsView;
 
 mod beats;
 mod command;
 mod commentary;
 mod controls;
-#[doc(hidden)]
+#[allow(missing_docs, reason = "internal, and most names explain themselves")]
 pub mod figure;
 mod moves;
 mod own_run;
 mod reading;
 mod repairs;
 mod replaced;
-#[allow(missing_docs, reason = "only for Lamplight's other crates")]
+#[allow(missing_docs, reason = "internal, and most names explain themselves")]
 mod script;
 mod script_controls;
 mod touring;

@@ -91,13 +91,13 @@ pub trait Portray: Presets {
     fn headline(cluster: &Cluster<Self>) -> Self::Headline;
 
     /// The same as a line.
-    fn headline_text(headline: &Self::Headline, lang: Lang) -> String;
+    fn headline_text(headline: &Self::Headline, names: &dyn Names) -> String;
 
     /// A reason as a sentence about the node whose effect it explains.
-    fn reason_text(why: &Self::Reason, node: NodeId, lang: Lang) -> String;
+    fn reason_text(why: &Self::Reason, node: NodeId, names: &dyn Names) -> String;
 
     /// A violation: the invariant's name, and the two facts that contradict each other.
-    fn violation_text(violation: &ViolationOf<Self>, lang: Lang) -> (String, String);
+    fn violation_text(violation: &ViolationOf<Self>, names: &dyn Names) -> (String, String);
 
     /// A command as a person would type it.
     fn command_text(command: &Self::Command) -> String;
@@ -112,7 +112,7 @@ pub trait Portray: Presets {
     fn commands(lang: Lang) -> Vec<Prompt>;
 
     /// An answer in short.
-    fn answer_text(answer: &Self::Answer, lang: Lang) -> String;
+    fn answer_text(answer: &Self::Answer, names: &dyn Names) -> String;
 
     /// A node's state for a trace, with what changed since `before`. The keys are part of the trace's format.
     fn trace_state(&self, before: Option<&Self>) -> Value;
@@ -135,7 +135,6 @@ pub trait Portray: Presets {
     }
 
     /// What the setup dialog and the list of breakable rules need besides labels.
-    #[doc(hidden)]
     fn setup_form(_lang: Lang) -> super::option_group::SetupForm {
         super::option_group::SetupForm::default()
     }
@@ -156,8 +155,7 @@ pub trait Portray: Presets {
         None
     }
 
-    /// The rules that these options break, for a [`Portray::named_reason`] that reads [`Names::broken_rules`].
-    #[doc(hidden)]
+    /// The rules that these options break, for a [`Portray::reason_text`] that reads [`Names::broken_rules`].
     fn broken_rules(_options: &Self::Options) -> crate::protocol::RuleSet {
         crate::protocol::RuleSet::default()
     }
@@ -165,7 +163,6 @@ pub trait Portray: Presets {
     // # 3. Facts, which conditions, scripts and experiments read
 
     /// Those of [`Portray::FACTS`] that a node's state alone does not determine.
-    #[doc(hidden)]
     const FACTS_IN_CLUSTER: &'static [FactInCluster<Self>] = &[];
 
     /// The facts of the whole cluster, besides those that every cluster has.
@@ -186,13 +183,11 @@ pub trait Portray: Presets {
     }
 
     /// A final response as its client's `result` fact. Override it if [`Portray::answer_text`] decorates a value that was read.
-    #[doc(hidden)]
     fn result_text(answer: &Self::Answer) -> String {
-        Self::answer_text(answer, Lang::En)
+        Self::answer_text(answer, &Lang::En)
     }
 
-    /// The `result` of an earlier release, if it was another text. Conditions accept both.
-    #[doc(hidden)]
+    /// Another spelling of the `result`, which saved scripts may compare with. Conditions accept both.
     fn former_result_text(_answer: &Self::Answer) -> Option<String> {
         None
     }
@@ -203,19 +198,16 @@ pub trait Portray: Presets {
     }
 
     /// Whether a cluster fact measures requests. A chaos experiment that relies on it needs requests during its faults.
-    #[doc(hidden)]
     fn counts_requests(_fact: &str) -> bool {
         false
     }
 
     /// The IDs of the requests whose outcome this node awaits and has yet to count. A chaos experiment waits for them.
-    #[doc(hidden)]
     fn open_requests(&self) -> Vec<u64> {
         Vec::new()
     }
 
     /// The timer at which a node generates a request of its own, if it is a load generator.
-    #[doc(hidden)]
     const ARRIVAL_TIMER: Option<Self::Timer> = None;
 
     // # 4. Watch: the picture, its captions, and the verdict on a reader's move
@@ -227,7 +219,6 @@ pub trait Portray: Presets {
     }
 
     /// Set if the picture has settings that a reader can change.
-    #[doc(hidden)]
     const ADJUSTER: Option<super::adjusting::Adjuster<Self>> = None;
 
     /// The sentence and the token of a message that plays as a beat. The default says who sends which kind to whom.
@@ -236,7 +227,6 @@ pub trait Portray: Presets {
     }
 
     /// The sentence of a request or a response, in place of one that quotes it.
-    #[doc(hidden)]
     fn client_cue(
         _body: &crate::sim::step::Body<Self>,
         _from: &Parties,
@@ -259,13 +249,11 @@ pub trait Portray: Presets {
     }
 
     /// The key field of a message, which its pill shows after its kind: `term 3`.
-    #[doc(hidden)]
     fn message_gist(_message: &Self::Message, _lang: Lang) -> String {
         String::new()
     }
 
     /// Replaces a message's whole pill, for a protocol whose words depend on its options.
-    #[doc(hidden)]
     fn pill(
         _body: &crate::sim::step::Body<Self>,
         _setup: &crate::sim::ClusterSetup<Self>,
@@ -276,14 +264,12 @@ pub trait Portray: Presets {
 
     /// The names of periodic messages that the diagram hides along with heartbeats. Kinds whose names end in `Heartbeat`,
     /// `Ping` or `KeepAlive`, and the responses to them, need not be listed.
-    #[doc(hidden)]
     const ROUTINE_KINDS: &'static [&'static str] = &[];
 
     /// What has come of a reader's move at this moment. Without one, the reader gets a generic verdict.
     ///
     /// The engine asks at the end of the run's news, and then looks for the first step with the same answer. So the answer
     /// must not depend on what merely repeats, such as the term of a candidate that cannot win.
-    #[doc(hidden)]
     fn conclusion(
         _made: &super::conclusion::Move<'_, Self>,
         _now: &Moment<'_, Self>,
@@ -293,13 +279,11 @@ pub trait Portray: Presets {
 
     /// A command or an operation on the reader's track, in two or three words of their language. Without it, the track
     /// quotes what they could have typed.
-    #[doc(hidden)]
     fn move_label(_action: &crate::sim::InterventionOf<Self>, _names: &dyn Names) -> Option<String> {
         None
     }
 
     /// How one node's point of view is worded and drawn.
-    #[doc(hidden)]
     const VIEWPOINT: super::viewpoint::Hints<Self> = super::viewpoint::Hints::NONE;
 
     // # 5. Names of machines
@@ -313,28 +297,25 @@ pub trait Portray: Presets {
     }
 
     /// The name that the setup gives to a node. It is shown like a script's `name`, which can replace it.
-    #[doc(hidden)]
     fn host_name(_node: NodeId, _options: &Self::Options) -> Option<String> {
         None
     }
 
     /// A node's name by role, as it reads inside a sentence: `broker 2`, `database`. No two nodes have the same one, and
     /// equal peers have none. Scripts and conditions accept it in either language.
-    #[doc(hidden)]
     fn role_name(_node: NodeId, _options: &Self::Options, _lang: Lang) -> Option<String> {
         None
     }
 
     /// A node's role name with its grammar and its replica group. `nodes` is the size of the cluster, if that is known.
-    #[doc(hidden)]
     fn role(node: NodeId, _nodes: Option<u16>, options: &Self::Options, lang: Lang) -> Option<Role> {
         Self::role_name(node, options, lang).map(Role::proper)
     }
 
-    // # 6. Narration. Each `named_` method is its `_text` method with the run's names.
+    // # 6. Narration.
 
     /// A message's kind and fields in one sentence, without its sender and receiver.
-    fn message_text(message: &Self::Message, _lang: Lang) -> String {
+    fn message_text(message: &Self::Message, _names: &dyn Names) -> String {
         format!("{message:?}")
     }
 
@@ -365,14 +346,11 @@ pub trait Portray: Presets {
     }
 
     /// The sentence of a whole step, in place of that of its leading reason.
-    #[doc(hidden)]
     fn step_text(_detail: &super::detail::Detail<Self>, _names: &dyn Names) -> Option<String> {
         None
     }
 
-    /// Replaces [`Portray::named_reason`] where the node's state says more than the reason does. Reasons are part of a run's
-    /// digest, so a released one cannot gain a field.
-    #[doc(hidden)]
+    /// Replaces [`Portray::reason_text`] where the node's state says more than the reason does.
     fn reason_in_step(
         _why: &Self::Reason,
         _step: &super::detail::Detail<Self>,
@@ -381,50 +359,17 @@ pub trait Portray: Presets {
         None
     }
 
-    /// [`Portray::headline_text`] with these names for nodes.
-    #[doc(hidden)]
-    fn named_headline(headline: &Self::Headline, names: &dyn Names) -> String {
-        Self::headline_text(headline, names.lang())
-    }
-
-    /// [`Portray::reason_text`] with these names for nodes.
-    #[doc(hidden)]
-    fn named_reason(why: &Self::Reason, node: NodeId, names: &dyn Names) -> String {
-        Self::reason_text(why, node, names.lang())
-    }
-
-    /// [`Portray::message_text`] with these names for nodes.
-    #[doc(hidden)]
-    fn named_message(message: &Self::Message, names: &dyn Names) -> String {
-        Self::message_text(message, names.lang())
-    }
-
     /// [`Portray::command_text`] for a sentence, which may paraphrase it.
-    #[doc(hidden)]
-    fn named_command(command: &Self::Command, _names: &dyn Names) -> String {
+    fn command_in_sentence(command: &Self::Command, _names: &dyn Names) -> String {
         Self::command_text(command)
     }
 
-    /// [`Portray::answer_text`] with these names for nodes.
-    #[doc(hidden)]
-    fn named_answer(answer: &Self::Answer, names: &dyn Names) -> String {
-        Self::answer_text(answer, names.lang())
-    }
-
     /// An answer without its details, for a narrow box.
-    #[doc(hidden)]
     fn answer_outcome(_answer: &Self::Answer, _names: &dyn Names) -> Option<String> {
         None
     }
 
-    /// [`Portray::violation_text`] with these names for nodes.
-    #[doc(hidden)]
-    fn named_violation(violation: &ViolationOf<Self>, names: &dyn Names) -> (String, String) {
-        Self::violation_text(violation, names.lang())
-    }
-
     /// Whether an answer says that its command took effect. Only then may a script's own word for the response replace it.
-    #[doc(hidden)]
     fn is_success(answer: &Self::Answer) -> bool {
         matches!(Self::disposition(answer), crate::protocol::Disposition::Done)
     }
@@ -432,7 +377,6 @@ pub trait Portray: Presets {
     // # 7. What a reader or a script can ask of a node
 
     /// [`Portray::commands`], for a protocol whose commands depend on its options.
-    #[doc(hidden)]
     fn commands_for(_options: &Self::Options, lang: Lang) -> Vec<Prompt> {
         Self::commands(lang)
     }
@@ -449,7 +393,6 @@ pub trait Portray: Presets {
 
     /// The operations that a node's menu offers with one click. Each comes with the node that must receive it, such as the
     /// leader that adds this node.
-    #[doc(hidden)]
     fn operations_on(_cluster: &Cluster<Self>, _node: NodeId, _lang: Lang) -> Vec<(NodeId, Prompt)> {
         Vec::new()
     }
@@ -468,19 +411,16 @@ pub trait Portray: Presets {
     }
 
     /// Whether this reason, in the step of an operator's request, means that the node does not execute the request.
-    #[doc(hidden)]
     fn refuses_operation(_why: &Self::Reason) -> bool {
         false
     }
 
     /// Whether the node refuses operations only because it has not finished starting. A script waits for it.
-    #[doc(hidden)]
     fn is_starting(&self) -> bool {
         false
     }
 
     /// A timer that the node only sets again while it has not finished starting. A script waits before it fires that timer.
-    #[doc(hidden)]
     fn deferred_timer(&self) -> Option<Self::Timer> {
         None
     }
@@ -489,11 +429,9 @@ pub trait Portray: Presets {
 
     /// Finds the failures that the monitor does not. A protocol that is `Checkable` sets it to
     /// `Some(lamplight_check::replay::findings)`.
-    #[doc(hidden)]
     const CHECKER: Option<lamplight_check::replay::RunChecker<Self>> = None;
 
     /// Set if the nodes run a user's program.
-    #[doc(hidden)]
     const PROGRAM: Option<super::program::Program<Self>> = None;
 
     /// Every invariant that the monitor can report, and the guarantee to clients.
@@ -507,7 +445,6 @@ pub trait Portray: Presets {
     }
 
     /// The topics by which a story finds its steps, and the clients' terms for its harm.
-    #[doc(hidden)]
     const STORY: super::story::Hints<Self> = super::story::Hints::NONE;
 
     /// The number of a node's group, if it is one of several replicas that act as one machine, as a shard's Raft group does.
@@ -597,17 +534,11 @@ pub trait Portray: Presets {
 
     /// A node's fields, for the inspector. Each has a key of its own, by which changes are found.
     /// By default, they are its facts.
-    fn fields(&self, options: &Self::Options, _lang: Lang) -> Vec<Field> {
+    fn fields(&self, options: &Self::Options, _names: &dyn Names) -> Vec<Field> {
         self.facts(options)
             .into_iter()
             .map(|fact| Field::new(fact.key, fact.key, fact.value.to_string()))
             .collect()
-    }
-
-    /// [`Portray::fields`] for a reader, with the run's names for the machines in them.
-    #[doc(hidden)]
-    fn named_fields(&self, options: &Self::Options, names: &dyn Names) -> Vec<Field> {
-        self.fields(options, names.lang())
     }
 
     /// Lets one field speak for others that say the same, where a node has very many. Those that the step changed are marked by then.
@@ -615,7 +546,7 @@ pub trait Portray: Presets {
 
     /// A message's fields.
     fn message_fields(message: &Self::Message, lang: Lang) -> Vec<Field> {
-        vec![Field::shown(crate::word!(lang, "content", "内容"), Self::message_text(message, lang))]
+        vec![Field::shown(crate::word!(lang, "content", "内容"), Self::message_text(message, &lang))]
     }
 
     /// Logs, state machine and the like of all nodes.
@@ -623,7 +554,7 @@ pub trait Portray: Presets {
         Vec::new()
     }
 
-    /// Tables that come after the table of disk records. Scripts address tables by position, so a released protocol adds
+    /// Tables that come after the table of disk records. Scripts address tables by position, so a protocol adds
     /// new ones here.
     fn extra_tables(
         _nodes: &[Option<Self>],
@@ -714,7 +645,6 @@ pub trait Portray: Presets {
 
     /// For a protocol whose eras have no names: the faults and load spikes so far, in the form of [`Chart::periods`]. The
     /// scrubber shows them instead of the eras.
-    #[doc(hidden)]
     fn fault_periods(_cluster: &Cluster<Self>, _lang: Lang) -> Option<Vec<(u64, u64, Tone, String)>> {
         None
     }

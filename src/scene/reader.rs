@@ -81,17 +81,18 @@ fn free_clients<P: Portray>(cluster: &Cluster<P>) -> impl Iterator<Item = Client
     (0..count).map(ClientId).filter(move |client| !is_timed(*client))
 }
 
-#[doc(hidden)]
 impl<P: Portray> Moment<'_, P> {
     /// The client whose commands the reader types, if one has nothing else to send.
     pub fn reader(&self) -> Option<ClientId> {
         free_clients(self.cluster).next()
     }
 
+    /// The reader's own command, if there is one.
     pub fn reader_command(&self) -> Option<&P::Command> {
         self.last_command(self.reader()?)
     }
 
+    /// Whether clients generate commands by themselves.
     pub fn has_workload(&self) -> bool {
         has_workload(self.cluster)
     }
@@ -167,7 +168,7 @@ impl<P: Portray> Moment<'_, P> {
 
     /// A command in the picture's words, if those can be typed.
     fn typed_text(&self, command: &P::Command) -> String {
-        let (whole, plain) = (P::command_text(command), P::named_command(command, &self.picture_names()));
+        let (whole, plain) = (P::command_text(command), P::command_in_sentence(command, &self.picture_names()));
         let is_same = P::parse_command(&plain, self.lang).is_ok_and(|it| P::command_text(&it) == whole);
         if is_same { plain } else { whole }
     }

@@ -3,7 +3,6 @@
 use lamplight_scenario::script::Variation as ScriptVariation;
 use lamplight_scenario::{aliases, starts_with_object};
 
-pub use super::compat::{begin_among, begin_file_among, open_among};
 use super::condition::Vocabulary;
 pub use super::open_error::{OpenCause, OpenError};
 use super::portray::Portray;
@@ -65,6 +64,15 @@ pub fn finish(begun: Begun) -> Opened {
     }
 }
 
+/// Opens a built-in scenario, a link, or the text of a scenario file, a script or a trace, if it is for one of these
+/// protocols. `seed` replaces that of a built-in scenario or a script.
+///
+/// # Errors
+/// What is wrong, with what could be saved.
+pub fn open_among(among: &[Protocol], source: &str, seed: Option<u64>) -> Opened {
+    finish(source::begin(among, source, seed))
+}
+
 /// One protocol, with its type forgotten.
 pub struct Protocol {
     /// Its name.
@@ -72,9 +80,9 @@ pub struct Protocol {
     title: fn(Lang) -> &'static str,
     vocabulary: fn(u16, u16) -> Vocabulary,
     cards: fn(Lang) -> Vec<ScenarioCard>,
-    pub(crate) open_preset: fn(&str, Option<u64>) -> source::Begun,
-    pub(crate) open_json: fn(&str, Option<Variation<'_>>) -> source::Begun,
-    pub(crate) open_link: fn(&Unpacked) -> source::Begun,
+    pub(crate) open_preset: fn(&str, Option<u64>) -> Begun,
+    pub(crate) open_json: fn(&str, Option<Variation<'_>>) -> Begun,
+    pub(crate) open_link: fn(&Unpacked) -> Begun,
     start_script: script::Start,
 }
 
@@ -140,7 +148,6 @@ pub fn run_script(among: &[Protocol], text: &str, seed: Option<u64>, lang: Lang)
 }
 
 /// Like [`run_script`], with further settings or timed actions.
-#[doc(hidden)]
 pub fn run_script_with(
     among: &[Protocol],
     text: &str,
@@ -173,7 +180,7 @@ pub fn protocol_of(source: &str) -> Option<String> {
         return protocol_of(&link);
     }
     if starts_with_object(source) {
-        return json::read_protocol(source).ok().map(|name| registered_spelling(&name));
+        return json::protocol_of(source).ok().map(|name| registered_spelling(&name));
     }
     Some(registered_spelling(source.split_once('/').map_or(source, |(protocol, _)| protocol)))
 }

@@ -5,10 +5,9 @@ use lamplight_scenario::overrides::{Given, Override};
 use serde::{Deserialize, Serialize};
 use serde_json::{Value, json};
 
-pub use super::compat::{SettingsError, open_with, setup_with};
-use super::registry::Protocol;
+use super::registry::{OpenCause, Protocol, finish};
 pub use super::setting_value::SettingValue;
-use super::source::{self, SourceError, Variation};
+use super::source::{self, Variation};
 use super::workbench::Workbench;
 use crate::protocol::{OptionError, Problem};
 use crate::scenario::{Presets, json};
@@ -35,7 +34,6 @@ pub fn settings(file: &str) -> Vec<Setting> {
 }
 
 /// The fields of the setup dialog: the settings of a run's file, then the options that the file leaves out.
-#[doc(hidden)]
 pub fn form(bench: &dyn Workbench) -> Vec<Setting> {
     let mut form = settings(&bench.json());
     for (field, value) in bench.omitted_options() {
@@ -77,18 +75,16 @@ pub fn from_json(text: &str) -> Result<Vec<Setting>, String> {
 }
 
 /// Opens the run of a scenario file with other settings, from its start and without its interventions.
-#[doc(hidden)]
 pub fn rebuild(
     among: &[Protocol],
     file: &str,
     changes: &[Setting],
-) -> Result<Box<dyn Workbench>, SourceError> {
+) -> Result<Box<dyn Workbench>, OpenCause> {
     reopen(among, file, Variation::Setup(&overrides(changes)))
 }
 
 /// Like [`rebuild`], but a smaller cluster leaves out the actions that it cannot have, with a notice.
-#[doc(hidden)]
-pub fn adapt(among: &[Protocol], file: &str, changes: &[Setting]) -> Result<Box<dyn Workbench>, SourceError> {
+pub fn adapt(among: &[Protocol], file: &str, changes: &[Setting]) -> Result<Box<dyn Workbench>, OpenCause> {
     reopen(among, file, Variation::AdaptedSetup(&overrides(changes)))
 }
 
@@ -96,22 +92,20 @@ fn reopen(
     among: &[Protocol],
     file: &str,
     variation: Variation<'_>,
-) -> Result<Box<dyn Workbench>, SourceError> {
-    source::finish(source::vary(among, file, variation)).map_err(|rejected| match rejected.cause {
-        SourceError::File(error) => for_form(error),
+) -> Result<Box<dyn Workbench>, OpenCause> {
+    finish(source::vary(among, file, variation)).map_err(|rejected| match rejected.cause {
+        OpenCause::File(error) => for_form(error),
         other => other,
     })
 }
 
 /// The setup of a scenario file with other settings.
-#[doc(hidden)]
-pub fn changed_setup<P: Presets>(file: &str, changes: &[Setting]) -> Result<ClusterSetup<P>, SourceError> {
+pub fn changed_setup<P: Presets>(file: &str, changes: &[Setting]) -> Result<ClusterSetup<P>, OpenCause> {
     let base = json::value_of(&*json::read_saved::<P>(file)?.0.setup);
     lamplight_scenario::overrides::apply(Some(&base), &overrides(changes)).map_err(for_form)
 }
 
 /// The same changes for a setup or for the header of a script.
-#[doc(hidden)]
 pub fn overrides(changes: &[Setting]) -> Vec<Override> {
     let change = |Setting { path, value }: &Setting| {
         let value = match value {
@@ -125,10 +119,10 @@ pub fn overrides(changes: &[Setting]) -> Vec<Override> {
 }
 
 /// The error as a form shows it: an unknown choice belongs to its field, and no path mentions the file.
-fn for_form(error: FileError) -> SourceError {
+fn for_form(error: FileError) -> OpenCause {
     let FileError::Form(error) = error else { return error.into() };
     let error = error.within_setup();
-    SourceError::File(match error.known_choices() {
+    OpenCause::File(match error.known_choices() {
         Some(known) => FileError::Invalid(vec![OptionError::new(
             &error.path,
             Problem::UnknownWord { known: known.to_owned() },

@@ -2,25 +2,19 @@
 
 use std::sync::Arc;
 
-use lamplight_scenario::json::FileError;
 use lamplight_scenario::overrides::{self, Override};
 use lamplight_scenario::saved::Evidence;
 use lamplight_scenario::{SavedReplay, aliases, starts_with_object};
 
-use super::open_error::OpenCause;
-pub use super::open_error::{Rejected, SourceError};
 use super::open_run::OpenRun;
 use super::portray::Portray;
-use super::registry::{OpenError, Opening, Progress, Protocol, run_script};
+use super::registry::{Begun, OpenCause, OpenError, Opening, Progress, Protocol, run_script};
 use super::workbench::{Action, Workbench};
 use super::{Lang, script, trace};
-use crate::scenario::json::{self, JsonError};
+use crate::scenario::json::{self, FileError};
 use crate::scenario::link::{self, LinkError, Unpacked};
-use crate::scenario::{Scenario, spelling, text};
+use crate::scenario::{Scenario, text};
 use crate::sim::{ClusterSetup, Intervention, InterventionOf, Recording, Scripted, limits};
-
-/// A run that has yet to be recorded up to its cursor, or why there is none.
-pub type Begun = Result<Box<dyn Opening>, Rejected>;
 
 /// How a run differs from the scenario file that it is opened from.
 #[derive(Clone, Copy)]
@@ -35,11 +29,6 @@ pub enum Variation<'a> {
     Timed { timed: &'a [Scripted<Action>], seed: u64, cursor: u32, lang: Lang },
 }
 
-/// Records all of a run at once.
-pub fn finish(begun: Begun) -> Result<Box<dyn Workbench>, Rejected> {
-    Ok(super::registry::finish(Ok(begun?))?)
-}
-
 /// Opens a run that is already recorded.
 pub fn recorded<P: Portray>(scenario: &Scenario<P>, recording: Recording<P>) -> Box<dyn Workbench> {
     Box::new(OpenRun::new(scenario, recording))
@@ -51,15 +40,15 @@ pub fn recorded<P: Portray>(scenario: &Scenario<P>, recording: Recording<P>) -> 
 /// What is wrong with it.
 pub fn begin_file(among: &[Protocol], bytes: &[u8], length: u64, seed: Option<u64>) -> Begun {
     let is_cut = length > bytes.len() as u64;
-    let text = text::decode(bytes, is_cut).map_err(|error| refused(JsonError::from(error)))?;
+    let text = text::decode(bytes, is_cut).map_err(|error| refused(FileError::from(error)))?;
     let is_ours = starts_with_object(&text)
         || link::fragment_of(&text).is_some()
         || script::protocol_of(&text).is_some();
     if !is_ours {
-        return Err(refused(JsonError::NotAScenario));
+        return Err(refused(FileError::NotAScenario));
     }
     if is_cut && trace::link_of(&text).is_none() {
-        return Err(refused(JsonError::TooLong(usize::try_from(length).unwrap_or(usize::MAX))));
+        return Err(refused(FileError::TooLong(usize::try_from(length).unwrap_or(usize::MAX))));
     }
     begin(among, &text, seed)
 }
@@ -99,12 +88,12 @@ pub fn vary(among: &[Protocol], file: &str, variation: Variation<'_>) -> Begun {
 }
 
 fn begin_json(among: &[Protocol], file: &str, variation: Option<Variation<'_>>) -> Begun {
-    let name = json::read_protocol(file).map_err(refused)?;
+    let name = json::protocol_of(file).map_err(refused)?;
     match find(among, &name) {
         Some(protocol) => (protocol.open_json)(file, variation),
         None => {
             let known: Vec<&str> = among.iter().map(|protocol| protocol.name).collect();
-            Err(refused(JsonError::Protocol(name, known.join(", "))))
+            Err(refused(FileError::Protocol(name, known.join(", "))))
         }
     }
 }
@@ -126,7 +115,7 @@ pub(crate) fn open_preset<P: Portray>(name: &str, seed: Option<u64>) -> Begun {
 }
 
 /// A built-in scenario from the part of its address after `raft/`, such as `calm?seed=7&step=40`.
-fn preset_at<P: Portray>(name: &str, seed: Option<u64>) -> Result<Scenario<P>, OpenCause> {
+pub(crate) fn preset_at<P: Portray>(name: &str, seed: Option<u64>) -> Result<Scenario<P>, OpenCause> {
     let (name, place) = name.split_once('?').unwrap_or((name, ""));
     let figure = |key: &str| {
         let parts = place.split('&').filter_map(|part| part.split_once('='));
@@ -157,7 +146,7 @@ pub(crate) fn open_json<P: Portray>(text: &str, variation: Option<Variation<'_>>
         }
         Some(Variation::Timed { timed, seed, cursor, lang }) => {
             scenario = Scenario { cursor, ..Scenario::of_setup(Arc::unwrap_or_clone(scenario.setup), seed) };
-            script::schedule(&mut scenario, timed, lang).map_err(|why| refused(SourceError::Command(why)))?;
+            script::schedule(&mut scenario, timed, lang).map_err(|why| refused(OpenCause::Command(why)))?;
             evidence = Evidence::default();
         }
     }
@@ -186,19 +175,17 @@ fn add_possible_actions<P: Portray>(
 }
 
 pub(crate) fn open_link<P: Portray>(unpacked: &Unpacked) -> Begun {
-    let mut evidence = Evidence::default();
-    let read = link::read_saved::<P>(unpacked, &mut evidence)
-        .map_err(|errors| refused(SourceError::LinkSetup(errors)))?;
+    let read = link::read::<P>(unpacked);
     // An earlier version is a notice of the open run, not an error.
     let cause = read.error.filter(|error| *error != LinkError::Earlier).map(OpenCause::Link);
     match (read.scenario, cause) {
-        (Some(scenario), cause) => open_scenario(scenario, evidence, cause),
+        (Some(scenario), cause) => open_scenario(scenario, read.evidence, cause),
         (None, cause) => Err(refused(cause.unwrap_or(OpenCause::Link(LinkError::Damaged)))),
     }
 }
 
-fn refused(cause: impl Into<SourceError>) -> Rejected {
-    Rejected { cause: cause.into(), salvaged: None }
+fn refused(cause: impl Into<OpenCause>) -> OpenError {
+    OpenError { cause: cause.into(), salvaged: None }
 }
 
 /// Begins to record a scenario up to its cursor.
@@ -217,7 +204,7 @@ struct OpeningOf<P: Portray> {
 }
 
 impl<P: Portray> OpeningOf<P> {
-    fn new(scenario: Scenario<P>, evidence: Evidence, wrong: Option<OpenCause>) -> Result<Self, Rejected> {
+    fn new(scenario: Scenario<P>, evidence: Evidence, wrong: Option<OpenCause>) -> Result<Self, OpenError> {
         scenario.setup.check().map_err(|invalid| refused(FileError::Invalid(invalid)))?;
         let replay = SavedReplay::new(&scenario, evidence);
         Ok(OpeningOf { scenario, replay, wrong, left_out: 0 })
@@ -245,9 +232,9 @@ impl<P: Portray> Opening for OpeningOf<P> {
 
 fn begin_script(report: script::Report) -> Begun {
     match (report.run, report.error) {
-        (salvaged, Some(error)) => Err(Rejected { cause: SourceError::Script(Box::new(error)), salvaged }),
+        (salvaged, Some(error)) => Err(OpenError { cause: OpenCause::Script(Box::new(error)), salvaged }),
         (Some(run), None) => Ok(Box::new(Finished(run))),
-        (None, None) => Err(refused(JsonError::NotAScenario)),
+        (None, None) => Err(refused(FileError::NotAScenario)),
     }
 }
 
@@ -257,40 +244,5 @@ struct Finished(Box<dyn Workbench>);
 impl Opening for Finished {
     fn go_on(self: Box<Self>, _: u32) -> Progress {
         Progress::There(Ok(self.0))
-    }
-}
-
-/// Reads a link, a JSON scenario or the address of a built-in scenario, and records it up to its cursor or its last
-/// intervention, whichever is later. The scenario has the interventions as they were recorded. Nothing is salvaged from
-/// a damaged source.
-pub fn load<P: Portray>(source: &str) -> Result<(Scenario<P>, Recording<P>), SourceError> {
-    let (mut scenario, evidence) = read::<P>(source.trim_start_matches('\u{feff}').trim())?;
-    let mut replay = SavedReplay::new(&scenario, evidence);
-    while !replay.go_on(u32::MAX).map_err(|(step, problem)| OpenCause::Run { step, problem })? {}
-    let (recording, _) = replay.finish();
-    scenario.interventions.clone_from(recording.interventions());
-    scenario.cursor = scenario.cursor.min(recording.steps());
-    Ok((scenario, recording))
-}
-
-fn read<P: Portray>(source: &str) -> Result<(Scenario<P>, Evidence), SourceError> {
-    let mut evidence = Evidence::default();
-    if link::fragment_of(source).is_some() {
-        let unpacked = link::unpack(source)?;
-        if !spelling::same_name(&unpacked.protocol, P::NAME) {
-            return Err(LinkError::Protocol(unpacked.protocol).into());
-        }
-        let read = link::read_saved::<P>(&unpacked, &mut evidence).map_err(SourceError::LinkSetup)?;
-        return match (read.scenario, read.error) {
-            (Some(scenario), None | Some(LinkError::Earlier)) => Ok((scenario, evidence)),
-            (_, error) => Err(error.unwrap_or(LinkError::Damaged).into()),
-        };
-    }
-    if starts_with_object(source) {
-        return Ok(json::read_saved(source)?);
-    }
-    match source.trim_start_matches('#').split_once('/') {
-        Some((protocol, name)) if aliases::names(protocol, P::NAME) => Ok((preset_at(name, None)?, evidence)),
-        _ => Err(OpenCause::Unknown(source.chars().take(80).collect()).into()),
     }
 }

@@ -36,20 +36,17 @@ pub fn render(bench: &dyn Workbench, lang: Lang) -> String {
 }
 
 /// Like [`render`], at the width of a widget.
-#[doc(hidden)]
 pub fn render_poster(bench: &dyn Workbench, lang: Lang) -> String {
     render_on(POSTER_STAGE, Font::bold(15.0), bench, lang)
 }
 
 /// The width and height, in pixels, of a document that this module has written.
-#[doc(hidden)]
 pub fn size_of(document: &str) -> (f64, f64) {
     let length = |attribute: &str| document.split_once(attribute)?.1.split_once('"')?.0.parse().ok();
     length(" width=\"").zip(length(" height=\"")).unwrap_or((SIZE.0.into(), SIZE.1.into()))
 }
 
 /// A frame as an element for a page, whose colors it takes. The headline is its accessible name.
-#[doc(hidden)]
 pub fn inline(frame: &Frame, circle: Option<&Circle>, view: &View) -> String {
     let mut list = draw::stage(frame, circle, view);
     if circle.is_some_and(|circle| circle.placed.keys.len() > INLINE_KEYS_MAX) {

@@ -1,6 +1,6 @@
 //! What happened, in sentences: the part that is the same for every protocol.
 
-use lamplight_scenario::problems::refusal::named_hindrance;
+use lamplight_scenario::problems::refusal::hindrance_text;
 pub use lamplight_scenario::problems::refusal::problem_text;
 
 use super::Lang;
@@ -83,7 +83,6 @@ pub fn violation_text<P: Portray>(violation: &ViolationOf<P>, lang: Lang) -> Str
 }
 
 /// [`violation_text`] with these names for nodes.
-#[doc(hidden)]
 pub fn named_violation<P: Portray>(violation: &ViolationOf<P>, names: &dyn Names) -> String {
     names::sentence(names, &|names| violated(narration::violation::<P>(violation, names), names.lang()))
 }
@@ -186,7 +185,7 @@ fn plain_happening<P: Portray>(
         }
         Happening::NotPossible { act, problem } => {
             let act = request_text::<P>(act, names);
-            let why = named_hindrance(problem, names);
+            let why = hindrance_text(problem, names);
             say!(lang, "The scenario skips “{act}”: {why}.", "场景跳过“{act}”：{why}。")
         }
     }
@@ -230,7 +229,6 @@ pub fn act_text<P: Portray>(act: &InterventionOf<P>, options: &P::Options, lang:
 }
 
 /// [`act_text`] with these names for nodes.
-#[doc(hidden)]
 pub fn named_act<P: Portray>(act: &InterventionOf<P>, names: &dyn Names) -> String {
     names::sentence(names, &|names| plain_act::<P>(act, names))
 }
@@ -557,7 +555,7 @@ pub(crate) fn skipped_text<P: Portray>(
             word!(lang, "its original target cannot be found in this run", "在这次运行中找不到它原来的目标")
                 .to_owned()
         }
-        other => named_hindrance(other, names),
+        other => hindrance_text(other, names),
     };
     say!(lang, "Skipped “{act}”: {why}.", "已跳过“{act}”：{why}。")
 }

@@ -171,7 +171,7 @@ impl<P: Portray> Watcher<P> for Tracer<'_, P> {
             _ => None,
         };
         let violation = step.violation.map(|violation| {
-            let (name, facts) = P::violation_text(violation, Lang::En);
+            let (name, facts) = P::violation_text(violation, &Lang::En);
             json!({ "name": name, "facts": facts, "data": value(violation) })
         });
         let state = node.map(|node| {

@@ -1,7 +1,6 @@
 //! The failures of a recorded run, whichever checker finds them.
 
 mod failure;
-#[doc(hidden)]
 pub mod wording;
 
 use lamplight_check::evidence::in_language;
@@ -30,7 +29,6 @@ pub struct Review {
 impl Review {
     /// The `violations` of reports and metrics, given how many steps violate an invariant. Releases reported that number, so
     /// it stays unless it would hide what another checker found.
-    #[doc(hidden)]
     pub fn violation_count(&self, violating_steps: u64) -> u64 {
         if violating_steps > 0 { violating_steps } else { self.verdicts.len() as u64 }
     }
@@ -47,7 +45,6 @@ pub struct Hazard {
 }
 
 /// Collects [`Review::hazards`].
-#[doc(hidden)]
 #[derive(Default)]
 pub struct HazardWatch {
     first: Option<Hazard>,
@@ -86,7 +83,7 @@ pub(crate) fn named_review<P: Portray>(recording: &Recording<P>, steps: u32, nam
     let properties = P::properties(setup, lang);
     let mut verdicts: Vec<Verdict> = Vec::new();
     for (index, violation) in recording.violations().take_while(|(index, _)| *index < steps) {
-        let property = P::violation_text(violation, lang).0;
+        let property = P::violation_text(violation, &lang).0;
         if verdicts.iter().all(|known| known.property != property) {
             verdicts.push(Verdict {
                 kind: VerdictKind::Invariant,

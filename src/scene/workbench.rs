@@ -16,13 +16,10 @@ use super::facts::Fact;
 use super::frame::{Annotations, Frame};
 use super::metrics::Metrics;
 use super::model::{
-    BranchView, Cause, Conditions, Cone, Deed, Inspection, Message, Pending, Sentence, SourceSpot, SpaceTime,
+    BranchView, Cause, Conditions, Cone, Deed, Inspection, Message, Pending, Prompt, Sentence, SourceSpot, SpaceTime,
     Stage, Table, Tape,
 };
 use super::names::Naming;
-// Public because release 5588e95 defined it here.
-#[doc(hidden)]
-pub use super::model::Prompt;
 use crate::protocol::NodeId;
 use crate::sim::{Address, Problem};
 pub use lamplight_draw::Selection;
@@ -30,7 +27,6 @@ pub use lamplight_draw::Selection;
 pub use lamplight_scenario::plan::Action;
 
 /// The layouts that a frame will be drawn in.
-#[doc(hidden)]
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Default, serde::Serialize, serde::Deserialize)]
 pub enum Layouts {
     /// Either of the two.
@@ -43,11 +39,12 @@ pub enum Layouts {
 }
 
 /// A script's next request to a machine, beside the reader's. Both are in the protocol's own spelling.
-#[doc(hidden)]
 pub struct NextScripted {
     /// The cursor position before it.
     pub step: u32,
+    /// The script's request.
     pub scripted: String,
+    /// The reader's request.
     pub typed: String,
 }
 
@@ -67,7 +64,7 @@ impl Refusal {
     pub fn text(&self, lang: Lang) -> String {
         match self {
             Refusal::Text(text) => text.clone(),
-            Refusal::Cluster(problem) => super::telling::problem_text(problem, lang),
+            Refusal::Cluster(problem) => super::telling::problem_text(problem, &lang),
         }
     }
 }
@@ -119,13 +116,11 @@ pub trait Workbench {
     fn clients(&self) -> u16;
 
     /// The paths and values of the options that make it behave like the real system.
-    #[doc(hidden)]
     fn real_defaults(&self) -> Vec<(String, super::setting_value::SettingValue)> {
         Vec::new()
     }
 
     /// See `Portray::omitted_options`.
-    #[doc(hidden)]
     fn omitted_options(&self) -> Vec<(&'static str, super::setting_value::SettingValue)> {
         Vec::new()
     }
@@ -136,7 +131,6 @@ pub trait Workbench {
     }
 
     /// See `Portray::option_groups`.
-    #[doc(hidden)]
     fn option_groups(&self, _lang: Lang) -> Vec<super::option_group::OptionGroup> {
         Vec::new()
     }
@@ -154,13 +148,11 @@ pub trait Workbench {
     }
 
     /// The names of its machines.
-    #[doc(hidden)]
     fn naming(&self) -> Naming {
         Naming::default()
     }
 
     /// Sets the names, groups and words that a script gives. Only [`Workbench::stage`], facts and saved forms keep addresses.
-    #[doc(hidden)]
     fn name_after(&mut self, _guide: &super::script::Guide) {}
 
     /// Adds a sentence to its [notices](Workbench::notices).
@@ -199,7 +191,6 @@ pub trait Workbench {
     fn next_us(&self) -> Option<u64>;
 
     /// An independent copy, with the same cursor.
-    #[doc(hidden)]
     fn copy(&self) -> Option<Box<dyn Workbench>> {
         None
     }
@@ -241,19 +232,16 @@ pub trait Workbench {
     fn next_stop_us(&mut self) -> Ahead<u64>;
 
     /// The recorded cursor positions in `after + 1..=last` that follow a step that is not routine.
-    #[doc(hidden)]
     fn notable_steps(&self, _after: u32, _last: u32) -> Vec<u32> {
         Vec::new()
     }
 
     /// The input for planning these steps, counted from 0. It may end early, but not before `at_least`. Records nothing.
-    #[doc(hidden)]
     fn playback_log(&self, _steps: std::ops::Range<u32>, _at_least: u32) -> Option<super::playback::Log> {
         None
     }
 
     /// These steps, counted from 0, unless the run ends before them or an action is scheduled after them. Records nothing.
-    #[doc(hidden)]
     fn unscripted_steps(&self, _steps: std::ops::Range<u32>) -> Option<Vec<crate::sim::recording::StepInfo>> {
         None
     }
@@ -281,7 +269,6 @@ pub trait Workbench {
     ///
     /// # Errors
     /// What is wrong with it.
-    #[doc(hidden)]
     fn check_action(&self, _action: &Action, _lang: Lang) -> Result<(), Refusal> {
         Ok(())
     }
@@ -296,7 +283,6 @@ pub trait Workbench {
     fn operations(&self, node: NodeId, lang: Lang) -> Vec<Prompt>;
 
     /// The operations that concern this node and need no further input. Each comes with the node that must receive it.
-    #[doc(hidden)]
     fn operations_on(&self, _node: NodeId, _lang: Lang) -> Vec<(NodeId, Prompt)> {
         Vec::new()
     }
@@ -305,7 +291,6 @@ pub trait Workbench {
     ///
     /// # Errors
     /// A sentence, if the value is refused.
-    #[doc(hidden)]
     fn adjust(
         &mut self,
         _adjustment: crate::control::Adjustment,
@@ -315,7 +300,6 @@ pub trait Workbench {
     }
 
     /// Makes the picture follow the run again, instead of what the reader has typed.
-    #[doc(hidden)]
     fn forget_typing(&mut self) {}
 
     /// What a person did in the branch that is shown, in order.
@@ -329,13 +313,11 @@ pub trait Workbench {
     fn undo(&mut self, step: u32) -> Result<u32, Problem>;
 
     /// The step, counted from 0, of the reader's last intervention before a cursor position.
-    #[doc(hidden)]
     fn intervention_before(&self, _cursor: u32) -> Option<u32> {
         None
     }
 
     /// The recorded run's next command or operation for the same machine as this one.
-    #[doc(hidden)]
     fn next_scripted(&self, _action: &Action) -> Option<NextScripted> {
         None
     }
@@ -346,7 +328,7 @@ pub trait Workbench {
         Vec::new()
     }
 
-    #[doc(hidden)]
+    /// What judges a reader's moves in this run.
     fn referee(&self) -> Option<&dyn super::referee::Referee> {
         None
     }
@@ -362,13 +344,11 @@ pub trait Workbench {
     }
 
     /// Like [`Workbench::frame`], but may omit what these layouts do not show.
-    #[doc(hidden)]
     fn frame_for(&self, _layouts: Layouts, lang: Lang) -> Frame {
         self.frame(lang)
     }
 
     /// Like [`Workbench::frame`], with only these optional parts of the picture.
-    #[doc(hidden)]
     fn frame_with(&self, _parts: &super::parts::Parts, lang: Lang) -> Frame {
         self.frame(lang)
     }
@@ -376,13 +356,6 @@ pub trait Workbench {
     /// See [`Portray::SHOWS_LOAD`](super::Portray::SHOWS_LOAD).
     fn shows_load(&self) -> bool {
         false
-    }
-
-    /// The optional parts of its frames that are drawn: all of them.
-    #[deprecated(since = "0.2.0", note = "use `StageLayout::redraw`")]
-    #[allow(deprecated, reason = "its own return type")]
-    fn painters(&self) -> super::draw::Painters {
-        super::draw::Painters::ALL
     }
 
     /// The messages of the stage without their descriptions, for one who paints many of them often.
@@ -395,7 +368,6 @@ pub trait Workbench {
     fn space_time(&self, from_us: u64, to_us: u64, arrows: usize) -> SpaceTime;
 
     /// The messages in a part of the run, with their names and with idle time folded.
-    #[doc(hidden)]
     fn flow(&self, _query: &FlowQuery) -> Flow {
         Flow::default()
     }
@@ -403,7 +375,7 @@ pub trait Workbench {
     /// What the scrubber is painted with.
     fn tape(&self, lang: Lang) -> Tape;
 
-    #[doc(hidden)]
+    /// The nodes' points of view.
     fn viewpoints(&self) -> Option<&dyn super::viewpoint::Viewpoints> {
         None
     }
@@ -414,7 +386,6 @@ pub trait Workbench {
     fn sentence(&mut self, cursor: u32, lang: Lang) -> Option<Sentence>;
 
     /// [`Workbench::sentence`] as it stands below a picture: with articles, and without IDs.
-    #[doc(hidden)]
     fn caption(&mut self, cursor: u32, lang: Lang) -> Option<Sentence> {
         self.sentence(cursor, lang)
     }
@@ -432,7 +403,6 @@ pub trait Workbench {
     fn causes_within(&mut self, cursor: u32, lang: Lang, steps_max: usize) -> Option<Vec<Cause>>;
 
     /// [`Workbench::causes_within`], worded as [captions](Workbench::caption).
-    #[doc(hidden)]
     fn captioned_causes(&mut self, cursor: u32, lang: Lang, steps_max: usize) -> Option<Vec<Cause>> {
         self.causes_within(cursor, lang, steps_max)
     }
@@ -447,7 +417,6 @@ pub trait Workbench {
     fn inspect(&mut self, selection: Selection, lang: Lang) -> Option<Inspection>;
 
     /// The same for a reader: machines have their names, and a node's timers of one kind share a field, with their count and the next deadline.
-    #[doc(hidden)]
     fn inspect_folded(&mut self, selection: Selection, lang: Lang) -> Option<Inspection> {
         self.inspect(selection, lang)
     }
@@ -510,7 +479,6 @@ pub trait Workbench {
     fn restore(&mut self, branch: u32) -> bool;
 
     /// Appends the other branches, if there are any, to a link to this run.
-    #[doc(hidden)]
     fn with_branches(&self, link: String) -> String {
         link
     }
@@ -519,7 +487,6 @@ pub trait Workbench {
     ///
     /// # Errors
     /// The link's branches are damaged. The run is unchanged then.
-    #[doc(hidden)]
     fn open_branches(&mut self, _link: &str) -> Result<(), crate::scenario::link::LinkError> {
         Ok(())
     }
@@ -529,7 +496,6 @@ pub trait Workbench {
 
     /// The picture of another branch at the cursor's time, as far as [`Workbench::compare`] has recorded it. `circle` is
     /// that branch's hash ring from the comparison.
-    #[doc(hidden)]
     fn branch_frame(&self, _branch: u32, _circle: Option<&Circle>, _lang: Lang) -> Option<Frame> {
         None
     }
@@ -537,31 +503,26 @@ pub trait Workbench {
     // # Judging the run
 
     /// The first failure of each property in the steps up to a cursor position, in the order of their steps.
-    #[doc(hidden)]
     fn verdicts(&self, cursor: u32, lang: Lang) -> Vec<super::verdict::Verdict> {
         self.review(cursor, lang).verdicts
     }
 
     /// The same, with what the checkers could not decide. Both replay the run, so they are not for every frame.
-    #[doc(hidden)]
     fn review(&self, _cursor: u32, _lang: Lang) -> super::verdict::Review {
         super::verdict::Review::default()
     }
 
     /// How the run came to a failure or to a step. `None` if there is none. It may record ahead, and leaves the cursor.
-    #[doc(hidden)]
     fn story(&mut self, _request: super::story::StoryRequest, _lang: Lang) -> Option<super::story::Story> {
         None
     }
 
     /// The accesses that its [`Portray::PROGRAM`](super::Portray::PROGRAM) reports.
-    #[doc(hidden)]
     fn accesses(&self) -> Option<serde_json::Value> {
         None
     }
 
     /// The recorded steps, as a chaos experiment reads them.
-    #[doc(hidden)]
     fn log(&self) -> Option<&dyn super::run_log::RunLog> {
         None
     }

@@ -191,7 +191,7 @@ impl Check {
                 best.after.text(Lang::En)
             );
             let begun = source::begin(&[registry::line::<Node<P>>()], &best.link, None);
-            Failure::of(&mut *source::finish(begun).ok()?, &heading)
+            Failure::of(&mut *registry::finish(begun).ok()?, &heading)
         };
         let is_violation = !matches!(finding, Finding::Stopped(_) | Finding::Undecided(_));
         is_violation.then(shrunk).flatten().unwrap_or_else(|| Failure {

@@ -134,7 +134,8 @@ impl<P: Protocol> Portray for Node<P> {
         }
     }
 
-    fn headline_text(headline: &Headline, lang: Lang) -> String {
+    fn headline_text(headline: &Headline, names: &dyn Names) -> String {
+        let lang = names.lang();
         match headline {
             Headline::Violated(violation) => {
                 say!(lang, "“{}” is violated.", "违反了“{}”。", violation.property.unwrap_or(no_errors(lang)))
@@ -155,7 +156,7 @@ impl<P: Protocol> Portray for Node<P> {
         shown(&timer)
     }
 
-    fn message_text(message: &P::Message, _: Lang) -> String {
+    fn message_text(message: &P::Message, _: &dyn Names) -> String {
         clipped(&format!("{message:?}"), SENTENCE_CHARS_MAX)
     }
 
@@ -173,8 +174,8 @@ impl<P: Protocol> Portray for Node<P> {
         fields.collect()
     }
 
-    fn reason_text(why: &Reason, node: NodeId, lang: Lang) -> String {
-        sentence::reason(why.verb, node, lang)
+    fn reason_text(why: &Reason, node: NodeId, names: &dyn Names) -> String {
+        sentence::reason(why.verb, node, names.lang())
     }
 
     fn reason_weight(why: &Reason) -> u8 {
@@ -187,7 +188,7 @@ impl<P: Protocol> Portray for Node<P> {
         }
     }
 
-    fn fields(&self, _: &Options<P>, _: Lang) -> Vec<Field> {
+    fn fields(&self, _: &Options<P>, _: &dyn Names) -> Vec<Field> {
         self.field_texts()
             .iter()
             .map(|it| Field::new(it.name, it.name, clipped(&it.text, FIELD_CHARS_MAX)))
@@ -210,7 +211,8 @@ impl<P: Protocol> Portray for Node<P> {
         command::prompts::<P>()
     }
 
-    fn answer_text(answer: &Self::Answer, lang: Lang) -> String {
+    fn answer_text(answer: &Self::Answer, names: &dyn Names) -> String {
+        let lang = names.lang();
         match answer {
             Answer::Response(response) => shown(response),
             Answer::Redirect(Some(node)) => say!(lang, "try {node}", "请转向 {node}"),
@@ -220,9 +222,9 @@ impl<P: Protocol> Portray for Node<P> {
         }
     }
 
-    fn violation_text(violation: &Violation, lang: Lang) -> (String, String) {
+    fn violation_text(violation: &Violation, names: &dyn Names) -> (String, String) {
         let evidence = violation.evidence.trim_end_matches('.');
-        (violation.property.unwrap_or(no_errors(lang)).to_owned(), format!("{evidence}."))
+        (violation.property.unwrap_or(no_errors(names.lang())).to_owned(), format!("{evidence}."))
     }
 
     fn trace_state(&self, _: Option<&Self>) -> Value {

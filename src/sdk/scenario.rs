@@ -5,7 +5,7 @@ use std::sync::Arc;
 use lamplight_protocol::NodeId;
 use lamplight_scenario::plan::{Party, Plan, Statement};
 use lamplight_scene::registry::{line, run_script};
-use lamplight_scene::{Lang, Workbench, script, source};
+use lamplight_scene::{Lang, Workbench, load, script};
 use lamplight_sim::{Address, ClusterSetup, Scripted};
 
 use crate::Protocol;
@@ -71,7 +71,7 @@ pub(crate) fn compile<P: Protocol>(text: &str) -> Result<Compiled<P>, String> {
 }
 
 fn setup_of<P: Protocol>(run: &dyn Workbench) -> Result<ClusterSetup<Node<P>>, String> {
-    let (scenario, _) = source::load(&run.json()).map_err(|error| error.text(Lang::En))?;
+    let (scenario, _) = load::load(&run.json()).map_err(|error| error.text(Lang::En))?;
     Ok(Arc::unwrap_or_clone(scenario.setup))
 }
 

@@ -87,7 +87,7 @@ fn actions<P: Protocol>(detail: &Detail<Node<P>>, lang: Lang) -> Vec<String> {
                 }
             }
             EffectBody::Reply { client, answer, .. } => {
-                let answer = Node::<P>::answer_text(answer, lang);
+                let answer = Node::<P>::answer_text(answer, &lang);
                 say!(lang, "responds to {client} with “{answer}”", "向 {client} 返回“{answer}”")
             }
             _ if matches!(first.why.verb, Verb::Writes | Verb::Syncs | Verb::Leads | Verb::Halts) => {

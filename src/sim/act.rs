@@ -16,6 +16,7 @@ pub(super) fn intervene<P: Watched + Commands>(
     watcher: &mut dyn Watcher<P>,
 ) -> Result<(), Problem> {
     use Intervention as I;
+    act.check_bounds()?;
     match act {
         I::Crash { node, unsynced, unsent } => {
             cluster.must_be_up(*node)?;
@@ -81,12 +82,6 @@ pub(super) fn intervene<P: Watched + Commands>(
             cluster.set_held(*event, matches!(act, I::Hold { .. }));
         }
         I::Delay { event, by_us } => {
-            if *by_us > super::network::LATENCY_US_MAX {
-                return Err(Problem::OutOfBounds {
-                    what: "by_us".into(),
-                    limit: super::network::LATENCY_US_MAX,
-                });
-            }
             match cluster.pending(*event) {
                 Some(Event::Message(_) | Event::Timer { .. } | Event::Sync { .. }) => {}
                 _ => return Err(Problem::NoSuchEvent { event: *event }),
@@ -94,12 +89,6 @@ pub(super) fn intervene<P: Watched + Commands>(
             cluster.delay(*event, *by_us);
         }
         I::Duplicate { event, after_us } => {
-            if *after_us > super::network::LATENCY_US_MAX {
-                return Err(Problem::OutOfBounds {
-                    what: "after_us".into(),
-                    limit: super::network::LATENCY_US_MAX,
-                });
-            }
             let Some(Event::Message(envelope)) = cluster.pending(*event) else {
                 return Err(Problem::NoSuchEvent { event: *event });
             };
@@ -111,13 +100,11 @@ pub(super) fn intervene<P: Watched + Commands>(
             return choose(cluster, act, *event, by, scratch, watcher);
         }
         I::Network { options } => {
-            options.check_bounds()?;
             cluster.network_mut().set_options(*options);
         }
         I::Link { from, to, options } => {
             cluster.must_exist(*from)?;
             cluster.must_exist(*to)?;
-            options.as_ref().map_or(Ok(()), super::LinkOptions::check_bounds)?;
             cluster.network_mut().set_link(*from, *to, *options);
         }
         I::Clock { node, skew_us, drift_ppm } => {
@@ -125,7 +112,6 @@ pub(super) fn intervene<P: Watched + Commands>(
             cluster.set_clock(*node, *skew_us, *drift_ppm)?;
         }
         I::Disk { node, options } => {
-            options.check_bounds()?;
             if let Some(node) = node {
                 cluster.must_exist(Address::Node(*node))?;
             }
@@ -156,11 +142,9 @@ pub(super) fn intervene<P: Watched + Commands>(
             return cluster.hand_over(*node, InputKind::Operation, input, occasion, scratch, watcher);
         }
         I::Workload { workload } => {
-            workload.as_ref().map_or(Ok(()), super::Workload::check_bounds)?;
             cluster.set_workload(*workload);
         }
         I::Chaos { chaos } => {
-            chaos.as_ref().map_or(Ok(()), Chaos::check_bounds)?;
             cluster.set_chaos(*chaos)?;
         }
     }

@@ -1,6 +1,6 @@
 //! Checks numeric settings against their bounds.
 
-use crate::protocol::option_error::{Bound, BoundError};
+use crate::protocol::bound_error::{Bound, BoundError};
 
 /// Returns a [`BoundError`] from the enclosing function unless the field is within `min..=max`.
 macro_rules! require {

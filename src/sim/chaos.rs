@@ -4,7 +4,7 @@ use serde::{Deserialize, Serialize};
 
 use super::bounds::require;
 use super::network::PartsPerMillion;
-use crate::protocol::option_error::BoundError;
+use crate::protocol::bound_error::BoundError;
 
 /// Random fault injection. At random intervals, one fault or repair is drawn according to the weights below; a
 /// weight of 0 disables it. When fault injection ends, all faults are repaired.

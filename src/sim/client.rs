@@ -11,7 +11,7 @@ use serde::{Deserialize, Serialize};
 use super::bounds::require;
 use super::random::Stream;
 use super::{EventId, Problem, Workload, limits};
-use crate::protocol::option_error::BoundError;
+use crate::protocol::bound_error::BoundError;
 use crate::protocol::{ClientId, Commands, NodeId, Participant, RequestId};
 
 /// Client behavior.

@@ -77,7 +77,7 @@ pub struct Cluster<P: Participant> {
     nodes: Vec<Option<P>>,
     hosts: Vec<Host<P>>,
     clients: Vec<Client<P>>,
-    /// The last final response to each client. Inside `Client`, it would change that released type's auto traits.
+    /// The last final response to each client.
     results: Vec<Option<P::Answer>>,
     network: Network,
     queue: Queue<Event<P>>,
@@ -175,7 +175,6 @@ impl<P: Participant> Cluster<P> {
     }
 
     /// The same state under other options, to see what its next step would be. The run cannot be replayed from there.
-    #[doc(hidden)]
     pub fn with_options(mut self, options: P::Options) -> Self {
         Arc::make_mut(&mut self.setup).options = options;
         self
@@ -217,7 +216,6 @@ impl<P: Participant> Cluster<P> {
     }
 
     /// The last final response that a client received.
-    #[doc(hidden)]
     pub fn result(&self, client: ClientId) -> Option<&P::Answer> {
         self.results.get(client.index())?.as_ref()
     }
@@ -262,7 +260,6 @@ impl<P: Participant> Cluster<P> {
     }
 
     /// [`Cluster::leader`] for one replica group.
-    #[doc(hidden)]
     pub fn leader_among(&self, is_member: &dyn Fn(NodeId) -> bool) -> Option<NodeId>
     where
         P: Watched,
@@ -317,7 +314,6 @@ impl<P: Watched + Commands> Cluster<P> {
     }
 
     /// Like [`Cluster::step`], but takes no step if all that is due by the deadline is lost or obsolete.
-    #[doc(hidden)]
     #[inline]
     pub fn step_by(
         &mut self,

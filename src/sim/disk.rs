@@ -10,7 +10,7 @@ use serde::{Deserialize, Serialize};
 use super::Unsynced;
 use super::random::Stream;
 use crate::protocol::chunked::Chunked;
-use crate::protocol::option_error::{Bound, BoundError};
+use crate::protocol::bound_error::{Bound, BoundError};
 use crate::protocol::wal;
 
 /// The longest sync that can be configured, in µs.
@@ -44,7 +44,7 @@ impl DiskOptions {
         super::bounds::require!(self.sync_us_min, 0, SYNC_US_MAX);
         super::bounds::require!(self.sync_us_max, 0, SYNC_US_MAX);
         if self.sync_us_min > self.sync_us_max {
-            let crossed = Bound::Field { name: "sync_us_max", value: self.sync_us_max };
+            let crossed = Bound::Field { name: "sync_us_max".into(), value: self.sync_us_max };
             return Err(BoundError::new("sync_us_min", crossed, SYNC_US_MAX));
         }
         Ok(())

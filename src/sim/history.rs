@@ -54,7 +54,6 @@ impl<P: Watched + Commands> History<P> {
 
     /// A history of these branches, with the cursor at the start of one. `None` if that one is missing or deleted, or if
     /// a branch's parent is missing or descends from it.
-    #[doc(hidden)]
     pub fn of_branches(branches: Vec<Branch<P>>, current: usize) -> Option<Self> {
         let has_root = |first: usize| {
             let lineage = std::iter::successors(branches.get(first), |branch| branches.get(branch.parent?));
@@ -65,7 +64,6 @@ impl<P: Watched + Commands> History<P> {
     }
 
     /// An independent copy. If it has few places for branches left, the copy has only the branch that is shown.
-    #[doc(hidden)]
     pub fn copy(&self) -> Self {
         let copy = |branch: &Branch<P>| Branch {
             name: branch.name.clone(),

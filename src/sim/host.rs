@@ -1,5 +1,6 @@
 //! The machine under a node: its clock, its timers, its disk and its streams of randomness.
 
+use super::bounds::check_magnitude;
 use super::disk::{Disk, DiskOptions};
 use super::random::Stream;
 use super::step::Event;
@@ -64,12 +65,8 @@ impl Clock {
     /// # Errors
     /// A figure out of bounds.
     pub(super) fn adjust(&mut self, now_us: u64, skew_us: i64, drift_ppm: i32) -> Result<(), Problem> {
-        if !(-SKEW_US_MAX..=SKEW_US_MAX).contains(&skew_us) {
-            return Err(Problem::OutOfBounds { what: "skew_us".into(), limit: SKEW_US_MAX as u64 });
-        }
-        if !(-DRIFT_PPM_MAX..=DRIFT_PPM_MAX).contains(&drift_ppm) {
-            return Err(Problem::OutOfBounds { what: "drift_ppm".into(), limit: DRIFT_PPM_MAX as u64 });
-        }
+        check_magnitude("skew_us", skew_us, SKEW_US_MAX)?;
+        check_magnitude("drift_ppm", drift_ppm.into(), DRIFT_PPM_MAX.into())?;
         let reading_us = now_us as i64 + skew_us;
         *self = Clock { skew_us, drift_ppm, adjusted_us: now_us, shown_us: reading_us };
         Ok(())

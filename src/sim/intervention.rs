@@ -15,7 +15,7 @@ use super::host::{DRIFT_PPM_MAX, SKEW_US_MAX};
 use super::network::{LATENCY_US_MAX, LinkOptions};
 use super::workload::Workload;
 use crate::protocol::NodeId;
-use crate::protocol::option_error::BoundError;
+use crate::protocol::bound_error::BoundError;
 
 /// The ID of a pending event: a message in flight, a timer or an fsync. IDs are never reused.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug, Serialize, Deserialize)]
@@ -308,7 +308,6 @@ impl<C, O> Intervention<C, O> {
     ///
     /// # Errors
     /// The first that is not.
-    #[doc(hidden)]
     pub fn check_bounds(&self) -> Result<(), BoundError> {
         use Intervention as I;
         match self {

@@ -20,6 +20,7 @@ use std::fmt;
 
 use serde::{Deserialize, Serialize};
 
+use crate::protocol::bound_error::BoundError;
 use crate::protocol::{ClientId, NodeId};
 
 pub mod act;
@@ -27,7 +28,6 @@ mod bounds;
 pub mod chaos;
 pub mod client;
 pub mod cluster;
-mod compat;
 pub mod digest;
 pub mod disk;
 pub mod history;
@@ -49,7 +49,6 @@ mod tests;
 pub use chaos::Chaos;
 pub use client::ClientOptions;
 pub use cluster::{Cluster, Scratch};
-pub use compat::OutOfBounds;
 pub use digest::Digest;
 pub use disk::DiskOptions;
 pub use history::History;
@@ -132,13 +131,8 @@ pub enum Problem {
         node: NodeId,
     },
     /// A figure is out of bounds.
-    #[error("{}", OutOfBounds::explain(what, *limit)[0])]
-    OutOfBounds {
-        /// Which one.
-        what: Cow<'static, str>,
-        /// The largest that is allowed.
-        limit: u64,
-    },
+    #[error("{0}")]
+    OutOfBounds(#[from] BoundError),
     /// Something grew to its limit; the run goes no further.
     #[error("the run has reached its limit of {limit} {what}")]
     Full {

@@ -6,7 +6,7 @@ use super::Address;
 use super::bounds::require;
 use super::random::Stream;
 use crate::protocol::NodeId;
-use crate::protocol::option_error::BoundError;
+use crate::protocol::bound_error::BoundError;
 
 /// Parts per million: how rates are given, so that no floating-point number decides anything.
 pub type PartsPerMillion = u32;

@@ -134,10 +134,11 @@ pub struct NetworkChange {
 }
 
 /// A request that the protocol generated itself has succeeded.
-#[doc(hidden)]
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub struct Served {
+    /// The step in which it succeeded, counted from 0.
     pub step: u32,
+    /// The latency, in µs.
     pub latency_us: u32,
 }
 
@@ -646,7 +647,6 @@ impl<P: Participant> Recording<P> {
     }
 
     /// The successful requests that the protocol generated itself, in order.
-    #[doc(hidden)]
     pub fn served(&self) -> impl Iterator<Item = &Served> {
         self.segments.iter().flat_map(|segment| &segment.served)
     }

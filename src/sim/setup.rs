@@ -4,8 +4,8 @@ use serde::{Deserialize, Serialize};
 
 use super::client::ClientOptions;
 use super::{Address, Chaos, DiskOptions, Intervention, LinkOptions, Workload, limits};
-use crate::protocol::option_error::BoundError;
-use crate::protocol::{Cause, ClientId, Commands, NodeId, OptionError, Participant, Problem, compat};
+use crate::protocol::bound_error::BoundError;
+use crate::protocol::{ClientId, Commands, NodeId, OptionError, Participant, Problem};
 
 /// An intervention of a protocol's own cluster.
 pub type InterventionOf<P> = Intervention<<P as Participant>::Command, <P as Participant>::Operation>;
@@ -99,19 +99,19 @@ impl<P: Commands> ClusterSetup<P> {
         check("client", self.client.check_bounds());
         check("workload", self.workload.as_ref().map_or(Ok(()), Workload::check_bounds));
         check("chaos", self.chaos.as_ref().map_or(Ok(()), Chaos::check_bounds));
-        let of_protocol = compat::option_errors::<P>(&self.options, self.nodes);
+        let of_protocol = P::option_errors(&self.options, self.nodes);
         if !of_protocol.is_empty() {
             // How many nodes there are is no option, and was looked at before.
             let is_told = wrong.iter().any(|invalid| invalid.field == "nodes");
             let of_protocol = of_protocol.into_iter().filter(|invalid| !is_told || invalid.field != "nodes");
             wrong.extend(of_protocol.map(|invalid| match invalid.field.as_str() {
                 "nodes" => invalid,
-                name => OptionError::new(format!("options.{name}"), invalid.cause),
+                name => OptionError::new(format!("options.{name}"), invalid.problem),
             }));
         }
         wrong.extend(self.validate_script());
         // An empty range, such as that of a quorum of 0 replicas, only follows from another problem.
-        let has_range = |one: &OptionError| !matches!(one.cause, Cause::Known(Problem::OutOfRange { low, high, .. }) if low > high);
+        let has_range = |one: &OptionError| !matches!(one.problem, Problem::OutOfRange { low, high, .. } if low > high);
         if wrong.iter().any(has_range) {
             wrong.retain(has_range);
         }
@@ -128,8 +128,8 @@ impl<P: Commands> ClusterSetup<P> {
                     return Some(OptionError::new(format!("script[{at}].at_us"), problem));
                 }
                 let problem = match self.problem_of_scripted(&scripted.act)? {
-                    Cause::Known(Problem::NoSuchNode { node, nodes }) if scripted.from_leader => {
-                        Problem::CountsTooFar { offset: node, nodes }.into()
+                    Problem::NoSuchNode { node, nodes } if scripted.from_leader => {
+                        Problem::CountsTooFar { offset: node, nodes }
                     }
                     other => other,
                 };
@@ -140,8 +140,7 @@ impl<P: Commands> ClusterSetup<P> {
 
     /// What can be said against an act of the script: also that a command or an operator's request inside it names a
     /// node that there is not. A person may ask for that, to see it refused; in a script it is a slip.
-    #[doc(hidden)]
-    pub fn problem_of_scripted(&self, act: &InterventionOf<P>) -> Option<Cause> {
+    pub fn problem_of_scripted(&self, act: &InterventionOf<P>) -> Option<Problem> {
         let inside = match act {
             Intervention::Command { command, .. } => P::nodes_of_command(command),
             Intervention::Operation { operation, .. } => {
@@ -152,13 +151,12 @@ impl<P: Commands> ClusterSetup<P> {
         let missing = inside.into_iter().find(|node| node.0 >= self.nodes);
         self.check_intervention(act)
             .err()
-            .or_else(|| missing.map(|NodeId(node)| Problem::NoSuchNode { node, nodes: self.nodes }.into()))
+            .or_else(|| missing.map(|NodeId(node)| Problem::NoSuchNode { node, nodes: self.nodes }))
     }
 
     /// What can be said against an act before the run: that it names a node or a client that there is not, or a figure
     /// that is out of bounds.
-    #[doc(hidden)]
-    pub fn check_intervention(&self, act: &InterventionOf<P>) -> Result<(), Cause> {
+    pub fn check_intervention(&self, act: &InterventionOf<P>) -> Result<(), Problem> {
         let (nodes, clients) = (self.nodes, self.clients);
         let missing = act.parties().into_iter().find_map(|party| match party {
             Address::Node(NodeId(node)) if node >= nodes => Some(Problem::NoSuchNode { node, nodes }),
@@ -167,7 +165,7 @@ impl<P: Commands> ClusterSetup<P> {
             }
             _ => None,
         });
-        missing.map_or_else(|| Ok(act.check_bounds()?), |problem| Err(problem.into()))
+        missing.map_or_else(|| Ok(act.check_bounds()?), Err)
     }
 }
 

@@ -9,7 +9,7 @@ use super::step::{Envelope, Event};
 use super::*;
 use crate::protocol::wal::{Recovered, Tail};
 use crate::protocol::{
-    Commands, Disposition, Effects, Input, Invalid, Lane, Monitor, Observation, Participant, Setup, Standing,
+    Commands, Disposition, Effects, Input, Lane, Monitor, Observation, Participant, Setup, Standing,
     Surroundings, SyncId, Watched,
 };
 
@@ -54,10 +54,6 @@ impl Participant for Counter {
     const NAME: &'static str = "counter";
     const MESSAGE_KINDS: &'static [&'static str] = &["Counted"];
     const TIMERS: &'static [&'static str] = &["beat"];
-
-    fn validate((): &(), _: u16) -> Result<(), Vec<Invalid>> {
-        Ok(())
-    }
 
     fn format(_: Setup<'_, ()>) -> Vec<u64> {
         vec![0]
@@ -133,7 +129,7 @@ fn setup() -> ClusterSetup<Counter> {
 }
 
 fn recording(setup: ClusterSetup<Counter>, seed: u64, steps: u32) -> Recording<Counter> {
-    setup.validate().unwrap();
+    setup.check().unwrap();
     let mut recording = Recording::new(Arc::new(setup), seed);
     recording.record_until(u64::MAX, steps).unwrap();
     recording

@@ -4,7 +4,7 @@ use serde::{Deserialize, Serialize};
 
 use super::bounds::require;
 use super::limits;
-use crate::protocol::option_error::BoundError;
+use crate::protocol::bound_error::BoundError;
 
 /// A closed-loop workload: each client sends a random command, waits for the response, pauses, and repeats.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize, Deserialize)]

@@ -82,7 +82,7 @@ pub fn read_unpacked<P: Presets>(text: &str, unpacked: &link::Unpacked, stream: 
     let read = link::read::<P>(unpacked);
     assert!(read.scenario.is_some() || read.error.is_some(), "{text}");
     let Some(scenario) = read.scenario else { return false };
-    assert!(scenario.setup.validate().is_ok() && scenario.cursor <= limits::STEPS_MAX, "{text}");
+    assert!(scenario.setup.check().is_ok() && scenario.cursor <= limits::STEPS_MAX, "{text}");
     if stream.chance(10_000) {
         try_out(scenario);
     }
@@ -98,7 +98,7 @@ pub const JSON: &[u8] = b"{}[]\",:0123456789-+.eEnulltruefasehp_ \\u\n\x00\xff";
 /// Whether the file yields a scenario. Some of those are run.
 pub fn read_file<P: Presets>(text: &str, stream: &mut Stream) -> bool {
     let Ok(scenario) = json::read::<P>(text) else { return false };
-    assert!(scenario.setup.validate().is_ok(), "{text}");
+    assert!(scenario.setup.check().is_ok(), "{text}");
     if stream.chance(20_000) {
         try_out(scenario);
     }

@@ -1,6 +1,6 @@
 //! The conformance suite. A family runs it for each of its protocols with [`conformance!`].
 //!
-//! This crate is for tests inside the workspace. It is not released API.
+//! This crate is for tests inside the workspace.
 
 #![cfg(not(target_arch = "wasm32"))]
 #![allow(

@@ -40,12 +40,12 @@ impl<P: Portray, H: Reading<P>> Watcher<P> for Proofreader<H> {
         };
         let mut report =
             |fault: String| self.reader.false_ones.push(format!("step {}: {fault}", step.index + 1));
-        let mut texts = vec![P::headline_text(&P::headline(cluster), Lang::En)];
-        texts.extend(step.violation.map(|violation| P::violation_text(violation, Lang::En).1));
+        let mut texts = vec![P::headline_text(&P::headline(cluster), &Lang::En)];
+        texts.extend(step.violation.map(|violation| P::violation_text(violation, &Lang::En).1));
         for effect in step.effects {
-            texts.push(P::reason_text(&effect.why, id, Lang::En));
+            texts.push(P::reason_text(&effect.why, id, &Lang::En));
             match &effect.body {
-                EffectBody::Send { message, .. } => texts.push(P::message_text(message, Lang::En)),
+                EffectBody::Send { message, .. } => texts.push(P::message_text(message, &Lang::En)),
                 EffectBody::Append { record } => texts.push(P::record_text(record, Lang::En)),
                 EffectBody::Rewrite { records } => {
                     texts.extend(records.iter().map(|record| P::record_text(record, Lang::En)));
@@ -55,7 +55,7 @@ impl<P: Portray, H: Reading<P>> Watcher<P> for Proofreader<H> {
         }
         if let Some(node) = cluster.node(id) {
             let options = &cluster.setup().options;
-            let (facts, fields) = (node.facts(options), node.fields(options, Lang::En));
+            let (facts, fields) = (node.facts(options), node.fields(options, &Lang::En));
             for key in H::SHOWN_FACTS {
                 let fact = facts.iter().find(|fact| fact.key == *key).map(|fact| fact.value.to_string());
                 let field = fields

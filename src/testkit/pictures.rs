@@ -7,7 +7,7 @@ use std::collections::BTreeMap;
 use lamplight_protocol::{ClientId, NODES_MAX, NodeId};
 use lamplight_scene::draw::{Anchor, DisplayList, Item, Point, Shape, StageLayout, View};
 use lamplight_scene::registry::{line, open_among};
-use lamplight_scene::settings::{Setting, SettingValue, open_with};
+use lamplight_scene::settings::{Setting, SettingValue, rebuild};
 use lamplight_scene::{Action, Lang, Portray, Selection, Workbench};
 use lamplight_sim::random::Stream;
 use lamplight_sim::{Address, Unsynced};
@@ -47,7 +47,7 @@ pub fn defects_of<P: Portray>() -> Vec<String> {
     let file = open(P::POINTS[0].0).json();
     let with_nodes = |nodes: u16| {
         let change = Setting { path: "nodes".to_owned(), value: SettingValue::Figure(nodes.into()) };
-        open_with(&among, &file, &[change]).ok()
+        rebuild(&among, &file, &[change]).ok()
     };
     let mut largest = (1..=NODES_MAX).rev().find_map(with_nodes).expect("some number of nodes is valid");
     for (step, lang) in LARGEST_STEPS.into_iter().zip([Lang::Zh, Lang::En]) {

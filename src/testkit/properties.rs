@@ -60,7 +60,7 @@ pub fn name_the_violations_of<P: Portray + Checkable>(runs: &[Counterexample<P>]
     for Counterexample { rule, failure, .. } in runs {
         let Finding::Invariant(violation) = &failure.finding else { continue };
         for lang in Lang::ALL {
-            let (name, _) = P::violation_text(violation, lang);
+            let (name, _) = P::violation_text(violation, &lang);
             let listed = P::properties(&failure.setup, lang);
             assert!(
                 listed

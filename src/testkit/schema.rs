@@ -5,7 +5,8 @@ use std::collections::BTreeMap;
 use lamplight_protocol::{HasSchema, Problem};
 use lamplight_scene::Portray;
 use lamplight_scene::scenario::Presets;
-use lamplight_scene::scenario::json::{self, JsonError};
+use lamplight_scene::scenario::form_error::FormCause;
+use lamplight_scene::scenario::json::{self, FileError};
 use lamplight_scene::scenario::schema::{document, part};
 use lamplight_scene::settings::{self, SettingValue};
 use lamplight_sim::random::Stream;
@@ -65,7 +66,7 @@ fn option_bounds_agree<P: Presets>(schema: &Value) {
             assert!(read(outside).is_err(), "only the schema refuses {name} = {outside}");
         }
         // An upper bound may depend on another option, as a quorum does on the number of replicas. A lower one may not.
-        if let Err(JsonError::Invalid(invalid)) = read(min) {
+        if let Err(FileError::Invalid(invalid)) = read(min) {
             let mut own = invalid.iter().filter(|invalid| invalid.field == format!("options.{name}"));
             assert!(
                 !own.any(|invalid| matches!(invalid.problem, Problem::OutOfRange { .. })),
@@ -84,15 +85,15 @@ pub enum Verdict {
     /// cluster does not have, a longest time is less than the shortest. The latter is beyond a schema.
     Invalid,
     /// It is malformed.
-    Refused(json::JsonError),
+    Refused(json::FileError),
 }
 
 /// Parses a file of protocol `P`.
 pub fn verdict_of<P: Presets>(text: &str) -> Verdict {
     match json::read::<P>(text) {
         Ok(_) => Verdict::Read,
-        Err(JsonError::Invalid(_)) => Verdict::Invalid,
-        Err(JsonError::Form(why)) if why.contains("at the same step") => Verdict::Invalid,
+        Err(FileError::Invalid(_)) => Verdict::Invalid,
+        Err(FileError::Form(error)) if error.cause == FormCause::SameStep => Verdict::Invalid,
         Err(error) => Verdict::Refused(error),
     }
 }

@@ -21,13 +21,10 @@ pub enum Ask {
     /// Opens a scenario by name, or a link, or a scenario file.
     Open(String),
     /// Opens a link in the current history entry.
-    #[doc(hidden)]
     Replace(String),
     /// Opens the tour of this protocol or scenario.
-    #[doc(hidden)]
     Tour(String),
     /// Applies these interventions as one move.
-    #[doc(hidden)]
     Move(Vec<crate::scene::Action>),
     /// Presses one of the controls that the engine describes.
     Press(crate::scene::commentary::Press),
@@ -36,7 +33,6 @@ pub enum Ask {
     /// Opens what stands in a file: its beginning, and how many bytes it has.
     OpenFile(Rc<[u8]>, u64),
     /// Checks an imported history, and leaves the run open.
-    #[doc(hidden)]
     CheckHistory(web_sys::File),
     /// Opens the same scenario from the start.
     Reopen,
@@ -163,7 +159,6 @@ pub enum Dialog {
     /// What the reader did.
     Deeds,
     /// An imported history.
-    #[doc(hidden)]
     History,
 }
 

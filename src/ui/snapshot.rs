@@ -281,7 +281,7 @@ impl Snapshot {
         if other == self.branch() {
             // There is no other branch.
             self.comparison = None;
-        } else if let Some(compared) = run.compare_pictures(other, lang).await {
+        } else if let Some(compared) = run.compare(other, lang).await {
             self.comparison = compared.map(|(comparison, frames)| Rc::new(Compared { comparison, frames }));
         }
     }

@@ -31,7 +31,7 @@ fn named() -> Option<String> {
     Some(dom::query_parameter(TOUR)?.replace("%2F", "/"))
 }
 
-/// The URL's revision. Release 0.4.0 wrote none.
+/// The URL's revision. A URL without one means the first.
 fn requested_revision() -> u32 {
     number(REVISION).unwrap_or(1)
 }

@@ -25,7 +25,7 @@ pub(crate) fn speed(slowdown: u32) -> String {
 /// What happened by the way.
 pub(crate) fn notice(notice: &Notice, branches: &[BranchView], lang: Lang) -> String {
     match notice {
-        Notice::Stopped(reason) => problem_text(reason, lang),
+        Notice::Stopped(reason) => problem_text(reason, &lang),
         Notice::NothingThere => word!(lang, "Nothing more in this direction.", "已经到头了。").to_owned(),
         Notice::GaveValue { .. } => {
             word!(lang, "This step set the value.", "该值是在这一步设置的。").to_owned()

@@ -4,7 +4,6 @@
 //! a line each; `scripts/build` builds them.
 
 /// Names that the expansion of [`engine_module!`](crate::engine_module) uses.
-#[doc(hidden)]
 pub mod macro_support {
     pub use crate::lang::Lang;
     pub use crate::protocol::NodeId;

@@ -5,7 +5,7 @@ use lamplight_scenario::overrides::{Given, Override};
 use lamplight_scenario::script::Variation;
 use serde::{Deserialize, Serialize};
 
-use super::call::Call;
+use super::request::Request;
 use super::host::Host;
 use super::remote::Remote;
 use super::reply::{Opened, Wrong};
@@ -15,7 +15,8 @@ use crate::sim::Scripted;
 
 /// Each is answered like the method of [`Remote`] that sends it.
 #[derive(Clone, PartialEq, Debug, Serialize, Deserialize)]
-pub(crate) enum ExperimentCall {
+#[allow(missing_docs, reason = "the methods of `Remote` explain the calls")]
+pub enum ExperimentCall {
     Script,
     OpenScript {
         script: VariedScript,
@@ -39,7 +40,8 @@ pub(crate) enum ExperimentCall {
 
 /// A script, and settings that replace those of its header.
 #[derive(Clone, PartialEq, Debug, Serialize, Deserialize)]
-pub(crate) struct VariedScript {
+pub struct VariedScript {
+    /// The script.
     pub text: String,
     /// Each path in the setup, with its value as it was typed.
     pub settings: Vec<(String, String)>,
@@ -131,18 +133,17 @@ impl Host {
 
 impl Remote {
     /// The script that the run was opened from. `None` also if its settings were changed, which its text does not say.
-    #[doc(hidden)]
     pub async fn script(&self) -> Option<String> {
-        self.call::<Option<String>>(Call::Experiment(ExperimentCall::Script)).await.flatten()
+        self.ask::<Option<String>>(Request::Experiment(ExperimentCall::Script)).await.flatten()
     }
 
     pub(crate) async fn for_other_seeds(&self) -> crate::scene::template::Template {
-        self.call(Call::Experiment(ExperimentCall::ForOtherSeeds)).await.unwrap_or_default()
+        self.ask(Request::Experiment(ExperimentCall::ForOtherSeeds)).await.unwrap_or_default()
     }
 
     /// The first expectation that fails when a script runs as it is written.
     pub(crate) async fn false_claim(&self, script: VariedScript, lang: Lang) -> Option<String> {
-        self.call::<Option<String>>(Call::Experiment(ExperimentCall::FalseClaim(script, lang)))
+        self.ask::<Option<String>>(Request::Experiment(ExperimentCall::FalseClaim(script, lang)))
             .await
             .flatten()
     }
@@ -156,8 +157,8 @@ impl Remote {
         cursor: u32,
         lang: Lang,
     ) -> Result<ScriptEnd, String> {
-        let call = Call::Experiment(ExperimentCall::OpenScript { script, timed, seed, cursor, lang });
-        let reply: Option<Result<(Opened, ScriptEnd), String>> = self.call(call).await;
+        let call = Request::Experiment(ExperimentCall::OpenScript { script, timed, seed, cursor, lang });
+        let reply: Option<Result<(Opened, ScriptEnd), String>> = self.ask(call).await;
         let (opened, end) = reply.unwrap_or_else(|| Err(say_stopped(lang)))?;
         self.opened(opened);
         Ok(end)
@@ -165,25 +166,25 @@ impl Remote {
 
     pub(crate) async fn is_about_requests(&self, condition: &str) -> bool {
         let call = ExperimentCall::IsAboutRequests(condition.to_owned());
-        self.call(Call::Experiment(call)).await.unwrap_or_default()
+        self.ask(Request::Experiment(call)).await.unwrap_or_default()
     }
 
     pub(crate) async fn link_changes(&self) -> Vec<(u64, LinkChange)> {
-        self.call(Call::Experiment(ExperimentCall::LinkChanges)).await.unwrap_or_default()
+        self.ask(Request::Experiment(ExperimentCall::LinkChanges)).await.unwrap_or_default()
     }
 
     pub(crate) async fn safety(&self, lang: Lang) -> Safety {
-        let reply = self.call(Call::Experiment(ExperimentCall::Safety(lang))).await;
+        let reply = self.ask(Request::Experiment(ExperimentCall::Safety(lang))).await;
         reply.unwrap_or_else(|| Safety::Undecided { sentence: say_stopped(lang) })
     }
 
     pub(crate) async fn exposure(&self, faults: Vec<Injection>, lang: Lang) -> Exposure {
-        self.call(Call::Experiment(ExperimentCall::Exposure(faults, lang))).await.unwrap_or_default()
+        self.ask(Request::Experiment(ExperimentCall::Exposure(faults, lang))).await.unwrap_or_default()
     }
 
     pub(crate) async fn open_requests(&self, sent_before_us: u64, at_us: u64) -> u32 {
         let call = ExperimentCall::OpenRequests { sent_before_us, at_us };
-        self.call(Call::Experiment(call)).await.unwrap_or_default()
+        self.ask(Request::Experiment(call)).await.unwrap_or_default()
     }
 }
 

@@ -3,10 +3,9 @@
 use std::rc::Rc;
 
 use lamplight_scenario::attachment::{Attachment, Place};
-use lamplight_scenario::problems::refusal::{bounds_text, named_problem};
+use lamplight_scenario::problems::refusal::problem_text;
 use serde::Serialize;
 
-use super::call::Call;
 use super::circle::{Compared, Placements};
 use super::reply::{Done, Facts, Opened, Opening, Panels, Refused, Saved, State, Told, Why, Wrong};
 use super::request::{Export, PanelsWanted, Request, Source};
@@ -14,9 +13,9 @@ use crate::scene::draw::{Frame, StageLayout};
 use crate::scene::export::{diagram, mermaid, prometheus, shiviz};
 use crate::scene::names::named_tables;
 use crate::scene::player::{Change, ScriptSource};
-use crate::scene::registry::{self, Progress, Protocol};
+use crate::scene::registry::{self, Begun, OpenError, Progress, Protocol};
 use crate::scene::settings;
-use crate::scene::source::{self, Rejected, Variation};
+use crate::scene::source::{self, Variation};
 use crate::scene::workbench::Layouts;
 use crate::scene::{Command, Lang, Player, Refusal, Workbench, script, svg};
 use crate::sim::Address;
@@ -79,119 +78,95 @@ impl Host {
 
     /// Answers a request, whatever its bytes are.
     pub fn ask(&mut self, request: &[u8]) -> Vec<u8> {
-        match Call::decode(request).and_then(|call| self.serve(call)) {
+        match Request::decode(request).and_then(|request| self.serve(request)) {
             Ok(reply) => reply,
             Err(wrong) => write(&Err::<(), Wrong>(wrong)),
         }
     }
 
-    fn serve(&mut self, call: Call) -> Result<Vec<u8>, Wrong> {
-        match call {
-            Call::Request(request) => self.answer(request, Layouts::Both),
-            Call::ForLayouts(layouts, request) => self.answer(request, layouts),
-            Call::ComparePictures { other, lang } => {
-                let compared = self.compare_pictures(other, lang)?;
+    fn serve(&mut self, request: Request) -> Result<Vec<u8>, Wrong> {
+        match request {
+            Request::Compare { other, lang } => {
+                let compared = self.compare(other, lang)?;
                 Ok(self.reply(&compared))
             }
-            Call::Find { condition, steps_max, lang } => {
+            Request::Find { condition, steps_max, lang } => {
                 let found = self.find(&condition, steps_max, lang);
                 Ok(self.reply(&found))
             }
-            Call::Flow(query) => Ok(self.reply(&self.bench()?.flow(&query))),
-            Call::ExportFlow { from_us, to_us, filter, lang } => {
+            Request::Flow(query) => Ok(self.reply(&self.bench()?.flow(&query))),
+            Request::ExportFlow { from_us, to_us, filter, lang } => {
                 let picture = diagram::draw_filtered(self.bench()?, from_us, to_us, filter, lang);
                 Ok(self
                     .reply(&Saved { text: picture.svg + "\n", size: Some((picture.width, picture.height)) }))
             }
-            Call::SetBeats(lang) => {
+            Request::SetBeats(lang) => {
                 self.player()?.set_beats(lang);
                 Ok(self.reply(&()))
             }
-            Call::Tick { elapsed_us } => {
+            Request::Tick { elapsed_us } => {
                 let player = self.player()?;
                 let ticked = (player.tick(elapsed_us), player.screen_us());
                 Ok(self.reply(&ticked))
             }
-            Call::ShowBeat(bookmark) => {
+            Request::ShowBeat(bookmark) => {
                 let change = self.player()?.show_beat(bookmark);
                 Ok(self.reply(&change))
             }
-            Call::OperationsOn(node, lang) => Ok(self.reply(&self.bench()?.operations_on(node, lang))),
-            Call::Press { press, glides, lang } => {
+            Request::OperationsOn(node, lang) => Ok(self.reply(&self.bench()?.operations_on(node, lang))),
+            Request::Press { press, glides, lang } => {
                 let player = self.player()?;
                 player.set_glides(glides);
                 let done = player.press(press, lang).map_err(|refusal| refusal_text(player, refusal, lang));
                 Ok(self.reply(&done))
             }
-            Call::Act { actions, glides, lang } => {
+            Request::Act { actions, glides, lang } => {
                 let player = self.player()?;
                 player.set_glides(glides);
                 let done = player.act(actions, lang).map_err(|refusal| refusal_text(player, refusal, lang));
                 Ok(self.reply(&done))
             }
-            Call::EnterTour(place) => {
+            Request::EnterTour(place) => {
                 let change = match place {
                     Some(place) => self.player()?.enter_tour(place),
                     None => self.enter_linked_tour(),
                 };
                 Ok(self.reply(&change.unwrap_or_default()))
             }
-            Call::TourPlace => Ok(self.reply(&self.player.as_ref().and_then(Player::tour_place))),
-            Call::MovesPlace => Ok(self.reply(&self.player.as_ref().and_then(Player::moves_place))),
-            Call::ResumeMoves(place) => {
+            Request::TourPlace => Ok(self.reply(&self.player.as_ref().and_then(Player::tour_place))),
+            Request::MovesPlace => Ok(self.reply(&self.player.as_ref().and_then(Player::moves_place))),
+            Request::ResumeMoves(place) => {
                 let change = self.player()?.resume_moves(place);
                 Ok(self.reply(&change))
             }
-            Call::SharedLink => Ok(self.reply(&self.shared_link().ok_or(Wrong::NoRun)?)),
-            Call::Reseed(seed, lang) => {
+            Request::SharedLink => Ok(self.reply(&self.shared_link().ok_or(Wrong::NoRun)?)),
+            Request::Reseed(seed, lang) => {
                 let opened = self.change_seed(seed, lang)?;
                 Ok(self.reply(&opened))
             }
-            Call::Adjust(adjustment, lang) => {
+            Request::Adjust(adjustment, lang) => {
                 let done = self.player()?.adjust(adjustment, lang);
                 Ok(self.reply(&done))
             }
-            Call::StopAt(step) => {
+            Request::StopAt(step) => {
                 self.player()?.stop_at(step);
                 Ok(self.reply(&()))
             }
-            Call::Story(request, lang) => {
+            Request::Story(request, lang) => {
                 let story = self.player()?.bench_mut().story(request, lang);
                 Ok(self.reply(&story))
             }
-            Call::CheckerFailure(lang) => Ok(self.reply(&super::story::checker_failure(self.bench()?, lang))),
-            Call::Naming => Ok(self.reply(&self.bench()?.naming())),
-            Call::Experiment(call) => self.serve_experiment(call),
-            Call::RealDefaults => Ok(self.reply(&self.bench()?.real_defaults())),
-            Call::OptionGroups { lang } => Ok(self.reply(&self.bench()?.option_groups(lang))),
-            Call::OpenTimed { file, timed, seed, cursor, lang } => {
+            Request::CheckerFailure(lang) => Ok(self.reply(&super::story::checker_failure(self.bench()?, lang))),
+            Request::Naming => Ok(self.reply(&self.bench()?.naming())),
+            Request::Experiment(call) => self.serve_experiment(call),
+            Request::RealDefaults => Ok(self.reply(&self.bench()?.real_defaults())),
+            Request::OptionGroups { lang } => Ok(self.reply(&self.bench()?.option_groups(lang))),
+            Request::OpenTimed { file, timed, seed, cursor, lang } => {
                 self.forget_opening();
                 let variation = Variation::Timed { timed: &timed, seed, cursor, lang };
                 let opened = self.begin(source::vary(self.protocols, &file, variation), None, None, lang);
                 Ok(self.reply(&opened))
             }
-        }
-    }
-
-    pub(super) fn find(&mut self, condition: &str, steps_max: u32, lang: Lang) -> Result<bool, String> {
-        match steps_max {
-            0 => self.holds(condition, lang),
-            _ => self.until(condition, steps_max, lang).map(|step| step.is_some()),
-        }
-    }
-
-    fn compare_pictures(&mut self, other: u32, lang: Lang) -> Result<Option<(Compared, [Frame; 2])>, Wrong> {
-        let bench = self.player()?.bench_mut();
-        let compared = bench.compare(other, lang).and_then(|comparison| {
-            let [_, circle] = &comparison.circles;
-            let there = bench.branch_frame(other, circle.as_deref(), lang)?;
-            Some((comparison, [bench.frame_for(Layouts::Picture, lang), there]))
-        });
-        Ok(compared.map(|(comparison, frames)| (self.placements.write_both(comparison), frames)))
-    }
-
-    fn answer(&mut self, request: Request, layouts: Layouts) -> Result<Vec<u8>, Wrong> {
-        match request {
             Request::Open { source, seed, slowdown, lang } => {
                 let opened = self.open(source, seed, slowdown, lang);
                 Ok(self.reply(&opened))
@@ -208,7 +183,7 @@ impl Host {
                 let opened = self.salvaged.take().map(|bench| self.show(bench, slowdown));
                 Ok(self.reply(&opened))
             }
-            Request::Command { command, glides, hurries, lang } => {
+            Request::Command { command, glides, hurries, layouts, lang } => {
                 let player = self.player()?;
                 player.set_glides(glides);
                 player.set_hurries(hurries);
@@ -220,13 +195,9 @@ impl Host {
                 let shown = stage.map(|stage| (stage, told(player, false, lang)));
                 Ok(self.reply(&done.map(|change| (Done { change, shown }, annotations))))
             }
-            Request::Stage { lang } => {
+            Request::Stage { layouts, lang } => {
                 let frame = self.player()?.frame(layouts, lang);
                 Ok(self.reply(&frame))
-            }
-            Request::Tick { elapsed_us } => {
-                let change = self.player()?.tick(elapsed_us);
-                Ok(self.reply(&change))
             }
             Request::Sentence { with_tape, lang } => {
                 let told = told(self.player()?, with_tape, lang);
@@ -235,12 +206,6 @@ impl Host {
             Request::Panels(wanted) => {
                 let panels = self.panels(&wanted)?;
                 Ok(self.reply(&panels))
-            }
-            Request::Compare { other, lang } => {
-                let compared = self.player()?.bench_mut().compare(other, lang);
-                let compared: Option<Compared> =
-                    compared.map(|compared| self.placements.write_both(compared));
-                Ok(self.reply(&compared))
             }
             Request::Why { step, steps_max, with_cone, with_source, lang } => {
                 let has_captions = self.player()?.has_captions();
@@ -268,6 +233,23 @@ impl Host {
             }
             request => self.look(request),
         }
+    }
+
+    fn find(&mut self, condition: &str, steps_max: u32, lang: Lang) -> Result<bool, String> {
+        match steps_max {
+            0 => self.holds(condition, lang),
+            _ => self.until(condition, steps_max, lang).map(|step| step.is_some()),
+        }
+    }
+
+    fn compare(&mut self, other: u32, lang: Lang) -> Result<Option<(Compared, [Frame; 2])>, Wrong> {
+        let bench = self.player()?.bench_mut();
+        let compared = bench.compare(other, lang).and_then(|comparison| {
+            let [_, circle] = &comparison.circles;
+            let there = bench.branch_frame(other, circle.as_deref(), lang)?;
+            Some((comparison, [bench.frame_for(Layouts::Picture, lang), there]))
+        });
+        Ok(compared.map(|(comparison, frames)| (self.placements.write_both(comparison), frames)))
     }
 
     /// Answers what changes nothing.
@@ -339,7 +321,7 @@ impl Host {
 
     fn begin(
         &mut self,
-        begun: source::Begun,
+        begun: Begun,
         text: Option<String>,
         slowdown: Option<u32>,
         lang: Lang,
@@ -394,11 +376,11 @@ impl Host {
                             Ok(Opening::There(opened))
                         }
                         Err(error) => {
-                            Err(self.refuse(Rejected { cause: error.into(), salvaged: Some(bench) }, lang))
+                            Err(self.refuse(OpenError { cause: error.into(), salvaged: Some(bench) }, lang))
                         }
                     };
                 }
-                Progress::There(Err(error)) => return Err(self.refuse(error.into(), lang)),
+                Progress::There(Err(error)) => return Err(self.refuse(error, lang)),
                 Progress::OnItsWay(more) => run = more,
             }
             if (self.clock_ms)() >= end_ms {
@@ -409,7 +391,7 @@ impl Host {
     }
 
     /// Keeps what could be saved, and says what is wrong.
-    fn refuse(&mut self, Rejected { cause, salvaged }: Rejected, lang: Lang) -> Refused {
+    fn refuse(&mut self, OpenError { cause, salvaged }: OpenError, lang: Lang) -> Refused {
         self.salvaged = salvaged;
         Refused { text: cause.text(lang), can_be_salvaged: self.salvaged.is_some() }
     }
@@ -488,16 +470,13 @@ fn script_of(source: &Source) -> Option<String> {
 
 /// Applies a command. The error says why it was refused.
 pub(super) fn apply(player: &mut Player, command: Command, lang: Lang) -> Result<Change, String> {
-    if let Command::Act(action) = &command {
-        bounds_text(action, lang).map_or(Ok(()), Err)?;
-    }
     player.apply(command, lang).map_err(|refusal| refusal_text(player, refusal, lang))
 }
 
 pub(super) fn refusal_text(player: &Player, refusal: Refusal, lang: Lang) -> String {
     match refusal {
         Refusal::Text(text) => text,
-        Refusal::Cluster(problem) => named_problem(&problem, &player.bench().naming().names(lang)),
+        Refusal::Cluster(problem) => problem_text(&problem, &player.bench().naming().names(lang)),
     }
 }
 

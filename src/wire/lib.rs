@@ -15,9 +15,7 @@ use lamplight_protocol::{self as protocol, sorted};
 use lamplight_scene::{self as scene, lang};
 use lamplight_sim as sim;
 
-mod call;
 mod circle;
-mod compat;
 pub mod engine;
 pub mod experiment;
 mod experiment_calls;
@@ -36,9 +34,9 @@ mod sharing;
 mod story;
 
 pub use circle::CircleUpdate;
-pub use compat::{decode, encode};
+pub use experiment_calls::{ExperimentCall, VariedScript};
 pub use host::Host;
-pub use manifest::{Card, Manifest, ProtocolCard, Words};
+pub use manifest::{Card, ProtocolCard, Words};
 pub use remote::{Answer, Carrier, Fault, Remote, SearchError, at_once};
 pub use reply::{
     Done, Facts, Opened, Opening, Panels, Rebuilt, Refused, Saved, State, Told, Why, Wrong, WrongSetting,
@@ -46,7 +44,7 @@ pub use reply::{
 pub use request::{Export, PanelsWanted, Request, Source};
 
 /// The form of requests and replies; it rises with every change of either.
-pub const VERSION: u8 = 15;
+pub const VERSION: u8 = 16;
 
 /// The longest request, in bytes: the longest file with some room around it.
 pub const REQUEST_BYTES_MAX: usize = crate::scene::FILE_BYTES_READ + 1_024;

@@ -45,10 +45,3 @@ pub struct ProtocolCard {
     /// Its scenarios, in the order in which they are offered.
     pub scenarios: Vec<Card>,
 }
-
-/// All of them.
-#[derive(Clone, PartialEq, Eq, Debug, Default, Serialize)]
-pub struct Manifest {
-    /// In the order in which they are offered.
-    pub protocols: Vec<ProtocolCard>,
-}

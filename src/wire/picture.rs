@@ -172,7 +172,6 @@ impl Host {
     ///
     /// # Errors
     /// If the request is invalid or no run is open.
-    #[doc(hidden)]
     pub fn draw_text(&mut self, request: &str, lang: Lang) -> Result<String, Why> {
         let request: Request = serde_json::from_str(request).map_err(|error| error.to_string())?;
         let player = self.player.as_mut().ok_or_else(|| Wrong::NoRun.to_string())?;

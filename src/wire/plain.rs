@@ -2,7 +2,6 @@
 //!
 //! What a script asks for goes through the same player, so it sees the same run as a page does.
 
-use lamplight_scenario::problems::refusal::bounds_text;
 use serde::Serialize;
 
 use super::host::{Host, save};
@@ -249,7 +248,6 @@ impl Host {
     ///
     /// # Errors
     /// If no run is open.
-    #[doc(hidden)]
     pub fn poster_svg(&mut self, lang: Lang) -> Result<String, Why> {
         Ok(svg::render_poster(self.player().map_err(|wrong| wrong.to_string())?.bench(), lang))
     }
@@ -344,7 +342,6 @@ impl Host {
     /// Why that is no action, or cannot be done; nothing has changed then.
     pub fn act(&mut self, action: &str, lang: Lang) -> Result<u32, Why> {
         let action: Action = serde_json::from_str(action).map_err(|error| error.to_string())?;
-        bounds_text(&action, lang).map_or(Ok(()), Err)?;
         let player = self.player().map_err(|wrong| wrong.to_string())?;
         player.act_in_place(action, lang).map_err(|refusal| super::host::refusal_text(player, refusal, lang))
     }

@@ -1,6 +1,5 @@
 //! Beats, stops and moves for the widget. `src/embed/beats.ts` and `src/embed/guide.ts` are the other end.
 
-use lamplight_scenario::problems::refusal::bounds_text;
 use lamplight_scenario::script::ControlValue;
 use serde::{Deserialize, Serialize};
 
@@ -89,7 +88,6 @@ impl Host {
     ///
     /// # Errors
     /// If the request is invalid, no run is open, or a move is refused.
-    #[doc(hidden)]
     pub fn advance_text(&mut self, request: &str, lang: Lang) -> Result<String, Why> {
         let Request { action, setting, is_fresh, elapsed_us } =
             serde_json::from_str(request).map_err(|error| error.to_string())?;
@@ -130,10 +128,7 @@ fn perform(player: &mut Player, action: FigureAction, elapsed_us: u64, lang: Lan
             Ok(Change { cursor: true, ..Change::default() })
         }
         FigureAction::Press(press) => player.press(press, lang),
-        FigureAction::Act(actions) => {
-            actions.iter().find_map(|action| bounds_text(action, lang)).map_or(Ok(()), Err)?;
-            player.act(actions, lang)
-        }
+        FigureAction::Act(actions) => player.act(actions, lang),
         FigureAction::Adjust(adjustment) => return player.adjust(adjustment, lang),
         FigureAction::Control { position, value } => return player.set_control(position, &value, lang),
         FigureAction::Resume(moves) => Ok(player.resume_moves(moves)),

@@ -9,7 +9,6 @@ use std::task::{Context, Poll, Waker};
 
 use serde::de::DeserializeOwned;
 
-use super::call::Call;
 use super::circle::{Compared, Placements};
 use super::host::Host;
 use super::reply::{Done, Facts, Opened, Opening, Panels, Rebuilt, Refused, Saved, State, Told, Why, Wrong};
@@ -56,13 +55,6 @@ pub trait Carrier {
 
     /// Ends the engine, also while it works, if that is possible. Whoever waits for an answer gets a fault.
     fn stop(&self) {}
-
-    /// Answers with nothing if a condition was not met, the byte 1 if it was, and otherwise the error in UTF-8. A
-    /// [`Remote`] never calls this: its searches travel through [`Carrier::carry`].
-    #[deprecated(since = "0.2.0", note = "use `Remote::find`")]
-    fn search(&self, _condition: &str, _steps_max: u32, _lang: Lang) -> Answer {
-        Box::pin(ready(Err(Fault("it cannot search for conditions".to_owned()))))
-    }
 }
 
 /// An engine of the same module, without anything between.
@@ -70,10 +62,6 @@ impl Carrier for RefCell<Host> {
     fn carry(&self, request: Vec<u8>) -> Answer {
         let host = self.try_borrow_mut();
         Box::pin(ready(host.map(|mut host| host.ask(&request)).map_err(|_| Fault("it is busy".to_owned()))))
-    }
-
-    fn search(&self, condition: &str, steps_max: u32, lang: Lang) -> Answer {
-        Box::pin(ready(super::compat::search(self, condition, steps_max, lang)))
     }
 }
 
@@ -128,7 +116,6 @@ impl Remote {
     }
 
     /// From now on, frames have only what these layouts show.
-    #[doc(hidden)]
     pub fn set_layouts(&self, layouts: Layouts) {
         if self.layouts.replace(layouts) != layouts {
             self.ahead.take();
@@ -157,16 +144,8 @@ impl Remote {
     }
 
     /// Asks, and notes how things stand then.
-    async fn ask<T: DeserializeOwned>(&self, request: Request) -> Option<T> {
-        let call = match self.layouts.get() {
-            Layouts::Both => Call::Request(request),
-            layouts => Call::ForLayouts(layouts, request),
-        };
-        self.call(call).await
-    }
-
-    pub(super) async fn call<T: DeserializeOwned>(&self, call: Call) -> Option<T> {
-        let bytes = self.carry(call.encode()).await?;
+    pub(super) async fn ask<T: DeserializeOwned>(&self, request: Request) -> Option<T> {
+        let bytes = self.carry(request.encode()).await?;
         match read(&bytes) {
             Ok((state, value)) => {
                 self.state.set(state);
@@ -235,7 +214,7 @@ impl Remote {
         slowdown: Option<u32>,
         lang: Lang,
     ) -> Result<Option<u32>, Refused> {
-        self.ask_to_open(Call::Request(Request::Open { source, seed, slowdown, lang })).await
+        self.ask_to_open(Request::Open { source, seed, slowdown, lang }).await
     }
 
     /// Goes on with an opening for about a frame, and returns the same.
@@ -243,7 +222,7 @@ impl Remote {
     /// # Errors
     /// As above; no text where another opening has begun.
     pub async fn open_on(&self, number: u32, lang: Lang) -> Result<Option<u32>, Refused> {
-        self.ask_to_open(Call::Request(Request::OpenOn { number, lang })).await
+        self.ask_to_open(Request::OpenOn { number, lang }).await
     }
 
     /// Like [`Remote::open`], for the setup of a scenario file with more timed actions.
@@ -255,11 +234,11 @@ impl Remote {
         cursor: u32,
         lang: Lang,
     ) -> Result<Option<u32>, Refused> {
-        self.ask_to_open(Call::OpenTimed { file, timed, seed, cursor, lang }).await
+        self.ask_to_open(Request::OpenTimed { file, timed, seed, cursor, lang }).await
     }
 
-    async fn ask_to_open(&self, call: Call) -> Result<Option<u32>, Refused> {
-        let answer: Option<Result<Opening, Refused>> = self.call(call).await;
+    async fn ask_to_open(&self, request: Request) -> Result<Option<u32>, Refused> {
+        let answer: Option<Result<Opening, Refused>> = self.ask(request).await;
         match answer.unwrap_or_else(|| Err(Refused::default()))? {
             Opening::There(opened) => self.opened(opened),
             Opening::OnItsWay(number) => return Ok(Some(number)),
@@ -272,7 +251,7 @@ impl Remote {
     /// # Errors
     /// What is wrong with them.
     pub async fn rebuild(&self, changes: Vec<Setting>, lang: Lang) -> Result<(), Rebuilt> {
-        self.restart(Call::Request(Request::Rebuild { changes, lang })).await
+        self.restart(Request::Rebuild { changes, lang }).await
     }
 
     /// Opens the same run under another seed. A script runs again, and any other run keeps its interventions.
@@ -280,11 +259,11 @@ impl Remote {
     /// # Errors
     /// Why the run does not work with this seed. What is open stays open.
     pub async fn reseed(&self, seed: u64, lang: Lang) -> Result<(), Rebuilt> {
-        self.restart(Call::Reseed(seed, lang)).await
+        self.restart(Request::Reseed(seed, lang)).await
     }
 
-    async fn restart(&self, call: Call) -> Result<(), Rebuilt> {
-        let opened: Option<Result<Opened, Rebuilt>> = self.call(call).await;
+    async fn restart(&self, request: Request) -> Result<(), Rebuilt> {
+        let opened: Option<Result<Opened, Rebuilt>> = self.ask(request).await;
         self.opened(opened.unwrap_or_else(|| Err(Rebuilt::Other(String::new())))?);
         Ok(())
     }
@@ -308,7 +287,7 @@ impl Remote {
         hurries: bool,
         lang: Lang,
     ) -> Result<Change, String> {
-        let request = Request::Command { command, glides, hurries, lang };
+        let request = Request::Command { command, glides, hurries, layouts: self.layouts.get(), lang };
         let done: Option<Result<(Done, Option<Annotations>), String>> = self.ask(request).await;
         let (Done { change, shown }, annotations) = done.unwrap_or_else(|| Ok(Default::default()))?;
         let ahead = |(stage, told): (Stage, Told)| Ahead {
@@ -321,134 +300,116 @@ impl Remote {
     }
 
     /// Plays in beats with captions in this language, or else in proportion to virtual time.
-    #[doc(hidden)]
     pub async fn set_beats(&self, lang: Option<Lang>) {
-        self.call::<()>(Call::SetBeats(lang)).await;
+        self.ask::<()>(Request::SetBeats(lang)).await;
     }
 
     /// Does what a control of a tour or a verdict asks for.
     ///
     /// # Errors
     /// A sentence, if that is impossible.
-    #[doc(hidden)]
     pub async fn press(&self, press: Press, glides: bool, lang: Lang) -> Result<Change, String> {
-        self.call(Call::Press { press, glides, lang }).await.unwrap_or(Ok(Change::default()))
+        self.ask(Request::Press { press, glides, lang }).await.unwrap_or(Ok(Change::default()))
     }
 
     /// Makes one move of several interventions.
     ///
     /// # Errors
     /// A sentence, if one is refused.
-    #[doc(hidden)]
     pub async fn act(
         &self,
         actions: Vec<crate::scene::Action>,
         glides: bool,
         lang: Lang,
     ) -> Result<Change, String> {
-        self.call(Call::Act { actions, glides, lang }).await.unwrap_or(Ok(Change::default()))
+        self.ask(Request::Act { actions, glides, lang }).await.unwrap_or(Ok(Change::default()))
     }
 
     /// Goes to a place in the open script's tour, or else to the stop that the open link names, or to the first.
-    #[doc(hidden)]
     pub async fn enter_tour(&self, place: Option<TourPlace>) -> Change {
-        self.call(Call::EnterTour(place)).await.unwrap_or_default()
+        self.ask(Request::EnterTour(place)).await.unwrap_or_default()
     }
 
     /// The reader's place, with their own run.
-    #[doc(hidden)]
     pub async fn tour_place(&self) -> Option<TourPlace> {
-        self.call(Call::TourPlace).await.flatten()
+        self.ask(Request::TourPlace).await.flatten()
     }
 
     /// Where the reader's moves begin, in a run that has no tour.
-    #[doc(hidden)]
     pub async fn moves_place(&self) -> Option<MovesPlace> {
-        self.call(Call::MovesPlace).await.flatten()
+        self.ask(Request::MovesPlace).await.flatten()
     }
 
     /// Gives those moves their verdicts again.
-    #[doc(hidden)]
     pub async fn resume_moves(&self, place: MovesPlace) -> Change {
-        self.call(Call::ResumeMoves(place)).await.unwrap_or_default()
+        self.ask(Request::ResumeMoves(place)).await.unwrap_or_default()
     }
 
     /// [`Remote::link`] with the run's script, if that has names, groups or stops, and with its other branches.
-    #[doc(hidden)]
     pub async fn shared_link(&self) -> String {
-        self.call(Call::SharedLink).await.unwrap_or_default()
+        self.ask(Request::SharedLink).await.unwrap_or_default()
     }
 
     /// Changes a setting of the picture.
     ///
     /// # Errors
     /// A sentence, if the value is refused.
-    #[doc(hidden)]
     pub async fn adjust(
         &self,
         adjustment: crate::scene::control::Adjustment,
         lang: Lang,
     ) -> Result<Change, String> {
-        self.call(Call::Adjust(adjustment, lang)).await.unwrap_or_else(|| Ok(Change::default()))
+        self.ask(Request::Adjust(adjustment, lang)).await.unwrap_or_else(|| Ok(Change::default()))
     }
 
     /// Shows a moment of a beat, if the run has it at its cursor.
-    #[doc(hidden)]
     pub async fn show_beat(&self, bookmark: crate::scene::playback::traffic::Bookmark) -> Change {
-        self.call(Call::ShowBeat(bookmark)).await.unwrap_or_default()
+        self.ask(Request::ShowBeat(bookmark)).await.unwrap_or_default()
     }
 
     /// The operations that concern a node and need no further input, each with the node that must receive it.
-    #[doc(hidden)]
     pub async fn operations_on(&self, node: NodeId, lang: Lang) -> Vec<(NodeId, Prompt)> {
-        self.call(Call::OperationsOn(node, lang)).await.unwrap_or_default()
+        self.ask(Request::OperationsOn(node, lang)).await.unwrap_or_default()
     }
 
     /// Makes the beats lead from the cursor to this step, and stop there.
-    #[doc(hidden)]
     pub async fn stop_at(&self, step: u32) {
-        self.call::<()>(Call::StopAt(step)).await;
+        self.ask::<()>(Request::StopAt(step)).await;
     }
 
     /// The beats' clock after the last tick.
-    #[doc(hidden)]
     pub fn screen_us(&self) -> u64 {
         self.screen_us.get()
     }
 
     /// The paths and values of the options that format 2 changes.
-    #[doc(hidden)]
     pub async fn real_defaults(&self) -> Vec<(String, crate::scene::settings::SettingValue)> {
-        self.call(Call::RealDefaults).await.unwrap_or_default()
+        self.ask(Request::RealDefaults).await.unwrap_or_default()
     }
 
     /// The headings of the setup dialog.
-    #[doc(hidden)]
     pub async fn option_groups(&self, lang: Lang) -> Vec<crate::scene::option_group::OptionGroup> {
-        self.call(Call::OptionGroups { lang }).await.unwrap_or_default()
+        self.ask(Request::OptionGroups { lang }).await.unwrap_or_default()
     }
 
     /// The role names of the run's nodes. They stay the same while it is open.
-    #[doc(hidden)]
     pub async fn naming(&self) -> crate::scene::names::Naming {
-        self.call(Call::Naming).await.unwrap_or_default()
+        self.ask(Request::Naming).await.unwrap_or_default()
     }
 
     /// How the run came to a step or to its failure. `None` if it has no such step, or no failure.
-    #[doc(hidden)]
     pub async fn story(&self, request: StoryRequest, lang: Lang) -> Option<Story> {
-        self.call::<Option<Story>>(Call::Story(request, lang)).await.flatten()
+        self.ask::<Option<Story>>(Request::Story(request, lang)).await.flatten()
     }
 
     /// The property that the current step violates, if only a checker finds that, so that the stage does not show it.
-    #[doc(hidden)]
     pub async fn checker_failure(&self, lang: Lang) -> Option<String> {
-        self.call::<Option<String>>(Call::CheckerFailure(lang)).await.flatten()
+        self.ask::<Option<String>>(Request::CheckerFailure(lang)).await.flatten()
     }
 
     /// Real time went by, in µs.
     pub async fn tick(&self, elapsed_us: u64) -> Change {
-        let Some((change, screen_us)) = self.call(Call::Tick { elapsed_us }).await else {
+        let Some((change, screen_us)) = self.ask(Request::Tick { elapsed_us }).await else {
             return Change::default();
         };
         self.screen_us.set(screen_us);
@@ -461,8 +422,8 @@ impl Remote {
     /// # Errors
     /// The condition is invalid, or the engine has stopped.
     pub async fn find(&self, condition: &str, steps_max: u32, lang: Lang) -> Result<bool, SearchError> {
-        let call = Call::Find { condition: condition.to_owned(), steps_max, lang };
-        let found: Result<bool, String> = self.call(call).await.ok_or(SearchError::Stopped)?;
+        let request = Request::Find { condition: condition.to_owned(), steps_max, lang };
+        let found: Result<bool, String> = self.ask(request).await.ok_or(SearchError::Stopped)?;
         found.map_err(SearchError::Condition)
     }
 
@@ -492,7 +453,7 @@ impl Remote {
         if known.is_some() {
             return known;
         }
-        self.ask(Request::Stage { lang }).await
+        self.ask(Request::Stage { layouts: self.layouts.get(), lang }).await
     }
 
     /// The messages alone, without their descriptions.
@@ -517,18 +478,10 @@ impl Remote {
         Some((panels, circle))
     }
 
-    /// Two branches side by side, if there are two.
-    pub async fn compare(&self, other: u32, lang: Lang) -> Option<Option<Comparison>> {
-        let compared: Option<Compared> = self.ask(Request::Compare { other, lang }).await?;
-        let mut placements = self.placements.try_borrow_mut().ok()?;
-        Some(compared.map(|compared| placements.read_both(compared)))
-    }
-
-    /// Like [`Remote::compare`], with the picture of each branch.
-    #[doc(hidden)]
-    pub async fn compare_pictures(&self, other: u32, lang: Lang) -> Option<Option<(Comparison, [Frame; 2])>> {
+    /// Two branches side by side, with the picture of each, if there are two.
+    pub async fn compare(&self, other: u32, lang: Lang) -> Option<Option<(Comparison, [Frame; 2])>> {
         let compared: Option<(Compared, [Frame; 2])> =
-            self.call(Call::ComparePictures { other, lang }).await?;
+            self.ask(Request::Compare { other, lang }).await?;
         let mut placements = self.placements.try_borrow_mut().ok()?;
         Some(compared.map(|(compared, frames)| (placements.read_both(compared), frames)))
     }
@@ -566,20 +519,13 @@ impl Remote {
     }
 
     /// The messages in a part of the run, with their names and with idle time folded.
-    #[doc(hidden)]
     pub async fn flow(&self, query: FlowQuery) -> Option<Flow> {
-        self.call(Call::Flow(query)).await
+        self.ask(Request::Flow(query)).await
     }
 
     /// The diagram between two moments as SVG, with the reader's choice of messages.
-    #[doc(hidden)]
     pub async fn export_flow(&self, from_us: u64, to_us: u64, filter: Filter, lang: Lang) -> Option<Saved> {
-        self.call(Call::ExportFlow { from_us, to_us, filter, lang }).await
-    }
-
-    /// What to look for, if it is a built-in scenario.
-    pub async fn look_for(&self, lang: Lang) -> Option<String> {
-        self.introduction(lang).await.0
+        self.ask(Request::ExportFlow { from_us, to_us, filter, lang }).await
     }
 
     /// What to look for, and where the run differs from the link or file that it was opened from.
@@ -597,13 +543,8 @@ impl Remote {
         self.get(Request::Prompts { of, lang }).await
     }
 
-    /// What the run starts from.
-    pub async fn settings(&self) -> Vec<Setting> {
-        self.labelled_settings(Lang::En).await.0
-    }
-
     /// The settings, and their labels by field name.
-    pub async fn labelled_settings(&self, lang: Lang) -> (Vec<Setting>, BTreeMap<String, String>) {
+    pub async fn settings(&self, lang: Lang) -> (Vec<Setting>, BTreeMap<String, String>) {
         let (settings, [en, zh]): (_, [_; 2]) = self.get(Request::Settings).await;
         (settings, if lang.language == Lang::Zh.language { zh } else { en })
     }

@@ -4,13 +4,21 @@ use std::rc::Rc;
 
 use serde::{Deserialize, Serialize};
 
+use super::experiment_calls::ExperimentCall;
+use super::{REQUEST_BYTES_MAX, VERSION, Wrong};
+use crate::protocol::NodeId;
+use crate::scene::draw::diagram::{Filter, FlowQuery};
+use crate::scene::playback::traffic::Bookmark;
 use crate::scene::settings::Setting;
-use crate::scene::{Command, Lang, Selection};
-use crate::sim::Address;
+use crate::scene::story::StoryRequest;
+use crate::scene::workbench::Layouts;
+use crate::scene::{Action, Command, Lang, Selection};
+use crate::sim::{Address, Scripted};
 
 /// A request. The reply to each is named beside it; all but what is malformed are answered together with the
 /// [`State`](super::State) after them.
 #[derive(Clone, PartialEq, Debug, Serialize, Deserialize)]
+#[allow(missing_docs, reason = "the methods of `Remote` explain the fields")]
 pub enum Request {
     /// Opens a run in place of the one that is open, paused: a [`Result`] of [`Opening`](super::Opening) and
     /// [`Refused`](super::Refused). What is open stays open until then, and where it is refused.
@@ -53,10 +61,12 @@ pub enum Request {
         glides: bool,
         /// Whether stretches in which nothing happens pass quickly.
         hurries: bool,
+        /// What the stage in the reply must show.
+        layouts: Layouts,
         /// The reader's language.
         lang: Lang,
     },
-    /// Real time goes by: a [`Change`](crate::scene::player::Change).
+    /// Real time goes by: a [`Change`](crate::scene::player::Change), followed by the screen time.
     Tick {
         /// How much, in µs.
         elapsed_us: u64,
@@ -64,6 +74,8 @@ pub enum Request {
     /// The cluster, drawn: a [`Stage`](crate::scene::model::Stage), followed by its
     /// [`Annotations`](crate::scene::draw::Annotations).
     Stage {
+        /// What it must show.
+        layouts: Layouts,
         /// The reader's language.
         lang: Lang,
     },
@@ -78,7 +90,7 @@ pub enum Request {
     },
     /// What is beside the stage: [`Panels`](super::Panels).
     Panels(PanelsWanted),
-    /// Two branches side by side: an [`Option`] of a comparison.
+    /// Two branches side by side: an [`Option`] of a comparison, followed by the [`Frame`](crate::scene::draw::Frame) of each.
     Compare {
         /// The branch that the one that is shown is compared with.
         other: u32,
@@ -150,6 +162,103 @@ pub enum Request {
         /// The reader's language.
         lang: Lang,
     },
+    /// See [`Remote::find`](super::Remote::find). The reply is a [`Result`] of whether the condition was met, and what is
+    /// wrong with it.
+    Find {
+        condition: String,
+        steps_max: u32,
+        lang: Lang,
+    },
+    /// Opens the setup of a scenario file with more timed actions. The reply is that of [`Request::Open`].
+    OpenTimed {
+        file: String,
+        #[serde(with = "crate::scene::as_json")]
+        timed: Vec<Scripted<Action>>,
+        seed: u64,
+        cursor: u32,
+        lang: Lang,
+    },
+    /// See [`Remote::set_beats`](super::Remote::set_beats).
+    SetBeats(Option<Lang>),
+    /// See [`Remote::stop_at`](super::Remote::stop_at).
+    StopAt(u32),
+    /// The reply is the list of the options that format 2 changes.
+    RealDefaults,
+    /// The reply is the list of the setup dialog's headings.
+    OptionGroups {
+        lang: Lang,
+    },
+    /// The reply is a [`Flow`](crate::scene::draw::diagram::Flow).
+    Flow(FlowQuery),
+    /// Exports the diagram with the reader's choice of messages. The reply is a [`Saved`](super::Saved).
+    ExportFlow {
+        from_us: u64,
+        to_us: u64,
+        filter: Filter,
+        lang: Lang,
+    },
+    /// The reply is a [`Naming`](crate::scene::names::Naming).
+    Naming,
+    Experiment(ExperimentCall),
+    /// The reply is a [`Story`](crate::scene::story::Story), if there is one.
+    Story(StoryRequest, Lang),
+    /// The reply is a property's name, if there is one.
+    CheckerFailure(Lang),
+    /// See [`Remote::show_beat`](super::Remote::show_beat). The reply is a [`Change`](crate::scene::player::Change).
+    ShowBeat(Bookmark),
+    /// See [`Remote::operations_on`](super::Remote::operations_on).
+    OperationsOn(NodeId, Lang),
+    /// See [`Remote::press`](super::Remote::press).
+    Press {
+        press: crate::scene::commentary::Press,
+        glides: bool,
+        lang: Lang,
+    },
+    /// See [`Remote::act`](super::Remote::act).
+    Act {
+        #[serde(with = "crate::scene::as_json")]
+        actions: Vec<crate::scene::Action>,
+        glides: bool,
+        lang: Lang,
+    },
+    /// See [`Remote::enter_tour`](super::Remote::enter_tour).
+    EnterTour(Option<crate::scene::player::TourPlace>),
+    /// See [`Remote::tour_place`](super::Remote::tour_place).
+    TourPlace,
+    /// See [`Remote::moves_place`](super::Remote::moves_place).
+    MovesPlace,
+    /// See [`Remote::resume_moves`](super::Remote::resume_moves).
+    ResumeMoves(crate::scene::player::MovesPlace),
+    /// See [`Remote::shared_link`](super::Remote::shared_link).
+    SharedLink,
+    /// See [`Remote::reseed`](super::Remote::reseed).
+    Reseed(u64, Lang),
+    /// See [`Remote::adjust`](super::Remote::adjust).
+    Adjust(crate::scene::control::Adjustment, Lang),
+}
+
+impl Request {
+    /// The bytes that travel to the engine.
+    pub fn encode(&self) -> Vec<u8> {
+        // Writing into a vector fails only for a value that cannot be serialized, and every request can.
+        postcard::to_extend(&(VERSION, self), Vec::new()).unwrap_or_default()
+    }
+
+    /// The inverse of [`Request::encode`].
+    ///
+    /// # Errors
+    /// The bytes are of another version, too long, or not a request.
+    pub fn decode(bytes: &[u8]) -> Result<Request, Wrong> {
+        match bytes.split_first() {
+            None => Err(Wrong::Malformed),
+            Some((version, _)) if *version != VERSION => Err(Wrong::Version(VERSION)),
+            Some(_) if bytes.len() > REQUEST_BYTES_MAX => Err(Wrong::TooLong),
+            Some((_, rest)) => match postcard::take_from_bytes(rest) {
+                Ok((request, [])) => Ok(request),
+                _ => Err(Wrong::Malformed),
+            },
+        }
+    }
 }
 
 /// What a run is opened from.

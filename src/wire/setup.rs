@@ -1,14 +1,15 @@
 //! Starts a run again with other settings or another seed.
 
 use lamplight_scenario::json::FileError;
-use lamplight_scenario::problems::{cause_text, errors_text};
+use lamplight_scenario::problems::{errors_text, problem_text};
 
 use super::host::{Host, begun};
 use super::reply::{Opened, Rebuilt, Wrong, WrongSetting};
 use crate::scene::player::{Player, ScriptSource};
+use crate::scene::registry::{OpenCause, finish};
 use crate::scene::script::Guide;
 use crate::scene::settings::{self, Setting, SettingValue};
-use crate::scene::source::{self, SourceError, Variation};
+use crate::scene::source::{self, Variation};
 use crate::scene::{Lang, Workbench, say};
 
 const NODES: &str = "nodes";
@@ -39,7 +40,7 @@ impl Host {
             bench.seek(0);
             bench
         };
-        Ok(self.show_rebuilt(source::finish(begun).map(at_start).map_err(|rejected| rejected.cause), lang))
+        Ok(self.show_rebuilt(finish(begun).map(at_start).map_err(|rejected| rejected.cause), lang))
     }
 
     /// Applies the setup dialog. If the scenario's options need more nodes, the error says how many.
@@ -93,7 +94,7 @@ impl Host {
 
     pub(super) fn show_rebuilt(
         &mut self,
-        rebuilt: Result<Box<dyn Workbench>, SourceError>,
+        rebuilt: Result<Box<dyn Workbench>, OpenCause>,
         lang: Lang,
     ) -> Result<Opened, Rebuilt> {
         match rebuilt {
@@ -107,12 +108,12 @@ impl Host {
                 (self.guide, self.former_script) = (guide, script);
                 Ok(opened)
             }
-            Err(SourceError::File(FileError::Invalid(wrong))) => Err(Rebuilt::Settings(
+            Err(OpenCause::File(FileError::Invalid(wrong))) => Err(Rebuilt::Settings(
                 wrong
                     .iter()
                     .map(|invalid| WrongSetting {
                         path: invalid.field.clone(),
-                        text: cause_text(&invalid.cause, lang),
+                        text: problem_text(&invalid.problem, lang),
                         text_with_name: errors_text(std::slice::from_ref(invalid), lang),
                     })
                     .collect(),

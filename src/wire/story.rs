@@ -78,7 +78,6 @@ impl Host {
     ///
     /// # Errors
     /// If no run is open, or the format is unknown.
-    #[doc(hidden)]
     pub fn story_text(
         &mut self,
         format: &str,
@@ -100,7 +99,6 @@ impl Host {
     ///
     /// # Errors
     /// If no run is open.
-    #[doc(hidden)]
     pub fn verdicts_json(&mut self, lang: Lang) -> Result<String, Why> {
         let bench = self.player().map_err(|wrong| wrong.to_string())?.bench();
         let review = bench.review(bench.cursor(), lang);

@@ -106,8 +106,8 @@ test("each stage is in one lane", (t) => {
 
 test("cli leaves out the families that are neither core nor named", (t) => {
   const { run, fake } = project(t);
-  fake("cargo", 'echo "flags $RUSTFLAGS" >> "$HOME/target/calls"');
-  assert.match(run("cli one example").calls, /--release --bin lamplight --target-dir target\/partial-cli\nflags +--cfg=lamplight_without="two"$/m);
+  fake("cargo");
+  assert.match(run("cli one example").calls, /--release --bin lamplight --no-default-features --features cli,example --target-dir target\/partial-cli$/m);
   assert.match(run("cli one three", {}, 1).stderr, /Unknown family "three"/);
 });
 

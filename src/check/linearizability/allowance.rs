@@ -8,7 +8,6 @@ thread_local! {
 
 /// Runs `check`, and returns the work that its searches did. After `allowance`, they leave their histories undecided.
 /// They do not minimize a contradiction, which can take a hundred times as long as finding it.
-#[doc(hidden)]
 pub fn within_allowance<T>(allowance: usize, check: impl FnOnce() -> T) -> (T, usize) {
     struct Restore(Option<usize>);
     impl Drop for Restore {

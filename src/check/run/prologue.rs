@@ -14,7 +14,6 @@ use crate::sorted::SortedMap;
 const WHOLE_SCRIPT: &str = "whole script";
 
 /// What a script did under one seed.
-#[doc(hidden)]
 pub struct Prologue<P: Checkable> {
     /// Its setup, which has at least one client.
     pub setup: Arc<ClusterSetup<P>>,

@@ -96,19 +96,12 @@ pub(super) fn list(value: &str) -> impl Iterator<Item = &str> {
 
 #[cfg(test)]
 mod tests {
-    use super::super::{ATTRIBUTES, WORDS};
     use super::*;
 
     #[test]
-    fn the_released_attributes_and_words_are_all_defined() {
-        for name in ATTRIBUTES {
-            assert!(DEFINITIONS.contains_key(name), "{name}");
-        }
-        for (name, words) in WORDS {
-            assert!(
-                words.iter().all(|word| check(name, word).is_ok()) && check(name, "other").is_err(),
-                "{name}"
-            );
+    fn an_attribute_with_choices_accepts_only_those() {
+        for (name, word) in [("controls", "faults"), ("views", "diagram"), ("theme", "dark"), ("loading", "eager")] {
+            assert!(check(name, word).is_ok() && check(name, "other").is_err(), "{name}");
         }
     }
 }

@@ -78,7 +78,7 @@ impl Open {
 }
 
 /// All elements in a Markdown text. Code and comments hold none.
-pub fn find(markdown: &str) -> Vec<Figure> {
+pub(crate) fn find(markdown: &str) -> Vec<Figure> {
     find_with(markdown, MDBOOK_OPTIONS)
 }
 

@@ -10,7 +10,7 @@ use super::{Figure, find};
 use crate::lang::Lang;
 use crate::scene::ink::escape;
 use crate::scene::player::ScriptSource;
-use crate::scene::registry::PROTOCOLS;
+use lamplight::scene::registry::PROTOCOLS;
 use crate::scene::script::protocol_of;
 use crate::scene::settings::{Setting, overrides};
 

@@ -45,7 +45,6 @@ impl Axes {
     }
 
     /// Reads the window as folded time of this scale. Time is then no longer linear, so it is always labelled.
-    #[doc(hidden)]
     pub fn folded(self, scale: &TimeScale) -> Axes {
         Axes { scale: Some(scale.clone()), ..self }
     }

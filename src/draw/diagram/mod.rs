@@ -11,11 +11,8 @@ mod time_scale;
 mod window;
 
 pub use axes::{Axes, HEADER_HEIGHT};
-#[doc(hidden)]
 pub use flow::{Extent, Filter, Flow, FlowQuery, RequestPath, initial_rows};
-#[doc(hidden)]
 pub use time_scale::{Activity, TimeScale};
-#[doc(hidden)]
 pub use window::Window;
 
 use super::{Anchor, DisplayList, Font, Item, Layer, Paint, Path, Point};
@@ -91,7 +88,6 @@ impl<'a> Diagram<'a> {
     }
 
     /// The same with the names of the messages, and with the flow's request emphasized.
-    #[doc(hidden)]
     pub fn of_flow(flow: &'a Flow, axes: Axes, now_us: u64, lang: Lang) -> Diagram<'a> {
         let diagram = Diagram::new(&flow.data, axes, now_us, lang);
         Diagram { names: &flow.names, request: flow.request.as_ref(), ..diagram }

@@ -22,7 +22,6 @@ impl StageLayout {
     }
 
     /// Whether the wall of a whole partition is at a point.
-    #[doc(hidden)]
     pub fn is_partition_at(&self, point: Point) -> bool {
         self.composed.as_ref().is_some_and(|composed| composed.is_partition_at(point, REACH))
     }

@@ -66,13 +66,11 @@ impl StageLayout {
     }
 
     /// What is wrong with the system's own picture of the frame that this layout was computed for.
-    #[doc(hidden)]
     pub fn defects(&self, frame: &Frame, view: &View) -> Vec<Defect> {
         self.composed.as_ref().map(|it| it.defects(&it.layers(frame, view), view)).unwrap_or_default()
     }
 
     /// Whether that picture shows something.
-    #[doc(hidden)]
     pub fn draws(&self, subject: &Subject) -> bool {
         self.composed.as_ref().is_some_and(|composed| composed.draws(subject))
     }

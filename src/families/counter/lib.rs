@@ -1,4 +1,4 @@
-//! A grow-only counter: the example of `docs/guides/ADDING_A_PROTOCOL.md`. It is tested, but not registered.
+//! A grow-only counter: the example of `docs/internals/ADDING_A_PROTOCOL.md`. It is tested, but not registered.
 //!
 //! Without features, this crate is a protocol library with no I/O. `check` adds the checker, `scene` the scenarios and
 //! narration, `schema` the JSON Schema of the options, and `engine` the WebAssembly entry points.

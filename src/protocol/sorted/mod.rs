@@ -18,5 +18,3 @@ pub use map::SortedMap;
 pub use set::SortedSet;
 pub use shared::{SharedMap, SharedSet};
 
-#[allow(deprecated, reason = "a released path")]
-pub use crate::compat::sort_by;

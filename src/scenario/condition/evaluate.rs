@@ -14,14 +14,18 @@ use crate::protocol::{ClientId, Commands, EffectBody, Input, NodeId, Participant
 use crate::sim::{Address, Cluster, Happening, History, InputKind, Recording, Step, Watcher};
 
 /// How to read the facts of a protocol.
-#[doc(hidden)]
 pub struct FactTables<P: Participant> {
+    /// The facts that a node's state determines.
     pub nodes: &'static [FactOf<P>],
+    /// A node's facts that depend on the cluster.
     pub in_cluster: &'static [FactInCluster<P>],
+    /// The facts of the whole cluster.
     pub cluster: &'static [ClusterFactOf<P>],
+    /// A final response as its client's `result`.
     pub result_text: ResultText<P>,
-    /// The `result` of an earlier release, if it was another text.
+    /// Another spelling of the `result`, which saved scripts may compare with.
     pub former_result_text: fn(&P::Answer) -> Option<String>,
+    /// Reads a field of a node's state, if the protocol offers that.
     pub read_field: Option<ReadField<P>>,
 }
 
@@ -235,7 +239,7 @@ impl<'c, P: Watched + Commands> Walk<'c, P> {
         self.tables.in_cluster.iter().find(|fact| fact.key == key)
     }
 
-    /// A client's `result` as an earlier release wrote it.
+    /// The other spelling of a client's `result`.
     fn former_result(&self, cluster: &Cluster<P>, test: &Test, client: u16) -> Option<FactValue> {
         let answer =
             cluster.result(ClientId(client)).filter(|_| test.of == Whom::Clients && test.fact == "result")?;
@@ -281,7 +285,7 @@ impl<'c, P: Watched + Commands> Walk<'c, P> {
             Some(path) => self.field(cluster, (test.of, party), path, kind),
             None => self.read(cluster, (test.of, party), test.fact, own),
         };
-        // A released script may compare with the former text.
+        // A saved script may compare with the former text.
         let former = self.former_result(cluster, test, party).filter(|text| Some(text) == operand.as_deref());
         former
             .or(value)

@@ -42,12 +42,9 @@ use super::facts::{FactName, FactValue, Verb};
 use crate::naming::{Naming, leader_name};
 use crate::protocol::{ClientId, NodeId, NodeSet};
 
-#[doc(hidden)]
 pub use claims::Claim;
-#[doc(hidden)]
 pub use evaluate::{FactTables, Walk, cluster_facts, holds_at_head, of_every_node, until};
 pub use latest::ClientProgress;
-#[doc(hidden)]
 pub use parse::parse;
 pub(crate) use parse::parse_with_labels;
 pub(crate) use plan::label_name;
@@ -61,7 +58,6 @@ pub const DEPTH_MAX: u32 = 32;
 pub const CLAIMS_MAX: usize = 64;
 
 /// The names that a condition can use: those of a protocol, in a cluster of this size.
-#[doc(hidden)]
 #[derive(Clone, Copy, Debug)]
 pub struct Names<'a> {
     /// The facts of its nodes, without those that every node has.
@@ -76,7 +72,9 @@ pub struct Names<'a> {
     pub named: &'static [(&'static str, NodeId)],
     /// The role names of its nodes. Every other name takes precedence.
     pub roles: &'a Naming,
+    /// The number of nodes.
     pub nodes: u16,
+    /// The number of clients.
     pub clients: u16,
 }
 

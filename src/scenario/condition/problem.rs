@@ -249,7 +249,6 @@ impl ConditionError {
     }
 
     /// [`ConditionError::text`], and the role names if a node is wanted.
-    #[doc(hidden)]
     pub fn text_with_roles(&self, roles: &Naming, lang: Lang) -> String {
         match self.role_hint(roles, lang) {
             Some(hint) => say!(lang, "{} {hint}", "{}{hint}", self.text(lang)),

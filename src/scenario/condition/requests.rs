@@ -4,7 +4,6 @@ use super::{Condition, Operand, Tree, Whom};
 
 impl Condition {
     /// Whether it reads a fact of a client, `answers`, or a cluster fact that `counts_requests`.
-    #[doc(hidden)]
     pub fn is_about_requests(&self, counts_requests: fn(&str) -> bool) -> bool {
         let is_meant =
             |of: Whom, fact: &str| of == Whom::Clients || (of == Whom::Cluster && counts_requests(fact));

@@ -19,7 +19,6 @@ struct Moment<'m> {
 
 impl Condition {
     /// The facts that it mentions, in the syntax of conditions: `n1.term = 2`, `n3 is down`.
-    #[doc(hidden)]
     pub fn values(
         &self,
         parties: &[(Address, Vec<Fact>)],

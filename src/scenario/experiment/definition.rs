@@ -47,7 +47,6 @@ pub struct ExperimentError {
 }
 
 impl ExperimentError {
-    #[doc(hidden)]
     pub fn new(field: &str, text: impl Into<String>) -> Self {
         ExperimentError { field: field.to_owned(), text: text.into() }
     }

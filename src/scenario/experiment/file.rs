@@ -6,7 +6,9 @@ use serde::de::{Deserialize, Deserializer, Error, MapAccess, SeqAccess, Visitor}
 use serde_json::{Map, Value};
 
 use super::definition::{ExperimentError, ExperimentFile, KINDS};
-use crate::json::{JSON_BYTES_MAX, canonical};
+use crate::FieldKind;
+use crate::json::JSON_BYTES_MAX;
+use crate::normalize::{FieldKinds, canonical};
 use crate::lang::Lang;
 use crate::spelling::{same_name, whole_number};
 use crate::{numbers, slips, text};
@@ -52,13 +54,43 @@ impl ExperimentFile {
     }
 }
 
+/// The fields of an embedded scenario that need no quotes. Its protocol is not known before the file has been parsed.
+const SCENARIO_FIELDS: FieldKinds = {
+    use FieldKind::{Choice, HyphenatedChoice, Nodes};
+    &[
+        ("site", Nodes),
+        ("proposers", Nodes),
+        ("acceptors", Nodes),
+        ("learners", Nodes),
+        ("voters", Nodes),
+        ("reads", Choice),
+        ("deadlock", Choice),
+        ("presumption", Choice),
+        ("service", Choice),
+        ("persistence", Choice),
+        ("distribution", Choice),
+        ("discipline", Choice),
+        ("arrivals", Choice),
+        ("policy", Choice),
+        ("mode", Choice),
+        ("invalidation", Choice),
+        ("placement", Choice),
+        ("guarantee", Choice),
+        ("acks", Choice),
+        ("delivery", Choice),
+        ("assignor", Choice),
+        ("detector", Choice),
+        ("algorithm", HyphenatedChoice),
+    ]
+};
+
 fn parse(bytes: &[u8]) -> Result<Value, String> {
     if bytes.len() > JSON_BYTES_MAX {
         return Err(format!("the file is longer than the limit of {JSON_BYTES_MAX} bytes"));
     }
     let mut text = text::decode(bytes, false).map_err(|error| error.to_string())?;
     if serde_json::from_str::<Value>(&text).is_err() {
-        text = canonical(&text)?;
+        text = canonical(&text, SCENARIO_FIELDS).map_err(|error| error.to_string())?;
     }
     let text = numbers::plain(&text);
     let read = serde_json::from_str::<UniqueKeys>(&text).and_then(|UniqueKeys| serde_json::from_str(&text));

@@ -2,7 +2,7 @@
 
 use crate::lang::Lang;
 use crate::names::{Names, sentence};
-use crate::sim::{Intervention, Problem};
+use crate::sim::Problem;
 use crate::{say, word};
 
 /// Translates what a [`Problem::Full`] counts.
@@ -17,13 +17,7 @@ fn unit(what: &str, lang: Lang) -> &str {
 }
 
 /// Why something could not be done, as the end of a sentence.
-pub fn hindrance_text(problem: &Problem, lang: Lang) -> String {
-    named_hindrance(problem, &lang)
-}
-
-/// [`hindrance_text`] with these names for nodes.
-#[doc(hidden)]
-pub fn named_hindrance(problem: &Problem, names: &dyn Names) -> String {
+pub fn hindrance_text(problem: &Problem, names: &dyn Names) -> String {
     let lang = names.lang();
     match problem {
         Problem::NoSuchParty { address } => say!(lang, "{address} does not exist", "{address} 不存在"),
@@ -32,10 +26,7 @@ pub fn named_hindrance(problem: &Problem, names: &dyn Names) -> String {
         }
         Problem::Down { node } => say!(lang, "{} is not running", "{} 未在运行", names.of(*node)),
         Problem::Running { node } => say!(lang, "{} is already running", "{} 已在运行", names.of(*node)),
-        Problem::OutOfBounds { what, limit } => {
-            let [english, chinese] = crate::sim::OutOfBounds::explain(what, *limit);
-            say!(lang, "{english}", "{chinese}")
-        }
+        Problem::OutOfBounds(error) => super::bound_text(error, lang),
         Problem::Full { what, limit } => {
             say!(lang, "the limit of {limit} {} has been reached", "已达上限：{limit} {}", unit(what, lang))
         }
@@ -44,13 +35,7 @@ pub fn named_hindrance(problem: &Problem, names: &dyn Names) -> String {
 }
 
 /// Why the cluster refuses something, and what to do.
-pub fn problem_text(problem: &Problem, lang: Lang) -> String {
-    named_problem(problem, &lang)
-}
-
-/// [`problem_text`] with these names for nodes.
-#[doc(hidden)]
-pub fn named_problem(problem: &Problem, names: &dyn Names) -> String {
+pub fn problem_text(problem: &Problem, names: &dyn Names) -> String {
     sentence(names, &|names| advice(problem, names))
 }
 
@@ -78,7 +63,7 @@ fn advice(problem: &Problem, names: &dyn Names) -> String {
                 names.of(*node)
             )
         }
-        Problem::OutOfBounds { .. } => say!(lang, "{}.", "{}。", hindrance_text(problem, lang)),
+        Problem::OutOfBounds(_) => say!(lang, "{}.", "{}。", hindrance_text(problem, names)),
         Problem::Full { what, limit } => say!(
             lang,
             "The run has reached its limit of {limit} {}. Start over or step back.",
@@ -90,10 +75,4 @@ fn advice(problem: &Problem, names: &dyn Names) -> String {
                 .to_owned()
         }
     }
-}
-
-/// The bound that an intervention crosses, as a sentence. It is more precise than the cluster's own refusal.
-pub fn bounds_text<C, O>(act: &Intervention<C, O>, lang: Lang) -> Option<String> {
-    let text = super::cause_text(&act.check_bounds().err()?.into(), lang);
-    Some(say!(lang, "{text}.", "{text}。"))
 }

@@ -5,7 +5,7 @@ use super::report::Parsed;
 use super::words::{Line, Words, echo, raw_lines};
 use super::{BYTES_MAX, FORMAT, deployment};
 use crate::FieldKind;
-use crate::json::{FileError, JsonError, preset_of, value_of};
+use crate::json::{FileError, preset_of, value_of};
 use crate::lang::Lang;
 use crate::naming::Naming;
 use crate::overrides::{self, Given, Override};
@@ -79,7 +79,7 @@ impl Source<'_> {
             let setup = overrides::apply_in_format(self.format, None, self.changes)?;
             return Ok(Scenario::of_setup(setup, self.seed.unwrap_or(1)));
         };
-        let preset = preset_of::<P>(name).ok_or_else(|| JsonError::Preset(name.to_owned()))?;
+        let preset = preset_of::<P>(name).ok_or_else(|| FileError::Preset(name.to_owned()))?;
         let (setup, seed) = ((preset.setup)(), self.seed.unwrap_or(preset.seed));
         Ok(match self.changes {
             [] => Scenario { preset: Some(preset.name), ..Scenario::of_setup(setup, seed) },
@@ -296,7 +296,7 @@ impl<'t, M> Header<'t, M> {
         let changes = if self.naming.is_empty() { &self.changes } else { &addressed };
         let as_typed = (!self.naming.is_empty()).then(|| with(&self.changes).ok()).flatten();
         as_typed.map_or_else(|| with(changes), Ok).map_err(|error| {
-            if let (FileError::Other(JsonError::Preset(id)), Some(at)) = (&error, self.preset) {
+            if let (FileError::Preset(id), Some(at)) = (&error, self.preset) {
                 let default = start(&Source { preset: None, seed: None, format, changes: &[] });
                 let names = default.map(|mut machine| machine.as_mut().presets()).unwrap_or_default();
                 let protocol = echo(id.split('/').next().unwrap_or(id));
@@ -323,7 +323,7 @@ fn cause(error: FileError, lang: Lang) -> String {
     match error {
         FileError::Invalid(wrong) => errors_text(&wrong, lang),
         FileError::Form(error) => error.text(lang).trim_start_matches("setup.").to_owned(),
-        FileError::Other(other) => other.to_string(),
+        other => other.to_string(),
     }
 }
 

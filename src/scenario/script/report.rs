@@ -18,7 +18,6 @@ pub struct Expectation {
     /// The step at which it was decided.
     pub step: u32,
     /// The time at which it was decided, in µs.
-    #[doc(hidden)]
     #[serde(skip)]
     pub time_us: u64,
     /// The result as a sentence. After a failure, it says what was found instead.

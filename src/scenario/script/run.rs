@@ -372,7 +372,7 @@ fn error(halt: &Halt, Origin { start: at, leader }: Origin<'_>, roles: &Naming) 
             say!(lang, "The script has reached its limit of {limit} steps.", "脚本已达到 {limit} 步的上限。"),
             say!(lang, "Wait for a shorter time.", "请缩短等待时间。"),
         ),
-        HaltCause::Limit(problem) => at.error(problem_text(problem, lang), String::new()),
+        HaltCause::Limit(problem) => at.error(problem_text(problem, &lang), String::new()),
         HaltCause::TooManyRules => at.with_example("drop next any from n1").invalid(say!(
             lang,
             "The script has too many standing rules.",

@@ -33,7 +33,6 @@ pub fn draw(bench: &dyn Workbench, from_us: u64, to_us: u64, lang: Lang) -> Pict
 }
 
 /// The same with the reader's choice of messages.
-#[doc(hidden)]
 pub fn draw_filtered(bench: &dyn Workbench, from_us: u64, to_us: u64, filter: Filter, lang: Lang) -> Picture {
     // Beyond what is recorded there is nothing to draw, however far the window reaches.
     let end_us = bench.recorded_us();

@@ -12,11 +12,5 @@ pub mod shiviz;
 mod story;
 mod story_text;
 
-#[doc(hidden)]
 pub use story::story_mermaid;
-#[doc(hidden)]
 pub use story_text::story_text;
-
-// Release 5588e95 defined these here.
-#[doc(hidden)]
-pub use super::account::{self, Account, Told};

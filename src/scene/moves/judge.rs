@@ -222,7 +222,7 @@ impl<P: Portray> Judge<'_, P> {
         if let Some((_, violation)) = self.ahead.trial.violations().next().filter(|_| self.ahead.was_violated)
             && state != State::Harmed
         {
-            let (invariant, _) = P::named_violation(violation, &names.for_picture());
+            let (invariant, _) = P::violation_text(violation, &names.for_picture());
             note = say!(
                 lang,
                 "An earlier violation of “{invariant}” remains.",

@@ -23,7 +23,6 @@ pub struct Decision<'a, P: Portray> {
     pub breaks_rule: bool,
     /// The reader's language.
     pub lang: Lang,
-    #[doc(hidden)]
     pub names: &'a dyn Names,
 }
 

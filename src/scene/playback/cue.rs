@@ -105,13 +105,11 @@ impl Parties {
     }
 
     /// The one with the lowest address.
-    #[doc(hidden)]
     pub fn first(&self) -> Option<Address> {
         self.first
     }
 
     /// The names of their run.
-    #[doc(hidden)]
     pub fn names(&self) -> Option<&RunNames> {
         self.names.as_ref()
     }

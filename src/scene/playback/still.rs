@@ -155,7 +155,7 @@ fn usual_label<P: Portray>(envelope: &Envelope<P>, setup: &ClusterSetup<P>, name
             // A kind's own color would read as its meaning in the picture, yet a green `Decision` may be an abort.
             let usual = if face(&envelope.body).0.tone == Tone::Bad { Tone::Bad } else { Tone::Member };
             let cue = P::cue(message, &from, &to, lang);
-            // Some released kinds are identifiers, such as `still_following`.
+            // Some kinds are identifiers, such as `still_following`.
             let kind = || P::message_kind_name(message).replace('_', " ");
             let gist = || narration::named(P::message_gist(message, lang), names);
             let face = cue.as_ref().and_then(|cue| cue.face.clone()).unwrap_or_else(gist);

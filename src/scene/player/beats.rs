@@ -27,7 +27,6 @@ pub(super) struct Place {
 
 impl Player {
     /// Plays in beats with captions in this language, or else in proportion to virtual time.
-    #[doc(hidden)]
     pub fn set_beats(&mut self, lang: Option<Lang>) {
         if std::mem::replace(&mut self.beats, lang) != lang {
             self.leave_beat();
@@ -38,19 +37,16 @@ impl Player {
     }
 
     /// Whether it plays in beats, so that its sentences stand below a picture.
-    #[doc(hidden)]
     pub fn has_captions(&self) -> bool {
         self.beats.is_some()
     }
 
     /// Makes the beats lead from the cursor to this step, and stop there. A seek or an intervention cancels that.
-    #[doc(hidden)]
     pub fn stop_at(&mut self, step: u32) {
         self.end = Some(Goal::End { from: self.bench.cursor(), to: step });
     }
 
     /// The frame at the cursor, with the current beat's tokens and caption.
-    #[doc(hidden)]
     pub fn frame(&self, layouts: Layouts, lang: Lang) -> Frame {
         let mut frame = self.picture(None, layouts, true, lang);
         if self.own_viewpoint().is_some() {
@@ -62,7 +58,6 @@ impl Player {
     }
 
     /// The same without what is shown below the picture. `chosen` applies unless a stop chooses the parts itself.
-    #[doc(hidden)]
     pub fn picture(&self, chosen: Option<Parts>, layouts: Layouts, in_beat: bool, lang: Lang) -> Frame {
         let parts = self.parts(chosen);
         let mut frame = match &parts {
@@ -85,13 +80,11 @@ impl Player {
     }
 
     /// The clock of that frame's motions while it shows a beat.
-    #[doc(hidden)]
     pub fn screen_us(&self) -> u64 {
         self.playback.screen_us()
     }
 
     /// Plays the next beat, or undoes that. A beat that was paused is completed first.
-    #[doc(hidden)]
     pub fn step_beat(&mut self, forward: bool) -> Change {
         self.search = None;
         let change = self.step_stop(forward).unwrap_or_else(|| self.step_one_beat(forward));
@@ -133,7 +126,6 @@ impl Player {
     }
 
     /// Shows a moment of a beat, if the run has it at its cursor.
-    #[doc(hidden)]
     pub fn show_beat(&mut self, bookmark: Bookmark) -> Change {
         if self.beats.is_none() || self.touring().is_some() {
             return Change::default();

@@ -114,7 +114,6 @@ impl Change {
     }
 
     /// This and more.
-    #[doc(hidden)]
     pub fn merge(&mut self, more: Change) {
         self.cursor |= more.cursor;
         self.recorded |= more.recorded;

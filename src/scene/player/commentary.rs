@@ -42,7 +42,6 @@ impl Player {
     }
 
     /// `None` if the narration is all there is.
-    #[doc(hidden)]
     pub fn commentary(&self, lang: Lang) -> Option<Commentary> {
         self.beats?;
         let mut commentary = match (self.own_run(), &self.tour) {

@@ -24,7 +24,6 @@ impl Player {
     ///
     /// # Errors
     /// Why a repair or an undo is impossible. Nothing has changed then.
-    #[doc(hidden)]
     pub fn press(&mut self, press: Press, lang: Lang) -> Result<Change, Refusal> {
         let change = match press {
             Press::Next | Press::Back => match self.own_viewpoint() {
@@ -64,7 +63,6 @@ impl Player {
     ///
     /// # Errors
     /// Why one is refused. Nothing has changed then.
-    #[doc(hidden)]
     pub fn act(&mut self, actions: Vec<Action>, lang: Lang) -> Result<Change, Refusal> {
         let change = self.make_move(actions, lang)?;
         self.update();
@@ -163,7 +161,6 @@ impl Player {
     }
 
     /// The bar of a tour. `None` if the run has no script with stops.
-    #[doc(hidden)]
     pub fn tour_view(&self, lang: Lang) -> Option<TourView> {
         let (tour, cursor) = (self.tour.as_ref()?, self.bench.cursor());
         let mut view = tour.view(cursor, lang);

@@ -27,7 +27,6 @@ pub struct Setting {
     pub holds_moves: bool,
 }
 
-#[doc(hidden)]
 impl Player {
     /// Takes up a figure's request. `is_fresh` says that the figure shows no beat.
     pub fn attend(&mut self, setting: Setting, is_fresh: bool, lang: Lang) {

@@ -234,7 +234,6 @@ impl Player {
     ///
     /// # Errors
     /// A sentence, if the value is refused.
-    #[doc(hidden)]
     pub fn adjust(&mut self, adjustment: Adjustment, lang: Lang) -> Result<Change, String> {
         let Some(mut bench) = self.bench.adjust(adjustment, lang)? else {
             return Ok(Change { cursor: true, ..Change::default() });

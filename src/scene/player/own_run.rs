@@ -23,7 +23,6 @@ pub struct MovesPlace {
     pub by_beats: bool,
 }
 
-#[doc(hidden)]
 impl Player {
     /// `None` in a tour, whose place has the reader's run.
     pub fn moves_place(&self) -> Option<MovesPlace> {

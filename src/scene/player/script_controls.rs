@@ -73,7 +73,6 @@ struct HistogramView {
     title: String,
 }
 
-#[doc(hidden)]
 impl Player {
     /// `None` if the script has neither controls nor outcomes.
     pub fn controls_view(&self, lang: Lang) -> Option<ControlsView> {

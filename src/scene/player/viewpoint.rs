@@ -17,7 +17,6 @@ impl Player {
     }
 
     /// Whether the picture has only what one node knows.
-    #[doc(hidden)]
     pub fn is_fogged(&self) -> bool {
         let stop = self
             .tour

@@ -86,7 +86,7 @@ impl Search {
             return;
         }
         let mut plain = guide.clone();
-        // A picture may keep a label of an earlier release only while a script replaces it.
+        // A picture may keep a former label only while a script replaces it.
         plain.deployment.labels.iter_mut().for_each(|label| label.theirs.clone_from(&label.ours));
         plain.deployment.messages.clear();
         run.name_after(&plain);

@@ -8,7 +8,7 @@ use lamplight_scenario::condition::{ClientProgress, Names, holds_at_head};
 use lamplight_scenario::json::FileError;
 use lamplight_scenario::plan::{self, Edition, Machine, Pending, Position, STEPS_MAX};
 use lamplight_scenario::problems::errors_text;
-use lamplight_scenario::problems::refusal::{bounds_text, named_problem};
+use lamplight_scenario::problems::refusal::problem_text;
 use lamplight_scenario::script::{Expectation, Source};
 use serde::Serialize;
 use serde::de::DeserializeOwned;
@@ -147,7 +147,7 @@ impl<P: Portray> MachineOf<P> {
     /// An intervention has the time of the step before it, so an action at a later time has to be part of the setup.
     /// That shifts all event IDs by one and changes nothing else, and the run is recorded again.
     fn act_later(&mut self, act: InterventionOf<P>, at_us: u64, lang: Lang) -> Result<(), String> {
-        let refused = |problem| named_problem(&problem, &self.roles.names(lang));
+        let refused = |problem| problem_text(&problem, &self.roles.names(lang));
         let mut trial = self.recording.head().clone();
         trial.intervene(&act, Doer::Script, &mut Scratch::default(), &mut ()).map_err(refused)?;
         let mut setup = (*self.scenario.setup).clone();
@@ -251,12 +251,11 @@ impl<P: Portray> Machine for MachineOf<P> {
     }
 
     fn act(&mut self, action: Action, at_us: u64, lang: Lang) -> Result<(), String> {
-        bounds_text(&action, lang).map_or(Ok(()), Err)?;
         let act = self.typed(action, lang)?;
         if at_us > self.recording.head().now_us() {
             return self.act_later(act, at_us, lang);
         }
-        self.recording.intervene(act).map_err(|problem| named_problem(&problem, &self.roles.names(lang)))
+        self.recording.intervene(act).map_err(|problem| problem_text(&problem, &self.roles.names(lang)))
     }
 
     fn refusal(&mut self, lang: Lang) -> Option<String> {
@@ -343,7 +342,7 @@ impl<P: Portray> Machine for MachineOf<P> {
     fn values(&self, condition: &Condition, lang: Lang) -> Vec<String> {
         let head = self.recording.head();
         let violation = self.recording.violations().next();
-        let invariant = violation.map(|(_, violation)| P::violation_text(violation, lang).0);
+        let invariant = violation.map(|(_, violation)| P::violation_text(violation, &lang).0);
         let names = self.roles.names(lang);
         let name = |party| names.given(party).map_or_else(|| party.to_string(), str::to_owned);
         condition.values(

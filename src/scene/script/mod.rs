@@ -15,7 +15,6 @@ pub use lamplight_scenario::plan::STEPS_MAX;
 use lamplight_scenario::plan::{Outcome, Plan};
 use lamplight_scenario::script::{self as language, Execution, Variation};
 pub use lamplight_scenario::script::{BYTES_MAX, Expectation, FORMAT, ScriptError, protocol_of};
-#[doc(hidden)]
 pub use lamplight_scenario::script::{Guide, Slot, Stop};
 use serde::Serialize;
 use serde::de::DeserializeOwned;
@@ -52,20 +51,15 @@ pub struct Report {
     /// Why the script did not run to its end.
     pub error: Option<ScriptError>,
     /// Its statements, which `run_plan` can run under another seed.
-    #[doc(hidden)]
     pub plan: Plan,
     /// The stops and names of its first run.
-    #[doc(hidden)]
     pub guide: Guide,
     /// The stops of all its runs, if it has any.
-    #[doc(hidden)]
     pub tour: Option<Tour>,
     /// The runs after each `---`.
-    #[doc(hidden)]
     pub later_runs: Vec<Box<dyn Workbench>>,
     later_guides: Vec<Guide>,
     /// How many of the expectations belong to the first run.
-    #[doc(hidden)]
     pub first_run_expectations: usize,
 }
 
@@ -79,7 +73,6 @@ impl Report {
 
     /// Runs the forks of its `whatif`, which running the script leaves until a tour shows them. Sets the error if they
     /// exceed their budget.
-    #[doc(hidden)]
     pub fn run_forks(&mut self, lang: Lang) {
         if self.error.is_none() {
             self.error = self.tour.as_ref().and_then(|tour| tour.forks()?.error(lang));
@@ -88,7 +81,6 @@ impl Report {
 
     /// Its hints, and those that take too long for a reader to wait for: this searches every picture for the labels of the
     /// `word` lines, and runs every fork of the `whatif`.
-    #[doc(hidden)]
     pub fn all_hints(&mut self, lang: Lang) -> Vec<String> {
         self.run_forks(lang);
         let mut labels = labels::Search::default();
@@ -171,7 +163,6 @@ fn picture_error(run: &mut dyn Workbench, guide: &Guide, lang: Lang) -> Option<S
 }
 
 /// Runs a fault plan on a valid setup, and returns the run with its cursor at the last step.
-#[doc(hidden)]
 pub fn run_plan<P: Portray>(
     setup: ClusterSetup<P>,
     seed: u64,

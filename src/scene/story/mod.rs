@@ -36,7 +36,6 @@ use self::passages::Turn;
 pub(crate) use self::passages::first_sentence;
 use self::plot::Failures;
 use self::restored::Intact;
-#[doc(hidden)]
 pub(crate) use self::restored::repeat;
 use self::select::Selection;
 pub(crate) use self::setback::Setback;

@@ -23,7 +23,7 @@ use crate::scene::load::link_of;
 use crate::scene::names::{Naming, naming};
 use crate::scene::scenario::Scenario;
 use crate::scene::scenario::json::value_of;
-use crate::scene::source::load;
+use crate::scene::load::load;
 use crate::scene::verdict::verdicts;
 use crate::scene::verdict::wording::history_name;
 use crate::scene::{Portray, Prompt};

@@ -118,7 +118,7 @@ impl<P: Checkable + Portray> Observer<'_, P> {
             return None;
         }
         if let Some(violation) = step.violation.filter(|_| !matches!(self.watching, Watching::Deadlines)) {
-            let name = Text::of(&|lang| P::violation_text(violation, lang).0);
+            let name = Text::of(&|lang| P::violation_text(violation, &lang).0);
             let properties = P::properties(cluster.setup(), Lang::En);
             let property = properties.iter().find(|it| it.name == name.get(Lang::En));
             let is_harm = property.is_some_and(|it| it.is_client_visible);
@@ -332,9 +332,9 @@ impl<P: Checkable + Portray> Simulation for Running<'_, P> {
     fn event_text(&self, event: EventId, names: &dyn Names) -> Option<String> {
         Some(match &self.cluster.queue().get(event)?.event {
             Event::Message(sent) => match &sent.body {
-                Body::Peer(message) => P::named_message(message, names),
+                Body::Peer(message) => P::message_text(message, names),
                 Body::Request { command, .. } => P::command_text(command),
-                Body::Answer { answer, .. } => P::named_answer(answer, names),
+                Body::Answer { answer, .. } => P::answer_text(answer, names),
             },
             Event::Timer { timer, .. } => P::timer_name(*timer, names.lang()),
             _ => return None,

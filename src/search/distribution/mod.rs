@@ -76,7 +76,6 @@ impl Distribution {
     }
 
     /// Like [`Distribution::start`]. If the request's source is the run of a script, each seed runs that script.
-    #[doc(hidden)]
     pub fn start_with_script<P: Portray>(
         request: &str,
         script: Option<&str>,
@@ -115,7 +114,6 @@ impl Distribution {
     }
 
     /// Counts the seeds from this one instead of 1. Call it before the first run.
-    #[doc(hidden)]
     pub fn with_first_seed(self, first_seed: u64) -> Distribution {
         Distribution { first_seed, ..self }
     }
@@ -143,7 +141,6 @@ impl Distribution {
     }
 
     /// What went wrong with the script in the runs that have finished.
-    #[doc(hidden)]
     pub fn warnings(&self) -> Vec<String> {
         self.warnings.lines(self.lang)
     }

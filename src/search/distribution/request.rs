@@ -8,7 +8,7 @@ use crate::lang::Lang;
 use crate::scene::Portray;
 use crate::scene::scenario::json;
 use crate::scene::settings::{self, Setting, SettingValue};
-use crate::scene::source::load;
+use crate::scene::load::load;
 use crate::sim::{ClusterSetup, Intervention, limits};
 use crate::{say, word};
 

@@ -11,7 +11,7 @@ use crate::check::Checkable;
 use crate::check::evidence::in_language;
 use crate::lang::Lang;
 use crate::scene::Portray;
-use crate::scene::source::load;
+use crate::scene::load::load;
 use crate::sim::Recording;
 
 /// The most steps that are checked.

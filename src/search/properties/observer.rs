@@ -96,7 +96,7 @@ impl<P: Checkable + Portray> Observer<P> {
         let checkers = self.replay.examiner().checkers();
         let names = Roles::in_cluster(setup, lang);
         let named = |evidence: String| named_evidence(&evidence, setup.nodes, &names);
-        let answer_text = |answer: &P::Answer| phrase(&names, &|names| P::named_answer(answer, names));
+        let answer_text = |answer: &P::Answer| phrase(&names, &|names| P::answer_text(answer, names));
         let interval = |operation: &OperationOf<P>| Interval {
             client: operation.client,
             text: P::command_text(&operation.command),
@@ -106,12 +106,12 @@ impl<P: Checkable + Portray> Observer<P> {
         let operations: Vec<Interval> = history.iter().map(interval).collect();
         let mut violations = Vec::new();
         for (index, violation) in recording.violations().take_while(|(index, _)| *index < steps) {
-            let name = P::violation_text(violation, lang).0;
+            let name = P::violation_text(violation, &lang).0;
             if violations.iter().all(|(_, known, _)| *known != name) {
                 violations.push((
                     index + 1,
                     name,
-                    sentence(&names, &|names| P::named_violation(violation, names).1),
+                    sentence(&names, &|names| P::violation_text(violation, names).1),
                 ));
             }
         }

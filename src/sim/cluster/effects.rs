@@ -122,7 +122,6 @@ impl<P: Participant> Cluster<P> {
     }
 
     /// Public for a driver that learns only afterwards when a real process woke up.
-    #[doc(hidden)]
     pub fn set_timer(
         &mut self,
         node: NodeId,

@@ -21,6 +21,8 @@ import { chineseOf, englishOf, filePath, filesBelow, pagePath, pageSources } fro
 /** @type {Lang[]} */
 const LANGS = ["en", "zh"];
 const SUMMARY_LENGTH = 160;
+/** Other sites link to these pages at the path of their former source. */
+const MOVED = new Map([["docs/internals/ADDING_A_PROTOCOL.md", "docs/guides/ADDING_A_PROTOCOL.md"]]);
 
 /** @param {Parsed["sections"][0]} section */
 function summaryOf({ lead, text }) {
@@ -80,6 +82,8 @@ export function buildManual(root, protocols) {
       const targets = new Map([...entry.page.links].map(([token, link]) => [token, links.resolve(link, source, lang)]));
       const html = render(entry.page, { lang, targets });
       files.set(pagePath(source, lang), manualPage({ entry, entries, sections, summary: summaryOf(sections[0]), html, lang }));
+      const former = MOVED.get(entry.source);
+      if (former) files.set(...signpost(former, { entry, entries, lang }));
     }
     const documents = entries.flatMap(({ page, english }) => searchDocuments(page, english, lang));
     files.set(`search.${lang}.json`, JSON.stringify(documents.map(({ full }) => full)));
@@ -88,6 +92,17 @@ export function buildManual(root, protocols) {
   }
   for (const file of links.files) files.set(filePath(file), readFileSync(join(root, file)));
   return { files, problems: [...links.problems] };
+}
+
+/**
+ * The path and the page that lead from a page's former place to its current one.
+ * @type {(source: string, site: { entry: Entry, entries: Entry[], lang: Lang }) => [string, string]}
+ */
+function signpost(source, { entry: { source: current, title }, entries, lang }) {
+  const path = pagePath(source, lang);
+  const moved = lang === "zh" ? "此页面已移至新地址。" : "This page has moved.";
+  const html = `<h1>${escape(title)}</h1>\n<p><a href="${hrefBetween(path, pagePath(current, lang))}">${moved}</a></p>\n`;
+  return [path, manualPage({ entry: { source, title, textLang: lang }, entries, sections: [], summary: moved, html, lang })];
 }
 
 /**

@@ -401,7 +401,7 @@ impl Page {
             (None, Some(Dialog::Experiment)) => known.experiment = Target::of(run, lang).await,
             (None, Some(Dialog::Share)) => known.script = run.script().await,
             (None, Some(Dialog::Setup)) => {
-                (known.settings, known.labels) = run.labelled_settings(lang).await;
+                (known.settings, known.labels) = run.settings(lang).await;
                 known.groups = run.option_groups(lang).await;
                 known.real_defaults = run.real_defaults().await;
             }

@@ -27,7 +27,6 @@ pub struct Experiment {
     /// The seeds, one run each.
     pub seeds: Range<u64>,
     /// For a script: paths in the setup, with values that replace those of its header.
-    #[doc(hidden)]
     pub script_settings: Vec<(String, String)>,
     definition: Definition,
 }

@@ -7,7 +7,6 @@ use crate::model::Tone;
 use crate::sim::Address;
 
 /// A row is 22 to 44 px high. With more than 14 rows, tiles lose their text and rows shrink to 4 px.
-#[doc(hidden)]
 #[derive(Clone, PartialEq, Eq, Debug, Default, Serialize, Deserialize)]
 pub struct Lanes {
     /// It takes a line unless it is empty.
@@ -34,7 +33,6 @@ pub struct Lanes {
     pub lines: Option<Vec<Pointer>>,
 }
 
-#[doc(hidden)]
 #[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
 pub struct Lane {
     /// Whose row it is. The row is marked when that machine takes a step or is selected, and muted while it is down.
@@ -65,7 +63,6 @@ pub struct Lane {
 }
 
 /// Servers in lanes, each with its log and its applied state.
-#[doc(hidden)]
 #[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
 pub struct Replicas {
     /// A disc for each row, or none if the machines are elsewhere in the picture.
@@ -77,7 +74,6 @@ pub struct Replicas {
     pub states: Vec<Tile>,
 }
 
-#[doc(hidden)]
 impl Lane {
     pub fn new(address: Option<Address>, name: impl Into<Label>, tiles: Vec<Option<Tile>>) -> Lane {
         Lane {
@@ -124,23 +120,16 @@ pub enum Fill {
 #[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
 pub struct Tile {
     /// It may be a user's text, so it is cut with an ellipsis where it does not fit.
-    #[doc(hidden)]
     pub text: Label,
     /// A term, ballot or version in the corner. If any tile has one, rows are at least 32 px high.
-    #[doc(hidden)]
     pub corner: String,
-    #[doc(hidden)]
     pub fill: Fill,
-    #[doc(hidden)]
     pub tone: Tone,
     /// Its tooltip.
-    #[doc(hidden)]
     pub hint: String,
     /// Whether *Why?* points to it.
-    #[doc(hidden)]
     pub is_evidence: bool,
     /// What it shows. A vote's subject is its voter.
-    #[doc(hidden)]
     pub subject: Option<Subject>,
 }
 
@@ -151,7 +140,6 @@ impl Tile {
         Tile { text: text.into(), corner, fill, tone, hint, is_evidence: false, subject: None }
     }
 
-    #[doc(hidden)]
     pub fn about(self, subject: Subject) -> Tile {
         Tile { subject: Some(subject), ..self }
     }
@@ -161,13 +149,11 @@ impl Tile {
         Tile { corner: corner.to_string(), ..self }
     }
 
-    #[doc(hidden)]
     pub fn hint(self, hint: impl Into<String>) -> Tile {
         Tile { hint: hint.into(), ..self }
     }
 }
 
-#[doc(hidden)]
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize, Deserialize)]
 pub enum PointerShape {
     /// A vertical line, for a threshold.
@@ -176,7 +162,6 @@ pub enum PointerShape {
 }
 
 /// A position between two columns.
-#[doc(hidden)]
 #[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
 pub struct Pointer {
     /// How many columns are before it.
@@ -187,7 +172,6 @@ pub struct Pointer {
     pub label: Label,
 }
 
-#[doc(hidden)]
 impl Pointer {
     pub fn new(after: u16, shape: PointerShape, tone: Tone, label: impl Into<Label>) -> Pointer {
         Pointer { after, shape, tone, label: label.into() }

@@ -7,17 +7,17 @@
 //! Arrange a [`Card`] for each machine in a [`Block`], and put [`Slots`] and [`Figure`]s inside. The builders shown here are
 //! stable. The fields, and the further parts that the built-in families use, are hidden because they may change.
 
-#[doc(hidden)]
+#[allow(missing_docs, reason = "internal, and most names explain themselves")]
 pub mod deployment;
-#[doc(hidden)]
+#[allow(missing_docs, reason = "internal, and most names explain themselves")]
 pub mod key_ring;
 mod lanes;
-#[doc(hidden)]
+#[allow(missing_docs, reason = "internal, and most names explain themselves")]
 pub mod own_labels;
 mod parts;
 mod plot;
 mod slots;
-#[doc(hidden)]
+#[allow(missing_docs, reason = "internal, and most names explain themselves")]
 pub mod spacetime;
 mod subject;
 
@@ -40,71 +40,54 @@ use crate::sim::Address;
 /// Everything on the stage except the messages, which the layout adds between the machines.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
 pub struct Picture {
-    #[doc(hidden)]
     pub root: Block,
     /// It replaces the stage's headline, unless a property is violated. It must state any hazard.
     #[serde(default)]
-    #[doc(hidden)]
     pub headline: Option<Headline>,
     /// The family's marks with their meanings. The layout adds those of faults.
-    #[doc(hidden)]
     pub key: Vec<(Symbol, Label)>,
     /// The usual paths of traffic, drawn as faint lines.
     #[serde(default)]
-    #[doc(hidden)]
     pub links: Vec<(Address, Address)>,
     /// One-way links that are drawn as colored bands.
     #[serde(default)]
-    #[doc(hidden)]
     pub channels: Vec<(Address, Address, Tone)>,
     /// Spare machines that are neither drawn nor used. Their messages travel above the key, away from the parts.
     #[serde(default)]
-    #[doc(hidden)]
     pub idle: Vec<Address>,
     /// Up to two quorums, drawn behind their members. The picture leaves a line of text free below those.
     #[serde(default)]
-    #[doc(hidden)]
     pub regions: Vec<Region>,
     /// The faults so far, oldest first, such as `broker 1 crashed at 1.2 s`. *Why?* lists them.
     #[serde(default)]
-    #[doc(hidden)]
     pub faults: Vec<Label>,
     /// The rule that is broken on purpose. The engine sets it.
     #[serde(default)]
-    #[doc(hidden)]
     pub bug: Option<Label>,
     /// Whether the key leaves out the marks that are not on the stage, instead of fading them.
     #[serde(default)]
-    #[doc(hidden)]
     pub omits_absent_marks: bool,
     /// Whether a figure leaves the headline out. The workbench shows it in any case.
     #[serde(default)]
-    #[doc(hidden)]
     pub omits_headline: bool,
     /// The reader's box, if no card has it. A host with controls shows it below the parts, if they leave room.
     #[serde(default)]
-    #[doc(hidden)]
     pub command_row: Option<CommandBox>,
     /// Whether the author has left the key out, with the entries that the layout would add.
     #[serde(default)]
-    #[doc(hidden)]
     pub omits_key: bool,
     /// The author's words, which [`Picture::relabel`] has applied.
     #[serde(default)]
-    #[doc(hidden)]
     pub own_labels: own_labels::OwnLabels,
     /// What the sentence cites. Where room is short, the layout leaves out other things first.
     #[serde(default)]
-    #[doc(hidden)]
     pub cited: Vec<Subject>,
     /// A machine's term or ballot. It is drawn in a corner of the machine, unless a [`Peer`]'s detail shows it.
     #[serde(default)]
-    #[doc(hidden)]
     pub badges: Vec<(Address, Tile)>,
 }
 
 /// The most important true fact about the moment.
-#[doc(hidden)]
 #[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
 pub struct Headline {
     pub label: Label,
@@ -148,7 +131,6 @@ impl Picture {
     }
 
     /// What its journal says about the node's latest step, for a screen reader.
-    #[doc(hidden)]
     pub fn latest_journal_entries(&self) -> String {
         let Part::Wrap { blocks, .. } = &self.root.part else { return String::new() };
         let journals =
@@ -163,7 +145,6 @@ impl Picture {
     }
 
     /// Adds an entry to the key.
-    #[doc(hidden)]
     pub fn explain(mut self, symbol: Symbol, meaning: impl Into<Label>) -> Picture {
         self.key.push((symbol, meaning.into()));
         self
@@ -171,7 +152,6 @@ impl Picture {
 }
 
 /// A mark, as the key shows it.
-#[doc(hidden)]
 #[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
 pub enum Symbol {
     /// With the tone of an era or an owner, it shows several such colors.
@@ -194,12 +174,9 @@ pub enum Symbol {
 /// A text with a shorter form for where it does not fit.
 #[derive(Clone, PartialEq, Eq, Debug, Default, Serialize, Deserialize)]
 pub struct Label {
-    #[doc(hidden)]
     pub text: String,
-    #[doc(hidden)]
     pub short: Option<String>,
     /// Ever shorter forms after that. Only text with a script's names has any.
-    #[doc(hidden)]
     pub shorter: Vec<String>,
 }
 
@@ -210,7 +187,6 @@ impl Label {
     }
 
     /// A label with these forms, from the longest to the shortest.
-    #[doc(hidden)]
     pub fn of_forms(mut forms: Vec<String>) -> Label {
         forms.dedup();
         let mut forms = forms.into_iter();
@@ -218,13 +194,11 @@ impl Label {
     }
 
     /// A name is left out rather than cut, because its start may be that of another name too.
-    #[doc(hidden)]
     pub fn of_name(forms: &[String]) -> Label {
         Label::of_forms(forms.to_vec()).or_else("")
     }
 
     /// An address, or only its number where that does not fit.
-    #[doc(hidden)]
     pub fn of_address(machine: impl Into<Address>) -> Label {
         let address = machine.into();
         let index = match address {
@@ -235,12 +209,10 @@ impl Label {
     }
 
     /// Adds a last form, for where no other fits.
-    #[doc(hidden)]
     pub fn or_else(&self, last: &str) -> Label {
         Label::of_forms(self.forms().chain([last]).map(str::to_owned).collect())
     }
 
-    #[doc(hidden)]
     pub fn forms(&self) -> impl Iterator<Item = &str> {
         [&self.text].into_iter().chain(&self.short).chain(&self.shorter).map(String::as_str)
     }
@@ -249,7 +221,6 @@ impl Label {
         self.forms().last().unwrap_or_default()
     }
 
-    #[doc(hidden)]
     pub fn is_empty(&self) -> bool {
         self.text.is_empty()
     }
@@ -268,7 +239,6 @@ impl From<&str> for Label {
 }
 
 /// What a block shows.
-#[doc(hidden)]
 #[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
 pub enum Part {
     /// Blocks side by side, centered vertically.
@@ -307,7 +277,6 @@ pub enum Part {
 }
 
 /// On which stages a block is shown.
-#[doc(hidden)]
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize, Deserialize)]
 pub enum Shown {
     Always,
@@ -324,7 +293,6 @@ pub enum Shown {
 }
 
 /// When a block is left out because the picture is higher than the stage.
-#[doc(hidden)]
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug, Serialize, Deserialize)]
 pub enum Importance {
     /// First.
@@ -338,27 +306,19 @@ pub enum Importance {
 /// A part with its place in its parent.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
 pub struct Block {
-    #[doc(hidden)]
     pub part: Part,
     /// Its share of a row's width. The default is 1.
-    #[doc(hidden)]
     pub weight: u8,
     /// Its width in a row, in place of a share.
-    #[doc(hidden)]
     pub width: Option<u16>,
     /// The space between its children when they are side by side. A message's pill needs 110 to 190.
-    #[doc(hidden)]
     pub gap_x: u16,
     /// The space between its children when they are stacked. A message's pill needs 32.
-    #[doc(hidden)]
     pub gap_y: u16,
-    #[doc(hidden)]
     pub shown: Shown,
-    #[doc(hidden)]
     pub importance: Importance,
     /// It takes its room, but is not drawn.
     #[serde(default)]
-    #[doc(hidden)]
     pub is_blank: bool,
 }
 
@@ -410,20 +370,17 @@ impl Block {
     }
 
     /// One arrangement for a host with controls, and another for one without.
-    #[doc(hidden)]
     pub fn with_controls_or(self, passive: Block) -> Block {
         Block::alternatives([(self, Shown::Interactive), (passive, Shown::Passive)])
     }
 
     /// Whether it has a block that [`Block::with_controls_or`] has made.
-    #[doc(hidden)]
     pub fn has_controls(&self) -> bool {
         let (Part::Column(blocks) | Part::Wrap { blocks, .. }) = &self.part else { return false };
         blocks.iter().any(|it| it.shown == Shown::Interactive || it.has_controls())
     }
 
     /// One arrangement for a figure in a page, and another for a phone or a low stage.
-    #[doc(hidden)]
     pub fn roomy_or(self, cramped: Block) -> Block {
         Block::alternatives([(self, Shown::Roomy), (cramped, Shown::Cramped)])
     }
@@ -432,12 +389,10 @@ impl Block {
         Block::column(blocks.map(|(block, shown)| Block::column(vec![block]).only(shown)).into())
     }
 
-    #[doc(hidden)]
     pub fn weight(self, weight: u8) -> Block {
         Block { weight, ..self }
     }
 
-    #[doc(hidden)]
     pub fn width(self, width: u16) -> Block {
         Block { width: Some(width), ..self }
     }
@@ -447,7 +402,6 @@ impl Block {
         Block { gap_x, gap_y, ..self }
     }
 
-    #[doc(hidden)]
     pub fn wide_only(self) -> Block {
         self.only(Shown::Wide)
     }
@@ -460,12 +414,10 @@ impl Block {
         if self.shown == Shown::Never { self } else { Block { shown, ..self } }
     }
 
-    #[doc(hidden)]
     pub fn aside(self) -> Block {
         Block { importance: Importance::Aside, ..self }
     }
 
-    #[doc(hidden)]
     pub fn secondary(self) -> Block {
         Block { importance: Importance::Secondary, ..self }
     }

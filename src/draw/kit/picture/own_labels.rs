@@ -98,7 +98,6 @@ fn is_in_own_tile(words: &str, label: &Label) -> bool {
 
 type Visit<'a> = &'a mut dyn FnMut(&mut Label, Kind);
 
-#[doc(hidden)]
 impl Picture {
     /// Commands, successful responses and the names of machines stay as they are.
     pub fn relabel(&mut self, own: OwnLabels) {

@@ -6,7 +6,6 @@ use super::{Block, Label};
 use crate::model::Tone;
 use crate::sim::Address;
 
-#[doc(hidden)]
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize, Deserialize)]
 pub enum CardStyle {
     Main,
@@ -25,35 +24,26 @@ pub enum CardStyle {
 pub struct Card {
     /// The machines that it stands for: usually one, and several for a summary such as `12 more servers`. Messages
     /// between them run along its top border.
-    #[doc(hidden)]
     pub addresses: Vec<Address>,
     /// Its role, such as `broker 2`. The layout adds the address where there is room.
-    #[doc(hidden)]
     pub title: Label,
     /// Shown after the title in a card of 230 px or more, and below it otherwise. `None` takes no space. The layout
     /// replaces it while the machine is down or paused.
-    #[doc(hidden)]
     pub status: Option<Label>,
     /// The color of the status. [`Tone::Leader`] and [`Tone::Bad`] also color the border.
-    #[doc(hidden)]
     pub tone: Tone,
-    #[doc(hidden)]
     pub style: CardStyle,
     /// Stacked inside it, with 10 px of padding.
-    #[doc(hidden)]
     pub body: Vec<Block>,
     /// Lets a card of several machines open.
     #[serde(default)]
-    #[doc(hidden)]
     pub group: Option<Box<Group>>,
     /// Draws its machine's next timer as a line that drains around it.
     #[serde(default)]
-    #[doc(hidden)]
     pub shows_timer: bool,
 }
 
 /// What a card shows while one of its machines is selected.
-#[doc(hidden)]
 #[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
 pub struct Group {
     /// The machine that a click on the folded card selects.
@@ -83,12 +73,10 @@ impl Card {
         Card { status: Some(status.into()), tone, ..self }
     }
 
-    #[doc(hidden)]
     pub fn style(self, style: CardStyle) -> Card {
         Card { style, ..self }
     }
 
-    #[doc(hidden)]
     pub fn opens(self, selects: Address, members: Block) -> Card {
         Card { group: Some(Box::new(Group { selects, members })), ..self }
     }
@@ -101,7 +89,6 @@ impl Card {
 }
 
 /// The reader's command box, with their last command and its response. These three are a user's text.
-#[doc(hidden)]
 #[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
 pub struct CommandBox {
     pub client: crate::protocol::ClientId,
@@ -118,7 +105,6 @@ pub struct CommandBox {
 }
 
 /// Makes the picture follow a box while the reader types.
-#[doc(hidden)]
 #[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
 pub struct Live {
     /// The setting that gets the text.
@@ -133,7 +119,6 @@ pub struct Live {
 }
 
 /// The one word of a command that the reader types.
-#[doc(hidden)]
 #[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
 pub struct Argument {
     /// The command's text around it.
@@ -146,7 +131,6 @@ pub struct Argument {
 }
 
 /// Machines that form a quorum.
-#[doc(hidden)]
 #[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
 pub struct Region {
     pub members: Vec<Address>,
@@ -155,7 +139,6 @@ pub struct Region {
 }
 
 /// Text that wraps into a fixed number of lines of 16 px.
-#[doc(hidden)]
 #[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
 pub struct Text {
     pub label: Label,
@@ -166,7 +149,6 @@ pub struct Text {
     pub centered: bool,
 }
 
-#[doc(hidden)]
 impl Text {
     pub fn new(label: impl Into<Label>) -> Text {
         Text { label: label.into(), lines: 1, tone: Tone::Plain, bold: false, centered: false }
@@ -192,11 +174,8 @@ impl Text {
 /// A large number followed by its unit, 26 px high.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
 pub struct Figure {
-    #[doc(hidden)]
     pub value: String,
-    #[doc(hidden)]
     pub unit: Label,
-    #[doc(hidden)]
     pub tone: Tone,
 }
 
@@ -208,7 +187,6 @@ impl Figure {
 }
 
 /// One of several equal machines on a ring. Five of them need 190 px of height, and use up to 440.
-#[doc(hidden)]
 #[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
 pub struct Peer {
     pub address: Address,
@@ -223,7 +201,6 @@ pub struct Peer {
     pub tag_tone: Tone,
 }
 
-#[doc(hidden)]
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize, Deserialize)]
 pub enum Glyph {
     Dot,
@@ -235,7 +212,6 @@ pub enum Glyph {
 }
 
 /// Items that wait in a tray, with those in service in boxes at its right end. It is 22 to 28 px high.
-#[doc(hidden)]
 #[derive(Clone, PartialEq, Eq, Debug, Default, Serialize, Deserialize)]
 pub struct Queue {
     /// The next one to be served first. Those that do not fit are counted.
@@ -250,7 +226,6 @@ pub struct Queue {
 }
 
 /// What one node has received, written and sent, oldest first.
-#[doc(hidden)]
 #[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
 pub struct Journal {
     pub title: Label,
@@ -259,7 +234,6 @@ pub struct Journal {
     pub is_cut: bool,
 }
 
-#[doc(hidden)]
 #[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
 pub struct JournalEntry {
     pub mark: char,

@@ -8,7 +8,6 @@ use crate::model::Tone;
 
 /// It is 150 to 260 px high. Each line ends in its series' label and last value, and each shaded period is labeled with
 /// its text where there is room.
-#[doc(hidden)]
 #[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
 pub struct Plot {
     /// The chart's own title and threshold are not used.
@@ -21,7 +20,6 @@ pub struct Plot {
     pub thresholds: Vec<Threshold>,
 }
 
-#[doc(hidden)]
 impl Plot {
     pub fn new(chart: Chart) -> Plot {
         let (title, subtitle) = (chart.title.as_str().into(), Label::default());
@@ -30,7 +28,6 @@ impl Plot {
 }
 
 /// A horizontal line. The layout appends its value to its label.
-#[doc(hidden)]
 #[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
 pub struct Threshold {
     pub value: i64,

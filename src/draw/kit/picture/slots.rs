@@ -8,19 +8,14 @@ use crate::model::Tone;
 /// A machine's state as a row of boxes. It is 22 to 34 px high, below a line of 14 px if any slot has a header.
 #[derive(Clone, PartialEq, Eq, Debug, Default, Serialize, Deserialize)]
 pub struct Slots {
-    #[doc(hidden)]
     pub slots: Vec<Slot>,
     /// The largest width of a slot.
-    #[doc(hidden)]
     pub width: u16,
     /// Draws a threshold after this many slots, with a label in the line of the headers.
-    #[doc(hidden)]
     pub threshold: Option<(u16, Label)>,
     /// How many slots, from the first, are on disk. Drawn as a bar beneath them.
-    #[doc(hidden)]
     pub on_disk: u16,
     /// Makes room for the corners of tiles.
-    #[doc(hidden)]
     pub is_tall: bool,
 }
 
@@ -46,9 +41,7 @@ impl Slots {
 #[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
 pub struct Slot {
     /// It may reach to the next header. An empty one still reserves the line.
-    #[doc(hidden)]
     pub header: Option<Label>,
-    #[doc(hidden)]
     pub content: Content,
 }
 

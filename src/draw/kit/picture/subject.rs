@@ -7,7 +7,6 @@ use serde::{Deserialize, Serialize};
 use crate::protocol::NodeId;
 use crate::sim::Address;
 
-#[doc(hidden)]
 #[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
 pub enum Subject {
     Machine(Address),
