@@ -52,6 +52,8 @@ fn other_spellings_read_like_clean_files() {
         let windows = format!("\u{feff}{}", file.replace('\n', "\r\n"));
         assert_same(windows.as_bytes(), file);
         assert_same(&Vec::from_iter(windows.encode_utf16().flat_map(u16::to_le_bytes)), file);
+        assert_same(&Vec::from_iter(windows.encode_utf16().flat_map(u16::to_be_bytes)), file);
+        assert_same(file.replace('\n', "\r").as_bytes(), file);
         assert_same(file.replace('\t', "   ").trim_end().as_bytes(), file);
     }
     for file in [EDN, TEXT, JSON] {

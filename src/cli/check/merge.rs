@@ -7,7 +7,7 @@ use std::ops::Range;
 use std::path::{Path, PathBuf};
 
 use clap::Args;
-use encoding_rs_io::DecodeReaderBytesBuilder;
+use encoding_rs::UTF_8;
 use serde_json::Value;
 
 use super::summary::{FORMAT, Summary};
@@ -62,8 +62,7 @@ fn read(path: &Path) -> Result<Vec<Part>, CliError> {
         Box::new(File::open(path).map_err(failed)?)
     };
     let mut bytes = Vec::new();
-    let decoded = DecodeReaderBytesBuilder::new().strip_bom(true).build(source);
-    decoded.take(FILE_BYTES_MAX + 1).read_to_end(&mut bytes).map_err(failed)?;
+    source.take(FILE_BYTES_MAX + 1).read_to_end(&mut bytes).map_err(failed)?;
     let refused = |why: String| CliError::Input(format!("{}: {why}", path.display()));
     if bytes.len() as u64 > FILE_BYTES_MAX {
         return Err(refused(format!("a file of reports has at most {} MiB", FILE_BYTES_MAX >> 20)));
@@ -84,7 +83,8 @@ fn read(path: &Path) -> Result<Vec<Part>, CliError> {
         let shard = summary.shard.map(|shard| format!(" (shard {shard})")).unwrap_or_default();
         Ok(Part { name: format!("{}{shard}", path.display()), summary })
     };
-    serde_json::Deserializer::from_slice(&bytes).into_iter().map(part).collect()
+    let (text, ..) = UTF_8.decode(&bytes);
+    serde_json::Deserializer::from_str(&text).into_iter().map(part).collect()
 }
 
 fn is_consistent(summary: &Summary) -> bool {

@@ -3,6 +3,7 @@
 use std::path::Path;
 
 use base64::Engine as _;
+use encoding_rs::UTF_8;
 use lamplight_scenario::script::without_comments;
 use pulldown_cmark::{CodeBlockKind, Event, Options, Parser, Tag, TagEnd};
 
@@ -80,10 +81,13 @@ impl Figure {
     /// Reads `src` from beside the chapter, and adds the attributes of the script's `figure` lines.
     pub(in crate::cli) fn load(&mut self, chapter: &Path) -> Result<(), String> {
         if let Some(src) = self.get("src").filter(|_| !self.is_remote()) {
-            self.file = Some(
-                std::fs::read_to_string(chapter.with_file_name(src))
-                    .map_err(|why| format!("src={src:?}: {why}"))?,
-            );
+            let bytes =
+                std::fs::read(chapter.with_file_name(src)).map_err(|why| format!("src={src:?}: {why}"))?;
+            let (text, _, is_malformed) = UTF_8.decode(&bytes);
+            if is_malformed {
+                return Err(format!("src={src:?}: this is not text in UTF-8. Save it as UTF-8"));
+            }
+            self.file = Some(text.into_owned());
         }
         for line in self.file.iter().flat_map(|file| file.lines()) {
             let line = line.replace("\\\"", "&quot;").replace(['“', '”'], "\"");

@@ -2,7 +2,7 @@
 
 use std::borrow::Cow;
 
-use encoding_rs::{Encoding, UTF_8};
+use encoding_rs::Encoding;
 
 use crate::cli::warn;
 
@@ -36,25 +36,23 @@ fn decode<'a>(bytes: &'a [u8], label: Option<&str>) -> Result<Cow<'a, str>, Stri
         Some(label) => {
             Encoding::for_label(label.as_bytes()).ok_or_else(|| format!("unknown encoding {label:?}"))?
         }
-        // A byte order mark overrides the encoding.
-        None if Encoding::for_bom(bytes).is_some() || str::from_utf8(bytes).is_ok() => UTF_8,
         None => {
             let mut detector = chardetng::EncodingDetector::new();
             detector.feed(bytes, true);
-            let guess = detector.guess(None, false);
-            warn(format_args!(
-                "the sheet is not UTF-8, so it is read as {}. If names look wrong, use --encoding",
-                guess.name()
-            ));
-            guess
+            detector.guess(None, true)
         }
     };
-    match encoding.decode(bytes) {
-        (text, _, false) if !text.contains('\0') => Ok(text),
-        (_, used, _) => {
-            Err(format!("this is not text in {}. Save it as CSV in UTF-8, or use --encoding", used.name()))
-        }
+    let (text, used, is_malformed) = encoding.decode(bytes);
+    let name = used.name();
+    if is_malformed || text.contains('\0') {
+        return Err(format!("this is not text in {name}. Save it as CSV in UTF-8, or use --encoding"));
     }
+    if label.is_none() && !used.can_encode_everything() {
+        warn(format_args!(
+            "the sheet is not UTF-8, so it is read as {name}. If names look wrong, use --encoding"
+        ));
+    }
+    Ok(text)
 }
 
 fn split(text: &[u8], delimiter: u8) -> Result<Vec<Row>, String> {

@@ -1,6 +1,4 @@
-//! Recognizes a file's encoding and format by its content.
-
-use std::borrow::Cow;
+//! Recognizes a file's format by its content.
 
 use super::columns;
 use super::event::Event;
@@ -15,24 +13,6 @@ pub(super) enum Format {
     Columns,
     /// A map for each event.
     Records(Notation),
-}
-
-/// The text, with replacement characters if need be, and whether it needed none.
-pub(super) fn decode(bytes: &[u8]) -> (Cow<'_, str>, bool) {
-    let utf16 = |bytes: &[u8], unit: fn([u8; 2]) -> u16| {
-        let (pairs, odd) = bytes.as_chunks();
-        let units = Vec::from_iter(pairs.iter().copied().map(unit));
-        match String::from_utf16(&units) {
-            Ok(text) => (Cow::Owned(text), odd.is_empty()),
-            Err(_) => (Cow::Owned(String::from_utf16_lossy(&units)), false),
-        }
-    };
-    let (text, is_exact) = match bytes {
-        [0xff, 0xfe, rest @ ..] => utf16(rest, u16::from_le_bytes),
-        [0xfe, 0xff, rest @ ..] => utf16(rest, u16::from_be_bytes),
-        [0xef, 0xbb, 0xbf, rest @ ..] | rest => (String::from_utf8_lossy(rest), str::from_utf8(rest).is_ok()),
-    };
-    (if text.contains('\n') { text } else { text.replace('\r', "\n").into() }, is_exact)
 }
 
 /// Accepts the events of a text that was decoded inexactly, if only log messages and errors were affected.
@@ -68,8 +48,11 @@ pub(super) fn detect(text: &str) -> Option<Format> {
 
 /// Whether a file that starts with these bytes is meant as a history, and not as a scenario, a script or a trace.
 pub fn is_history(bytes: &[u8]) -> bool {
-    let (text, _) = decode(bytes.get(..SNIFFED_BYTES).unwrap_or(bytes));
-    let lines = Vec::from_iter(text.lines().filter(|line| !columns::is_comment(line)));
+    // The marks of a history are ASCII in every encoding. Decoding here would add about 130 KB with gzip
+    // to the workbench.
+    let ascii = bytes.iter().take(SNIFFED_BYTES).filter(|byte| matches!(byte, 1..=0x7f));
+    let text = String::from_iter(ascii.copied().map(char::from));
+    let lines = Vec::from_iter(text.split(['\n', '\r']).filter(|line| !columns::is_comment(line)));
     let is_jepsen =
         |line: &&str| columns::is_event(line) || (columns::is_log_entry(line) && line.contains(" jepsen."));
     lines.iter().any(is_jepsen) || first_map_is_event(&lines.join("\n"))

@@ -13,6 +13,8 @@ mod records;
 mod transactions;
 mod workload;
 
+use encoding_rs::UTF_8;
+
 use self::event::Event;
 use self::format::Format;
 pub use self::format::is_history;
@@ -28,10 +30,11 @@ pub fn read(bytes: &[u8], options: &Options) -> Result<History, ReadError> {
     if bytes.len() > FILE_BYTES_MAX {
         return Err(Problem::TooLarge.into());
     }
-    let (text, is_exact) = format::decode(bytes);
+    let (text, _, is_malformed) = UTF_8.decode(bytes);
+    let text = if text.contains('\n') { text } else { text.replace('\r', "\n").into() };
     let mut caveats = Caveats::default();
     let parsed = events(&text, &mut caveats);
-    if !is_exact {
+    if is_malformed {
         format::verify_inexact(&text, parsed.as_ref().map(|(events, _)| events.as_slice()))?;
     }
     let (events, notation) = parsed?;
