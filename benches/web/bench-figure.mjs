@@ -6,7 +6,7 @@ import { cpSync, mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { createRequire } from "node:module";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { serve } from "../../src/site/serve.mjs";
+import { hostWithGzip } from "./slow-host.mjs";
 
 const { chromium } = createRequire(new URL("../../tests/e2e/package.json", import.meta.url))("@playwright/test");
 
@@ -31,7 +31,7 @@ writeFileSync(
   <lamplight-cluster scenario="raft/calm"></lamplight-cluster><div class="away"></div><div id="player"></div><p>The end.</p>`,
 );
 
-const site = await serve({ folder, brotli: true });
+const site = await hostWithGzip(folder);
 const browser = await chromium.launch({
   executablePath: process.env.CHROMIUM || "/usr/bin/chromium",
   args: ["--no-sandbox", "--disable-background-networking", "--disable-component-update", "--disable-sync", "--no-first-run"],
@@ -75,7 +75,7 @@ const line = (...cells) => console.log(`  ${cells.map((cell, at) => (at ? String
 try {
   const found = { figure: [], player: [] };
   for (let run = 0; run < RUNS; run += 1) {
-    const context = await browser.newContext({ viewport: { width: 1280, height: 800 } });
+    const context = await browser.newContext({ viewport: { width: 1280, height: 800 }, ignoreHTTPSErrors: true });
     const page = await context.newPage();
     // Those of workers, too, which the page itself does not see.
     const fetched = [];

@@ -3,20 +3,18 @@
 //   node benches/web/bench-page.mjs [--quick | --seeks] [FOLDER]
 // FOLDER is a built site (default: dist). --quick measures only frame rates and seeks, and --seeks only the seeks.
 
-import { spawn } from "node:child_process";
 import { readFileSync, readdirSync } from "node:fs";
 import { createRequire } from "node:module";
 import { join, resolve } from "node:path";
 import { pathToFileURL } from "node:url";
 import { parseArgs } from "node:util";
+import { serve } from "../../src/site/serve.mjs";
 
 const { chromium } = createRequire(new URL("../../tests/e2e/package.json", import.meta.url))("@playwright/test");
 
 const options = { quick: { type: "boolean" }, seeks: { type: "boolean" } };
 const { values: flags, positionals: [dist = "dist"] } = parseArgs({ options, allowPositionals: true });
 const quick = flags.quick || flags.seeks;
-const port = 8391;
-const address = `http://127.0.0.1:${port}/`;
 const line = (what, measured, budget) => console.log(`  ${what.padEnd(72)} ${measured.padStart(16)}   ${budget}`);
 
 /** An engine of the page, in Node. */
@@ -66,7 +64,7 @@ const median = (values) => sorted(values)[values.length >> 1];
 const p95 = (values) => sorted(values)[Math.floor(values.length * 0.95)];
 const percentiles = (values) => `${median(values).toFixed(1)} / ${p95(values).toFixed(1)}`;
 
-const server = spawn("node", ["src/site/serve.mjs", dist, "--port", String(port)], { stdio: "ignore" });
+const { url: address, close } = await serve({ folder: dist });
 const browser = await chromium.launch({
   executablePath: process.env.CHROMIUM || "/usr/bin/chromium",
   args: ["--no-sandbox", "--disable-background-networking", "--disable-component-update", "--disable-sync", "--no-first-run"],
@@ -363,5 +361,5 @@ try {
   }
 } finally {
   await browser.close();
-  server.kill();
+  await close();
 }

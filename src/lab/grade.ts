@@ -1,5 +1,6 @@
 // `npx lamplight grade`: grades labs, and the challenges that run programs. The package has it as `bin/grade.mjs`.
 
+import { normalizeEncoding } from "@exodus/bytes/encoding-browser.js";
 import { challengeAssignment } from "../lesson/grade.ts";
 import { lang } from "../site/package/npx/messages.mjs";
 import { type Assignment, EXIT_STATUS, markOf } from "./grade/assignment.ts";
@@ -7,7 +8,7 @@ import { type ClassOptions, gradeClass } from "./grade/class.ts";
 import { openLink, openPath } from "./grade/hand-in.ts";
 import { type GradedLab, labAssignment } from "./grade/lab.ts";
 import { hasLink } from "./grade/links.ts";
-import { decode, oneLine, say } from "./grade/text.ts";
+import { oneLine, say } from "./grade/text.ts";
 
 /** Defined by `src/site/package/package-site.mjs`. */
 declare const LABS: GradedLab[];
@@ -52,7 +53,7 @@ export async function grade([name = "", ...submissions]: string[], options: Opti
   const assignment = await assignmentOf(name, options);
   if (typeof assignment === "string") return assignment;
   if (options.variants !== undefined) return say("Labs and foundations challenges have no variants. Omit --variants.", "实验和基础课程的挑战没有专属题目，请去掉 --variants。");
-  if (encoding !== undefined && decode(new Uint8Array(), encoding) === undefined) return say(`Unknown encoding "${encoding}".`, `未知编码“${encoding}”。`);
+  if (encoding !== undefined && !normalizeEncoding(encoding)) return say(`Unknown encoding "${encoding}".`, `未知编码“${encoding}”。`);
   if (Boolean(options.class) === submissions.length > 0) return say("Give either files and links, or --class.", "请给出文件或链接，或使用 --class，二者选其一。");
   if (options.class) return gradeClass(assignment, options.class, options);
   if (options.links !== undefined) return say("--links needs --class.", "--links 需要与 --class 一起使用。");

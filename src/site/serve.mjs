@@ -1,146 +1,81 @@
-// A static file server for one folder, with no dependency: for looking at the page and for the tests.
-//
-//   node src/site/serve.mjs [FOLDER] [--port N] [--host ADDRESS] [--base /sub/path/] [--brotli]
-//
-// The folder is dist/ unless named. `--base` serves it below a path, as a project page would be. `--brotli`
-// compresses for browsers that ask for it, as most hosts do. Nothing is ever cached by the browser.
+// @ts-check
+// Serves a site on loopback, for `make serve`, `npx lamplight serve` and the tests.
 
-import { readFile, realpath, stat } from "node:fs/promises";
+import { once } from "node:events";
 import { createServer } from "node:http";
-import { basename, extname, join, resolve, sep } from "node:path";
+import { basename, dirname, extname } from "node:path";
 import { unescape } from "node:querystring";
-import { fileURLToPath } from "node:url";
-import { parseArgs } from "node:util";
-import { brotliCompressSync, constants } from "node:zlib";
 
-const types = {
-  ".css": "text/css; charset=utf-8",
-  ".html": "text/html; charset=utf-8",
-  ".ico": "image/x-icon",
-  ".js": "text/javascript; charset=utf-8",
-  ".json": "application/json; charset=utf-8",
-  ".md": "text/markdown; charset=utf-8",
-  ".mjs": "text/javascript; charset=utf-8",
-  ".png": "image/png",
-  ".svg": "image/svg+xml",
-  ".txt": "text/plain; charset=utf-8",
-  ".wasm": "application/wasm",
-  ".webmanifest": "application/manifest+json",
-  ".webp": "image/webp",
-  ".woff2": "font/woff2",
-};
-// A browser shows the manual's examples instead of downloading them.
-for (const extension of [".lamp", ".py", ".rs", ".rst", ".sbatch", ".toml", ".yaml", ".yml"]) types[extension] = types[".txt"];
+const HOST = "127.0.0.1";
+const PORTS_TRIED = 20;
+/** The manual's examples and an engine's source, which a browser should show instead of downloading them. */
+const SOURCE_FILE = /\.(lamp|py|rs|rst|sbatch|toml|ya?ml)$/;
+/** npm gives all files of all versions one date, so a validator could make a browser keep a stale file. */
+const SEND_OPTIONS = { etag: false, lastModified: false, dotfiles: "allow" };
 
-/** @type {(path: string) => Buffer | undefined | Promise<Buffer | undefined>} */
-const NO_OVERLAY = () => undefined;
-
-/** The file that a request's path means, or null: nothing outside of the folder can be reached. */
-async function fileFor(root, path) {
-  try {
-    let file = await realpath(join(root, decodeURIComponent(path)));
-    if ((await stat(file)).isDirectory()) file = await realpath(join(file, "index.html"));
-    return file.startsWith(root + sep) ? file : null;
-  } catch {
-    return null;
+/**
+ * Port 0 takes any free port, and a port that is taken gives way to the next free one.
+ * @param {import("node:http").Server} server
+ * @param {number} first
+ */
+async function listen(server, first) {
+  for (let port = first; ; port += 1) {
+    try {
+      await once(server.listen(port, HOST), "listening");
+      return /** @type {import("node:net").AddressInfo} */ (server.address()).port;
+    } catch (error) {
+      if (/** @type {NodeJS.ErrnoException} */ (error).code !== "EADDRINUSE" || port >= first + PORTS_TRIED) throw error;
+    }
   }
 }
 
 /**
- * Serves `folder` and resolves to `{ url, origin, close }` once it listens: to pages of any origin, unless `shared` is
- * false: then it answers only its own pages, at `host` or localhost. Port 0 takes any free one; another port that is taken makes way for the next free one after it.
- * `aliases` maps further paths, without a leading slash, to the files that answer them. `overlay` returns the content of a
- * path that it adds or replaces.
+ * @param {object} options
+ * @param {string} options.folder
+ * @param {number} [options.port]
+ * @param {string} [options.base] The path below which the site appears.
+ * @param {boolean} [options.shared] Whether pages of other origins may read the site.
+ * @param {Map<string, string>} [options.aliases] Further paths, without a leading slash, and the files that have their content.
+ * @param {(path: string) => Buffer | undefined | Promise<Buffer | undefined>} [options.overlay] The content of a path that it adds or replaces.
  */
-export async function serve({ folder = "dist", host = "127.0.0.1", port = 0, base = "/", brotli = false, shared = true, aliases = new Map(), overlay = NO_OVERLAY } = {}) {
-  const root = await realpath(resolve(folder));
+export async function serve({ folder, port = 0, base = "/", shared = true, aliases = new Map(), overlay }) {
+  // On a clean clone, `make serve` imports this module before the build has installed the libraries.
+  const { contentType, send } = await import("./server-libraries.mjs");
   const prefix = `/${base}/`.replace(/\/+/g, "/");
-  const compressed = new Map();
 
   const server = createServer(async (request, response) => {
-    const answer = (status, headers, body) => {
-      response.writeHead(status, {
-        "Cache-Control": "no-cache",
-        "X-Content-Type-Options": "nosniff",
-        // As hosts of public pages do: a frame with `sandbox="allow-scripts"` is nobody's origin and gets no module
-        // and no WebAssembly without it.
-        ...(shared ? { "Access-Control-Allow-Origin": "*" } : {}),
-        ...headers,
-      });
-      response.end(request.method === "HEAD" ? undefined : body);
-    };
-    const plain = { "Content-Type": types[".txt"] };
-    if (request.method !== "GET" && request.method !== "HEAD") {
-      return answer(405, { ...plain, Allow: "GET, HEAD" }, "method not allowed\n");
-    }
+    /** @type {(status: number, headers: Record<string, string>, body?: string) => void} */
+    const reply = (status, headers, body) => void response.writeHead(status, { "Content-Type": contentType("txt"), ...headers }).end(body);
+    const notFound = () => (response.headersSent ? response.destroy() : reply(404, {}, "not found\n"));
+    response.setHeader("Cache-Control", "no-cache").setHeader("X-Content-Type-Options", "nosniff");
+    // As on public hosts: a sandboxed frame has no origin, and gets no module and no WebAssembly without this.
+    if (shared) response.setHeader("Access-Control-Allow-Origin", "*");
+    if (request.method !== "GET" && request.method !== "HEAD") return reply(405, { Allow: "GET, HEAD" }, "method not allowed\n");
     // A site that points its own name at this machine would otherwise count as the same origin (DNS rebinding).
-    if (!shared && ![host, "localhost"].includes(request.headers.host?.replace(/:\d+$/, ""))) return answer(403, plain, `open this server at ${host} or localhost\n`);
-    const path = request.url.split("?")[0];
-    if (path === prefix.slice(0, -1)) return answer(308, { Location: prefix });
-    const name = path.slice(prefix.length);
-    const wanted = unescape(path.endsWith("/") ? `${name}index.html` : name);
-    const content = path.startsWith(prefix) && (await overlay(wanted));
-    if (content) return answer(200, { "Content-Type": types[extname(wanted)] ?? types[".txt"], "Content-Length": content.length }, content);
-    const file = path.startsWith(prefix) ? (aliases.get(name) ?? (await fileFor(root, name))) : null;
-    if (!file) return answer(404, plain, "not found\n");
+    const isOwnHost = [HOST, "localhost"].includes(request.headers.host?.replace(/:\d+$/, "") ?? "");
+    if (!shared && !isOwnHost) return reply(403, {}, `open this server at ${HOST} or localhost\n`);
+
+    const { url = "/" } = request;
+    const [path] = url.split("?");
     // The relative links of a folder's index page need the trailing slash.
-    if (basename(file) === "index.html" && !/\/(index\.html)?$/.test(path) && file === (await fileFor(root, `${name}/index.html`))) {
-      return answer(308, { Location: `./${basename(path)}/${request.url.slice(path.length)}` });
-    }
+    const addSlash = () => reply(308, { Location: `./${basename(path)}/${url.slice(path.length)}` });
+    if (`${path}/` === prefix) return addSlash();
+    if (!path.startsWith(prefix)) return notFound();
 
-    const headers = { "Content-Type": types[extname(file)] ?? "application/octet-stream" };
-    // A new build may have removed the file just now.
-    let body = await readFile(file).catch(() => null);
-    if (!body) return answer(404, plain, "not found\n");
-    if (brotli && /\bbr\b/.test(request.headers["accept-encoding"] ?? "")) {
-      const key = `${file} ${(await stat(file)).mtimeMs}`;
-      if (!compressed.has(key)) {
-        compressed.set(key, brotliCompressSync(body, { params: { [constants.BROTLI_PARAM_QUALITY]: 9 } }));
-      }
-      body = compressed.get(key);
-      headers["Content-Encoding"] = "br";
-      headers.Vary = "Accept-Encoding";
+    const name = unescape(path.slice(prefix.length)) + (path.endsWith("/") ? "index.html" : "");
+    if (SOURCE_FILE.test(name)) response.setHeader("Content-Type", contentType("txt"));
+    const content = await overlay?.(name);
+    if (content) {
+      if (!response.hasHeader("Content-Type")) response.setHeader("Content-Type", contentType(extname(name)) || contentType("txt"));
+      return response.end(content);
     }
-    answer(200, { ...headers, "Content-Length": body.length }, body);
+    const alias = aliases.get(name);
+    const [root, file] = alias ? [dirname(alias), basename(alias)] : [folder, name];
+    send(request, encodeURI(file), { ...SEND_OPTIONS, root }).on("directory", addSlash).on("error", notFound).pipe(response);
   });
 
-  const listen = (candidate) =>
-    new Promise((done, failed) => {
-      server.once("error", failed);
-      server.listen(candidate, host, () => {
-        server.off("error", failed);
-        done();
-      });
-    });
-  for (let candidate = port; ; candidate += 1) {
-    try {
-      await listen(candidate);
-      break;
-    } catch (error) {
-      if (error.code !== "EADDRINUSE" || candidate >= port + 20) throw error;
-    }
-  }
-
-  const origin = `http://${host.includes(":") ? `[${host}]` : host}:${server.address().port}`;
-  const close = () =>
-    new Promise((done) => {
-      server.close(done);
-      server.closeAllConnections();
-    });
+  const origin = `http://${HOST}:${await listen(server, port)}`;
+  /** @returns {Promise<unknown>} */
+  const close = () => new Promise((closed) => server.close(closed).closeAllConnections());
   return { url: origin + prefix, origin, close };
-}
-
-if (process.argv[1] && resolve(process.argv[1]) === fileURLToPath(import.meta.url)) {
-  const { values, positionals } = parseArgs({
-    allowPositionals: true,
-    options: {
-      base: { type: "string", default: "/" },
-      brotli: { type: "boolean", default: false },
-      host: { type: "string", default: "127.0.0.1" },
-      port: { type: "string", default: "8080" },
-    },
-  });
-  const folder = positionals[0] ?? "dist";
-  const { url } = await serve({ ...values, folder, port: Number(values.port) });
-  console.log(`\nLamplight is at ${url} (${folder}; Ctrl-C stops it)`);
 }

@@ -137,6 +137,29 @@ test("a class's sheet comes back with its verdicts", () => {
   assert.equal(status, 2);
 });
 
+test("a sheet keeps its names in each encoding that Windows saves", () => {
+  const sheetOf = (name) => `Name,Link\r\n${name},${LINK}\r\n`;
+  const sheets = [
+    ["张三", Buffer.from(sheetOf("张三")), false],
+    ["张三", Buffer.from(`\ufeff${sheetOf("张三")}`), false],
+    ["张三", Buffer.from(`\ufeff${sheetOf("张三")}`, "utf16le"), false],
+    ["Ada", Buffer.from(sheetOf("Ada")), false],
+    ["张三", Buffer.from(sheetOf("\xd5\xc5\xc8\xfd"), "latin1"), true],
+    ["Renée O’Brien", Buffer.from(sheetOf("Ren\xe9e O\x92Brien"), "latin1"), true],
+    ["김민준", Buffer.from(sheetOf("\xb1\xe8\xb9\xce\xc1\xd8"), "latin1"), false, "--encoding", "euc-kr"],
+  ];
+  for (const [name, bytes, isGuessed, ...flags] of sheets) {
+    const { stdout, stderr } = grade("lab/echo", "--class", write("names.csv", bytes), "--json", ...flags);
+    assert.deepEqual([JSON.parse(stdout)[0].cells[0], stderr.includes("--encoding")], [name, isGuessed]);
+  }
+});
+
+test("a wrong or unknown encoding is refused", () => {
+  const sheet = write("wrong.csv", Buffer.from(`Jos\xe9,${LINK}`, "latin1"));
+  assert.match(grade("lab/echo", "--class", sheet, "--encoding", "utf-8").stderr, /not text in utf-8/);
+  assert.match(grade("lab/echo", "--class", sheet, "--encoding", "klingon").stderr, /Unknown encoding "klingon"/);
+});
+
 test("an ambiguous sheet is refused", () => {
   for (const [sheet, why] of [[`A,${LINK},${LINK}`, /--links/], [`"A,${LINK}\nB,${LINK}`, /row 1.*quotation/], ["PK\x03\x04", /as CSV/], ["A,B", /No cell/]]) {
     const { status, stdout, stderr } = grade("lab/echo", "--class", write("bad.csv", sheet));

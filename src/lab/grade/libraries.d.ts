@@ -4,9 +4,11 @@ declare module "csv-parse/sync" {
   export function parse(text: string, options: { delimiter: string; quote: string | false; relax_quotes: boolean; relax_column_count: boolean }): string[][];
 }
 
-declare module "chardet" {
-  /** The likeliest encoding comes first. */
-  export function analyse(bytes: Uint8Array): { name: string; confidence: number }[];
+declare module "jschardet" {
+  export const chardet: {
+    /** The encoding is null if it is none of `includeEncodings`. */
+    detect(bytes: Uint8Array, options: { includeEncodings: string[]; maxBytes: number }): { encoding: string | null };
+  };
 }
 
 declare module "htmlparser2" {

@@ -1,5 +1,6 @@
 // Reads a learner's source file, for the page's import and for grading.
 
+import { decodeText } from "../../site/decode-text.ts";
 import { type Bilingual, SOURCE_BYTES_MAX } from "./types.ts";
 
 /** UTF-16 with CRLF line ends can be four times the size of its text. */
@@ -13,9 +14,8 @@ export const isTooLarge = (source: string) => new TextEncoder().encode(source).l
 /** The source with LF line ends, or why there is none. */
 export function decodeSource(bytes: Uint8Array): string | Bilingual {
   if (bytes.length > FILE_BYTES_MAX) return TOO_LARGE;
-  const encoding = { "255,254": "utf-16le", "254,255": "utf-16be" }[bytes.subarray(0, 2).join()];
   try {
-    const source = new TextDecoder(encoding, { fatal: true }).decode(bytes).replace(/\r\n?/g, "\n");
+    const source = decodeText(bytes).replace(/\r\n?/g, "\n");
     if (source.includes("\0")) return NOT_TEXT;
     return isTooLarge(source) ? TOO_LARGE : source;
   } catch {

@@ -11,7 +11,7 @@ export function licensesText() {
   const { packages } = JSON.parse(readFileSync("scripts/node-tools/package-lock.json", "utf8"));
   /** @param {string} path */
   const dependencies = (path) => Object.keys(packages[path].dependencies ?? {});
-  const names = new Set(dependencies("").filter((name) => /codemirror|lezer|quickjs|acorn|minisearch|gifenc|markdown-it|chardet|csv-parse|htmlparser2|fflate|pdfkit|resvg|dejavu/.test(name)));
+  const names = new Set(dependencies("").filter((name) => /codemirror|lezer|quickjs|acorn|minisearch|gifenc|markdown-it|jschardet|exodus|^send$|csv-parse|htmlparser2|fflate|pdfkit|resvg|dejavu/.test(name)));
   for (const name of names) for (const dependency of dependencies(`node_modules/${name}`)) names.add(dependency);
   const notices = [...names].sort().map((name) => {
     const folder = join(process.env.NODE_TOOLS_DIR ?? "", "node_modules", name);

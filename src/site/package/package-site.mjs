@@ -41,15 +41,20 @@ export function packSite(dist, out) {
     writeFileSync(join(bin, name), source.replace('"../../serve.mjs"', '"./serve.mjs"').replace('"../../../lab/grade.ts"', '"./grade.mjs"'));
   }
   const labs = labIds().filter((id) => id !== "playground").map(readLab).map(({ id, checks, reference }) => ({ id, checks, reference }));
-  // chardet is CommonJS, and requires a module of Node.
+  // Some libraries are CommonJS, and require modules of Node.
   const banner = { js: 'import { createRequire } from "node:module"; const require = createRequire(import.meta.url);' };
   writeFileSync(join(bin, "grade.mjs"), bundle("src/lab/grade.ts", { platform: "node", banner, define: { LABS: JSON.stringify(labs) } }));
-  writeFileSync(join(bin, "figures.mjs"), bundle("src/site/package/figures/index.ts", { platform: "node" }));
+  // These commands read only Unicode, so the platform's decoder is enough. That saves 400 KB of tables.
+  const decoder = "@exodus/bytes/encoding-browser.js";
+  const alias = { [decoder]: tools.resolve(decoder).replace(/js$/, "browser.js") };
+  writeFileSync(join(bin, "figures.mjs"), bundle("src/site/package/figures/index.ts", { platform: "node", alias }));
   writeFileSync(join(bin, "images.mjs"), bundle("src/site/package/figures/images.ts", { platform: "node", banner, minify: true }));
   // PDFKit's bundled code reads it from beside itself.
   cpSync(tools.resolve("unicode-properties/data.trie"), join(bin, "data.trie"));
   for (const [name, path] of Object.entries(IMAGE_FILES)) writeFileSync(join(bin, name), gzipSync(readFileSync(tools.resolve(path)), { level: 9 }));
   cpSync("src/site/serve.mjs", join(bin, "serve.mjs"));
+  const stdin = { contents: 'export { default as send } from "send"; export { contentType } from "mime-types";', resolveDir: "." };
+  writeFileSync(join(bin, "server-libraries.mjs"), bundle("", { entryPoints: [], stdin, platform: "node", banner, minify: true }));
   cpSync("src/embed/engine-manifest.js", join(bin, "engine-manifest.js"));
   writeFileSync(join(bin, "engine-version.json"), JSON.stringify(engineVersion()));
   chmodSync(join(bin, "lamplight.mjs"), 0o755);

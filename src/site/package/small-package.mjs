@@ -12,7 +12,7 @@ import { LOCATORS, writeLocators } from "./package-locators.mjs";
 const PROTOCOLS = ["raft", "paxos", "multi-paxos", "two-phase-commit", "consistent-hashing"];
 const COPIED = ["retry-import.js", "engine-worker.js", "lamplight.css", "plugins", "LICENSE-APACHE", "LICENSE-MIT", LICENSES_FILE, "README.md", "docs/guides", "docs/reference"];
 /** What only the other commands need. */
-const OTHER_COMMANDS = ["site", "site.json", "grade.mjs"];
+const OTHER_COMMANDS = ["site", "site.json", "grade.mjs", "server-libraries.mjs"];
 
 /**
  * @param {string} whole The folder of the package `lamplight`.

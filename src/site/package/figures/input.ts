@@ -1,6 +1,7 @@
 // Reads an author's files, and describes what is wrong in them.
 
 import { readFileSync, statSync } from "node:fs";
+import { decodeText } from "../../decode-text.ts";
 import { message } from "../npx/messages.mjs";
 
 const MEGABYTES_MAX = 16;
@@ -27,10 +28,9 @@ export function isFile(path: string): boolean {
 export function readText(path: string, wanted = /^/): string {
   if (path !== "-" && statSync(path).size > MEGABYTES_MAX * 1e6) throw new Error(message("tooLarge", path, String(MEGABYTES_MAX)));
   const bytes = readFileSync(path === "-" ? 0 : path);
-  const encoding = { "255,254": "utf-16le", "254,255": "utf-16be" }[bytes.subarray(0, 2).join()];
-  if (!wanted.test(new TextDecoder(encoding).decode(bytes).replaceAll("\0", ""))) return "";
+  if (!wanted.test(decodeText(bytes, { fatal: false }).replaceAll("\0", ""))) return "";
   try {
-    const text = new TextDecoder(encoding, { fatal: true }).decode(bytes);
+    const text = decodeText(bytes);
     if (!text.includes("\0")) return text.replace(/\r\n?/g, "\n");
   } catch {
     // Reported below.
