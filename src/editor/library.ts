@@ -15,10 +15,10 @@ interface Entry {
 declare const EXAMPLE_SCRIPTS: Entry[];
 
 const DRAFTS_KEY = "lamplight.scripts";
-/** Releases up to 0.5.0 stored plain text under this and `PROTOCOL` or `PROTOCOL.previous`. */
-const EARLIER_PREFIX = "lamplight.script.";
-/** Their entry with the protocol of the latest draft. */
-const EARLIER_LATEST = ".latest";
+/** A browser may still hold drafts as plain text, under this and `PROTOCOL` or `PROTOCOL.previous`. */
+const PLAIN_TEXT_PREFIX = "lamplight.script.";
+/** The entry with the protocol of the latest draft. */
+const PLAIN_TEXT_LATEST = ".latest";
 /** How much of a draft's first caption the list shows. */
 const CAPTION_CHARS_MAX = 48;
 
@@ -31,23 +31,23 @@ const templates = (): Entry[] => [...document.querySelectorAll("#reference detai
  * Each key with its script. Only a deletion changes these entries, because an older copy of the site on this origin may
  * still use them.
  */
-function draftsOfEarlierReleases(): Entry[] {
-  const entries = entriesBelow(EARLIER_PREFIX);
-  const latest = entries.get(EARLIER_LATEST);
-  const stored = [...entries].filter(([key, text]) => key !== EARLIER_LATEST && text.trim());
+function plainTextDrafts(): Entry[] {
+  const entries = entriesBelow(PLAIN_TEXT_PREFIX);
+  const latest = entries.get(PLAIN_TEXT_LATEST);
+  const stored = [...entries].filter(([key, text]) => key !== PLAIN_TEXT_LATEST && text.trim());
   stored.sort(([one], [other]) => Number(other === latest) - Number(one === latest));
-  // A draft of 0.4.0 may lack its first line, which the workbench supplied.
+  // A draft that was saved in the workbench may lack its first line, which the key then supplies.
   const hasProtocol = (text: string) => scriptProtocol(text) !== undefined || linesOf(text).some((line) => /^\s*(protocol|scenario)\b/i.test(line));
-  return stored.map(([key, text]) => ({ name: EARLIER_PREFIX + key, text: hasProtocol(text) ? text : `protocol ${key.split(".")[0]}\n${text}` }));
+  return stored.map(([key, text]) => ({ name: PLAIN_TEXT_PREFIX + key, text: hasProtocol(text) ? text : `protocol ${key.split(".")[0]}\n${text}` }));
 }
 
 /** Every script that the author has edited, newest first. */
-export const drafts = () => [...new Set([...draftStore().texts, ...draftsOfEarlierReleases().map(({ text }) => text)])];
+export const drafts = () => [...new Set([...draftStore().texts, ...plainTextDrafts().map(({ text }) => text)])];
 
 export const draftStore = () => Draft.at(DRAFTS_KEY);
 
 export function deleteDraft(text: string): void {
-  for (const { name } of draftsOfEarlierReleases().filter((entry) => entry.text === text)) localStorage.removeItem(name);
+  for (const { name } of plainTextDrafts().filter((entry) => entry.text === text)) localStorage.removeItem(name);
   draftStore().delete(text);
 }
 

@@ -61,9 +61,7 @@ export const checkBound = (name: string, value: unknown) =>
 /** The step to seek. */
 export function checkStep(value: unknown): number {
   if (typeof value === "number" && Number.isInteger(value) && value >= 0 && value <= STEP_MAX) return value;
-  const error = new (typeof value === "number" ? RangeError : TypeError)(mustBe("step", `an integer from 0 to ${STEP_MAX}`, value));
-  // The name of this error is part of release 0.1.0.
-  throw Object.assign(error, { name: "Error" });
+  throw new (typeof value === "number" ? RangeError : TypeError)(mustBe("step", `an integer from 0 to ${STEP_MAX}`, value));
 }
 
 /** A virtual time. The engine clips it to the run, so it may be infinite. */

@@ -76,7 +76,7 @@ export interface ScriptReport {
   expectations: { line: number; text: string; holds: boolean; step: number; message: string }[];
   /** One sentence for each operation that a node refused. */
   warnings: string[];
-  /** Advice for the script's author. Since 0.3.0. */
+  /** Advice for the script's author. */
   hints?: string[];
   /** One for each `say` line that was reached. */
   stops?: { line: number; step: number; text: string; highlighted: Address[]; parts: { shown: string[]; reserved: string[] } | null }[];
@@ -109,7 +109,7 @@ export interface Review {
   verdicts: Verdict[];
   /** What could not be decided, as sentences. */
   undecided: string[];
-  /** The first dangerous state that the protocol allows, and the one at the cursor if that differs. Since 0.3.0. */
+  /** The first dangerous state that the protocol allows, and the one at the cursor if that differs. */
   hazards?: { step: number; text: string }[];
 }
 

@@ -1,6 +1,4 @@
 //! Labs: a learner's program as a participant of the simulator (`docs/internals/LABS.md`).
-//!
-//! The hidden items are for the engine module and the command line, and are not released.
 
 /// Formats a sentence in both languages, for a result that is computed before the reader's language is known.
 macro_rules! both {
@@ -11,11 +9,8 @@ macro_rules! both {
 
 mod body;
 #[cfg(not(target_arch = "wasm32"))]
-#[doc(hidden)]
 pub mod external;
-#[doc(hidden)]
 pub mod grader;
-#[doc(hidden)]
 pub mod guest;
 mod history;
 mod kinds;
@@ -29,11 +24,8 @@ mod tape;
 mod text;
 mod timeline;
 
-#[doc(hidden)]
-pub use {
-    maelstrom::{Missing, Workload, WorkloadOptions},
-    node::Foreign,
-    tape::lag::Lag,
-    tape::report::{Report, Status},
-    tape::{CLIENTS_MAX, NAME_BYTES_MAX},
-};
+pub use maelstrom::{Missing, Workload, WorkloadOptions};
+pub use node::Foreign;
+pub use tape::lag::Lag;
+pub use tape::report::{Report, Status};
+pub use tape::{CLIENTS_MAX, NAME_BYTES_MAX};

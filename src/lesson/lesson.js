@@ -331,7 +331,7 @@ function lesson() {
 
   /** An address that names a part of the lesson skips the predictions before it. */
   function follow() {
-    // A link from an earlier release may name a step beyond the last one.
+    // The lesson may have been shortened since the link was saved, so the link may name a step beyond the last one.
     const target = document.getElementById(location.hash.slice(1)) ?? (/^#(p|predict-)\d+$/.test(location.hash) && places.at(-1));
     if (!target || !article.contains(target)) return false;
     questions.skipTo(target);

@@ -74,7 +74,7 @@ export const progress = {
     return sift(stored());
   },
 
-  /** The passed labs, such as `lab/echo`. Earlier releases recorded a pass only in the lab's draft. */
+  /** The passed labs, such as `lab/echo`. Some browsers have a pass only in the lab's draft. */
   labs() {
     const all = { ...labFlags(passedDrafts(), true), ...stored() };
     return siftLabs(Object.keys(all).filter((id) => all[id]?.passed === true)).sort();

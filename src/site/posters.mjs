@@ -9,9 +9,6 @@ import { THUMBNAIL, topics } from "./catalogue-section.mjs";
 import { minified, withFallbackColours, withoutKey } from "./poster-svg.mjs";
 import { namedStory } from "./tours.mjs";
 
-/** The package has had posters of this moment since release ebd6c69, as `posters/welcome.*`. */
-const RUN = { scenario: "raft/leader-crash", settings: { nodes: 3, clients: 0, "options.pre_vote": false }, start: "time >= 470ms" };
-
 /** Adds the current stage of `cluster` to `files` under each of `paths`, in both languages and every size, after `edit` has changed it. */
 async function add(files, cluster, paths, sizes = POSTER_SIZES, edit = (svg) => svg) {
   for (const lang of ["en", "zh"]) {
@@ -30,12 +27,6 @@ async function draw(Cluster, { name, scenarios }) {
   for (const [at, { id, point }] of scenarios.entries()) {
     const cluster = await Cluster.open({ scenario: id, carrier: "thread" });
     await add(files, cluster, (at === 0 ? [id, name] : [id]).map((path) => `posters/${path}`));
-    if (id === RUN.scenario) {
-      const welcome = await Cluster.open({ scenario: id, settings: RUN.settings, carrier: "thread" });
-      await welcome.until(RUN.start);
-      await add(files, welcome, ["posters/welcome"]);
-      welcome.close();
-    }
     if (pictured.includes(id)) {
       const story = namedStory(id);
       if (story) await cluster.load({ file: story, carrier: "thread" });

@@ -20,7 +20,7 @@ import { readChanges, revisionAttributes } from "./tour-revisions.mjs";
 const [STOPS_MIN, STOPS_MAX] = [4, 7];
 /** What plays while the workbench loads: the first stops, on Watch's stage of a laptop, a tablet and a phone, plus a headline. */
 const PREVIEW = { stopsMax: 5, sizes: [{ width: 1342, height: 423 }, { width: 760, height: 500 }, { width: 362, height: 429 }] };
-/** Scenarios that Watch does not offer, because newer ones have the cast of the protocol's tour. Released URLs still open them and their stories. */
+/** Scenarios that Watch does not offer, because newer ones have the cast of the protocol's tour. Saved URLs still open them and their stories. */
 export const REPLACED = ["paxos/calm", "paxos/duel", "paxos/survivor", "paxos/forgotten", "paxos/flexible-broken"];
 
 /**

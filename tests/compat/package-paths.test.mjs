@@ -28,7 +28,7 @@ const load = (path) => import(pathToFileURL(join(PACKAGE, path)));
 const isFile = (path) => lstatSync(join(PACKAGE, path), { throwIfNoEntry: false })?.isFile();
 
 test("every released path is a regular file, because npm does not pack links", () => {
-  assert.equal(EXPORTED.length, 2010);
+  assert.equal(EXPORTED.length, 2004);
   assert.deepEqual([...TOP_LEVEL, ...EXPORTED].filter((path) => !isFile(path)), []);
 });
 
@@ -67,5 +67,7 @@ test("no large file is stored twice", () => {
     const hash = createHash("sha256").update(read(path)).digest("hex");
     copies.set(hash, [...(copies.get(hash) ?? []), path]);
   }
-  assert.deepEqual([...copies.values()].filter((paths) => paths.length > 1), []);
+  // An engine's script also has a name with its hash. Both are whole, because users copy only the one with the stable name.
+  const isHashedScript = (path) => /^engines\/engine-.+\.js$/.test(path);
+  assert.deepEqual([...copies.values()].filter((paths) => paths.filter((path) => !isHashedScript(path)).length > 1), []);
 });

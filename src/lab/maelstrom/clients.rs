@@ -4,7 +4,7 @@ use lamplight_protocol::ClientId;
 use serde::{Deserialize, Serialize};
 
 use super::consumers::Consumers;
-use super::{Generator, Reply, Request, Workload, compat, final_target};
+use super::{Generator, Reply, Request, Workload, final_target, format_1_requests};
 use crate::body::Body;
 use crate::tape::Tape;
 
@@ -20,7 +20,7 @@ struct Undrawn {
 pub(crate) fn next_command(tape: &Tape, client: ClientId, count: u32, keys: u16, bits: u32) -> Body {
     match tape.options {
         Some(_) => Body::of(&serde_json::json!(Undrawn { keys, bits })),
-        None => compat::draw(tape.workload, client, count, keys, bits).body(),
+        None => format_1_requests::draw(tape.workload, client, count, keys, bits).body(),
     }
 }
 

@@ -2,11 +2,11 @@
 
 pub(crate) mod check;
 mod clients;
-mod compat;
 mod consumers;
 pub(crate) mod edn;
 pub(crate) mod evidence;
 pub(crate) mod faults;
+mod format_1_requests;
 mod generator;
 mod history;
 mod reply;

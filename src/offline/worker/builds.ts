@@ -15,7 +15,7 @@ export const cacheNameOf = (id: string) => BUILD_PREFIX + id;
 
 export const stored = (build: Manifest, path: string) => caches.match(urlOf(path), { cacheName: cacheNameOf(build.id) });
 
-/** The caches that hold files, newest first. Those of release d06d5f3 have no manifest. */
+/** The caches that hold files, newest first. A cache that an earlier worker left may have no manifest. */
 async function cacheNames() {
   return (await caches.keys()).filter((name) => name.startsWith(CACHE_PREFIX) && name !== TABS_CACHE).reverse();
 }
@@ -107,9 +107,9 @@ export async function prune() {
     break;
   }
   const keptNames = new Set([current, ...kept].map(({ id }) => cacheNameOf(id)));
-  // A tab that has not identified itself may be one of release d06d5f3, and may need that release's cache.
-  const mayNeedLegacy = tabs.includes(undefined);
+  // A tab that has not identified itself may need a cache that has no manifest.
+  const hasUnknownTab = tabs.includes(undefined);
   for (const name of names) {
-    if (!keptNames.has(name) && (name.startsWith(BUILD_PREFIX) || !mayNeedLegacy)) await caches.delete(name);
+    if (!keptNames.has(name) && (name.startsWith(BUILD_PREFIX) || !hasUnknownTab)) await caches.delete(name);
   }
 }

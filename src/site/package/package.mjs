@@ -13,9 +13,6 @@ import { BROWSER_FIELD, LOCATORS, writeLocators } from "./package-locators.mjs";
 import { packSite } from "./package-site.mjs";
 import { writeSmallPackage } from "./small-package.mjs";
 
-/** A released export of `lamplight/engines/*`. */
-const LOAD_REST = "/** @deprecated An engine is a single module, so nothing is left to load. */\nexport async function loadRest() {}\n";
-
 const { values, positionals } = parseArgs({ allowPositionals: true, options: { partial: { type: "boolean" } } });
 const [dist = "dist", out = "target/package"] = positionals;
 const isPartial = existsSync(join(dist, "partial.json"));
@@ -41,7 +38,7 @@ for (const name of readdirSync(dist)) {
   const glue = readFileSync(join(dist, name), "utf8").replaceAll(`${stem}_`, `${protocol}_`);
   const [script, wasm] = [`./engines/${name}`, `./engines/${protocol}_bg.wasm`];
   // The names without a hash are public exports.
-  writeFileSync(join(out, "engines", `${protocol}.js`), glue + LOAD_REST);
+  writeFileSync(join(out, "engines", `${protocol}.js`), glue);
   copyFileSync(join(dist, `${stem}_bg.wasm`), join(out, wasm));
   // The element loads URLs with a content hash, so that a cache does not pair a new script with old WebAssembly.
   writeFileSync(join(out, script), glue);

@@ -1,4 +1,6 @@
-//! The requests of a tape that has no [`WorkloadOptions`](super::WorkloadOptions). They must never change.
+//! The requests of a tape in format 1, which has no [`WorkloadOptions`](super::WorkloadOptions).
+//!
+//! A replay draws them again from the seed, so they must never change.
 
 use lamplight_protocol::ClientId;
 
