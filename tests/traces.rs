@@ -384,8 +384,7 @@ fn every_run_of_three_phase_commit_is_one_of_transaction_commit_and_one_that_goe
 
 #[test]
 fn every_write_of_the_store_is_on_w_disks_when_its_client_is_told_and_one_told_too_early_is_not() {
-    let adjust =
-        |options: &mut store::ServerOptions| (options.replicas, options.write_quorum) = (3, WRITE_QUORUM);
+    let adjust = |options: &mut store::Options| (options.replicas, options.write_quorum) = (3, WRITE_QUORUM);
     let refused = |broken| refused::<store::Server, _>(DurableWrites::default, adjust, broken);
     assert_eq!(refused(None), [""; 0]);
     assert_ne!(refused(Some("acknowledged_by_too_few")), [""; 0]);

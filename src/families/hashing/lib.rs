@@ -15,7 +15,7 @@ pub mod scenario;
 #[cfg(feature = "scene")]
 pub mod scene;
 
-pub use protocol::store::{Dynamo, Server};
+pub use protocol::store::Server;
 
 #[cfg(feature = "scene")]
 lamplight_scene::family_protocols!(Server);

@@ -8,7 +8,7 @@ use lamplight_check::key_value::draw_unusual_text;
 use lamplight_protocol::ClientId;
 use lamplight_sim::random::Stream;
 
-use crate::protocol::store::{Answer, Command, Store, StoreOptions, VersionVector, key_name};
+use crate::protocol::store::{Answer, Command, Server, VersionVector, key_name};
 
 /// How far back in the history keys and contexts are reused.
 const RECENT: usize = 48;
@@ -17,10 +17,10 @@ const CROWDED_EVERY: u64 = 16;
 
 /// Draws a command. Unlike the workload, it also writes with the context of a recent or outdated read, reads keys that only
 /// exist from the start, and uses empty, non-ASCII and long keys and values.
-pub(super) fn draw<O: StoreOptions>(
+pub(super) fn draw(
     (seed, initial_keys): (u64, u32),
     client: ClientId,
-    history: &[OperationOf<Store<O>>],
+    history: &[OperationOf<Server>],
     stream: &mut Stream,
 ) -> Command {
     let recent = || history.iter().rev().take(RECENT);
@@ -56,7 +56,7 @@ pub(super) fn draw<O: StoreOptions>(
 }
 
 /// Counts the completed commands by shape and outcome.
-pub(super) fn count_shapes<O: StoreOptions>(history: &[OperationOf<Store<O>>], audit: &mut Audit) {
+pub(super) fn count_shapes(history: &[OperationOf<Server>], audit: &mut Audit) {
     use {Answer as A, Command as C};
     type Shape = fn(&Command, &Answer) -> bool;
     let shapes: [(&str, Shape); 11] = [

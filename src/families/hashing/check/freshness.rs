@@ -6,9 +6,7 @@ use lamplight_check::audit::Audit;
 use lamplight_protocol::{EffectBody, NodeId};
 use lamplight_sim::{Cluster, Step};
 
-use crate::protocol::store::{
-    Answer, Dot, Entry, Message, Options, Reason, Record, ServerOptions, Store, StoreOptions,
-};
+use crate::protocol::store::{Answer, Dot, Entry, Message, Options, Reason, Record, Server};
 
 /// Why freshness is not guaranteed: the reason for a run, and the name of the counter of its reads.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug)]
@@ -50,7 +48,7 @@ pub(super) struct Freshness {
     reads_skipped: BTreeMap<Exemption, u64>,
 }
 
-fn knows_of_no_change<O: StoreOptions>(node: &Store<O>, options: &ServerOptions) -> bool {
+fn knows_of_no_change(node: &Server, options: &Options) -> bool {
     let is_as_at_first = |(id, entry): (NodeId, Entry)| entry.owns() == options.is_initial_member(id);
     node.has_initial_ring() && node.membership().iter().all(is_as_at_first)
 }
@@ -61,13 +59,9 @@ impl Freshness {
         Freshness { exemption: (!options.quorums_intersect()).then_some(exemption), ..Freshness::default() }
     }
 
-    pub(super) fn observe<O: StoreOptions>(
-        &mut self,
-        cluster: &Cluster<Store<O>>,
-        step: &Step<'_, Store<O>>,
-    ) {
+    pub(super) fn observe(&mut self, cluster: &Cluster<Server>, step: &Step<'_, Server>) {
         let Some(id) = step.party.and_then(|party| party.node()) else { return };
-        let options = &*cluster.setup().options.whole();
+        let options = &cluster.setup().options;
         for effect in step.effects {
             match (&effect.body, effect.why) {
                 (EffectBody::Note, Reason::DiskLost { .. }) => {

@@ -18,16 +18,15 @@ use super::rule_names::{
 };
 use super::writes::Writes;
 use crate::protocol::disruption::has_stable_order;
-use crate::protocol::store::ring::RingPool;
 use crate::protocol::store::{
-    Answer, Command, Dot, Entry, Message, Place, Reason, Record, ServerOptions, Sessions, Siblings, Store,
-    StoreOptions, Version, VersionVector,
+    Answer, Command, Dot, Entry, Message, Options, Place, Reason, Record, Ring, Server, Sessions, Siblings,
+    Version, VersionVector,
 };
 
 /// The book of all disks.
 #[derive(Clone, PartialEq, Debug)]
 pub struct StoreJudge {
-    options: ServerOptions,
+    options: Options,
     disks: Vec<Disk>,
     /// All versions of each key that ever were on a disk.
     made: BTreeMap<Place, Vec<Made>>,
@@ -121,9 +120,9 @@ fn include(siblings: &Siblings, dot: &Dot, made: &[Made]) -> bool {
     siblings.include(dot) || Coverage::of(siblings, made).includes(dot)
 }
 
-impl<O: StoreOptions> Judge<Store<O>> for StoreJudge {
-    fn new(setup: &ClusterSetup<Store<O>>) -> Self {
-        let options = setup.options.whole().into_owned();
+impl Judge<Server> for StoreJudge {
+    fn new(setup: &ClusterSetup<Server>) -> Self {
+        let options = setup.options.clone();
         StoreJudge {
             disks: vec![Disk::default(); usize::from(setup.nodes)],
             made: BTreeMap::new(),
@@ -171,6 +170,7 @@ impl<O: StoreOptions> Judge<Store<O>> for StoreJudge {
             Record::Formatted { .. }
             | Record::Started { .. }
             | Record::Filled { .. }
+            | Record::CaughtUp { .. }
             | Record::Unfilled { .. } => {}
         }
     }
@@ -186,11 +186,11 @@ impl<O: StoreOptions> Judge<Store<O>> for StoreJudge {
         }
     }
 
-    fn step(&mut self, cluster: &Cluster<Store<O>>, step: &Step<'_, Store<O>>) -> Option<String> {
+    fn step(&mut self, cluster: &Cluster<Server>, step: &Step<'_, Server>) -> Option<String> {
         self.violation(cluster, step).map(|found| found.evidence)
     }
 
-    fn violation(&mut self, cluster: &Cluster<Store<O>>, step: &Step<'_, Store<O>>) -> Option<RuleViolation> {
+    fn violation(&mut self, cluster: &Cluster<Server>, step: &Step<'_, Server>) -> Option<RuleViolation> {
         self.note(step);
         self.freshness.observe(cluster, step);
         if let Some(node) = step.party.and_then(|party| party.node()) {
@@ -211,7 +211,7 @@ impl<O: StoreOptions> Judge<Store<O>> for StoreJudge {
     }
 }
 
-fn superseded_sibling<O: StoreOptions>(step: &Step<'_, Store<O>>) -> Option<String> {
+fn superseded_sibling(step: &Step<'_, Server>) -> Option<String> {
     let Happening::Answered { command, answer: Answer::Versions { siblings }, .. } = step.happening else {
         return None;
     };
@@ -227,7 +227,7 @@ fn superseded_sibling<O: StoreOptions>(step: &Step<'_, Store<O>>) -> Option<Stri
 }
 
 /// A lost disk excuses lost writes and stale reads, so the node's word for it is not enough.
-fn discarded_disk<O: StoreOptions>(cluster: &Cluster<Store<O>>, step: &Step<'_, Store<O>>) -> Option<String> {
+fn discarded_disk(cluster: &Cluster<Server>, step: &Step<'_, Server>) -> Option<String> {
     let node = step.party?.node()?;
     step.effects.iter().find(|effect| matches!(effect.why, Reason::DiskLost { .. }))?;
     (cluster.host(node)?.disk.harms() == 0)
@@ -381,7 +381,7 @@ impl StoreJudge {
     }
 
     /// Remembers what clients ask for, and which nodes and disks are gone.
-    fn note<O: StoreOptions>(&mut self, step: &Step<'_, Store<O>>) {
+    fn note(&mut self, step: &Step<'_, Server>) {
         if let Happening::Ask { command, .. } = step.happening {
             match command {
                 Command::Put { key, value, context } => {
@@ -418,7 +418,7 @@ impl StoreJudge {
     }
 
     /// Nobody hears of a version that is on no disk: whoever made it could forget it, and use its number again.
-    fn told_of_what_is_nowhere<O: StoreOptions>(&self, step: &Step<'_, Store<O>>) -> Option<String> {
+    fn told_of_what_is_nowhere(&self, step: &Step<'_, Server>) -> Option<String> {
         let unknown = |siblings: &Siblings| {
             let mut versions = siblings.iter();
             versions.find(|version| !self.dots.contains_key(&version.dot)).map(version_text)
@@ -447,11 +447,7 @@ impl StoreJudge {
     }
 
     /// A write that a client is told of is on W disks.
-    fn acknowledged<O: StoreOptions>(
-        &self,
-        cluster: &Cluster<Store<O>>,
-        step: &Step<'_, Store<O>>,
-    ) -> Option<String> {
+    fn acknowledged(&self, cluster: &Cluster<Server>, step: &Step<'_, Server>) -> Option<String> {
         let is_relayed = matches!(
             step.happening,
             Happening::Input {
@@ -488,9 +484,8 @@ impl StoreJudge {
                 ));
             }
             // A node that has given its range up knows it, and no read looks there.
-            let keeps = |node: &NodeId| {
-                cluster.node(*node).is_none_or(|node| node.keeps_for_itself(place, &self.options))
-            };
+            let keeps =
+                |node: &NodeId| cluster.node(*node).is_none_or(|node| node.keeps(place, &self.options));
             let owners = self.holders(place, dot).filter(keeps).count();
             let is_gone = self.gone.get(place).is_some_and(|gone| gone.covers(dot));
             (self.is_on_owners && owners < needed && !is_gone).then(|| {
@@ -514,20 +509,16 @@ impl StoreJudge {
 
     /// A node that joins takes the place of one owner, where keys move no more than they must. What clients were told is written is with W of the owners still, so
     /// that a read of R of them finds it where R + W > N.
-    fn joined<O: StoreOptions>(
-        &self,
-        cluster: &Cluster<Store<O>>,
-        step: &Step<'_, Store<O>>,
-    ) -> Option<String> {
-        let joins = |effect: &Effect<Store<O>>| matches!(effect.why, Reason::Joined { .. });
+    fn joined(&self, cluster: &Cluster<Server>, step: &Step<'_, Server>) -> Option<String> {
+        let joins = |effect: &Effect<Server>| matches!(effect.why, Reason::Joined { .. });
         let by = step.party?.node().filter(|_| self.is_on_owners)?;
         step.effects.iter().find(|effect| joins(effect))?;
         let owns = |(node, disk): (NodeId, &Disk)| {
             let said = disk.entries.get(&node).copied().unwrap_or_default();
-            cluster.node(node).map_or(said, Store::entry).owns().then_some(node)
+            cluster.node(node).map_or(said, Server::entry).owns().then_some(node)
         };
         let members: Vec<NodeId> = (0..).map(NodeId).zip(&self.disks).filter_map(owns).collect();
-        let ring = RingPool::new(cluster.setup().nodes, &self.options.topology).ring(&members, &self.options);
+        let ring = Ring::new(&members, cluster.setup().nodes, &self.options);
         let needed = usize::from(self.options.write_quorum);
         let told = self.told.iter().filter(|(place, _)| ring.is_owner(by, place, &self.options));
         told.flat_map(|(place, told)| told.iter().map(move |(dot, _)| (place, dot))).find_map(
@@ -555,7 +546,7 @@ impl StoreJudge {
     }
 
     /// With R + W > N a read sees the initial value and every write that was acknowledged before it began.
-    fn read<O: StoreOptions>(&mut self, step: &Step<'_, Store<O>>) -> Option<String> {
+    fn read(&mut self, step: &Step<'_, Server>) -> Option<String> {
         let Happening::Answered { command, answer, since_us, .. } = step.happening else { return None };
         match (command, answer) {
             (_, Answer::Written { place, dot }) => {
@@ -615,7 +606,7 @@ impl StoreJudge {
     }
 
     /// A tombstone goes only when no owner has anything older that was there before it.
-    fn collected_too_early<O: StoreOptions>(&mut self, cluster: &Cluster<Store<O>>) -> Option<String> {
+    fn collected_too_early(&mut self, cluster: &Cluster<Server>) -> Option<String> {
         let collected = std::mem::take(&mut self.collected);
         collected.into_iter().find_map(|(node, place, tombstone, since)| {
             let owners = cluster.node(node)?.ring().owners(&place, &self.options);

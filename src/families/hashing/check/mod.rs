@@ -28,9 +28,7 @@ use lamplight_sim::{Cluster, ClusterSetup, Workload};
 
 use crate::describe;
 use crate::protocol::Algorithm;
-use crate::protocol::store::{
-    Answer, Command, Entry, Operation, Options, Place, Siblings, Status, Store, StoreOptions,
-};
+use crate::protocol::store::{Answer, Command, Entry, Operation, Options, Place, Server, Siblings, Status};
 
 /// The longest grace of tombstones for which a run waits until they are gone, in µs.
 const GRACE_US_MAX: u64 = 10_000_000;
@@ -50,12 +48,8 @@ const ALGORITHMS: [Algorithm; 7] = [
 ];
 
 /// Switches a setup to strict quorums with R + W > N, any placement algorithm, and room for membership changes.
-fn require_fresh_reads<O: StoreOptions>(
-    setup: &mut ClusterSetup<Store<O>>,
-    faults: &mut FaultModel,
-    stream: &mut Stream,
-) {
-    let (nodes, options) = (setup.nodes, setup.options.base_mut());
+fn require_fresh_reads(setup: &mut ClusterSetup<Server>, faults: &mut FaultModel, stream: &mut Stream) {
+    let (nodes, options) = (setup.nodes, &mut setup.options);
     options.sloppy_quorum = false;
     if options.replicas == nodes && nodes > 2 && stream.chance(800_000) {
         options.replicas = (nodes - 1).min(3);
@@ -78,12 +72,8 @@ fn require_fresh_reads<O: StoreOptions>(
 
 /// A stale read needs many completed reads soon after a change, and replicas that stay stale meanwhile. So this setup repairs
 /// slowly, changes members often, and has fewer faults that only stall clients.
-fn expose_stale_replicas<O: StoreOptions>(
-    setup: &mut ClusterSetup<Store<O>>,
-    faults: &mut FaultModel,
-    stream: &mut Stream,
-) {
-    let options = setup.options.base_mut();
+fn expose_stale_replicas(setup: &mut ClusterSetup<Server>, faults: &mut FaultModel, stream: &mut Stream) {
+    let options = &mut setup.options;
     (options.read_repair, options.initial_keys) = (false, 40);
     (options.handoff_interval_us, options.anti_entropy_interval_us) = (300_000, 1_000_000);
     (options.gossip_interval_us, options.suspect_after_us) = (400_000, 2_000_000);
@@ -106,11 +96,11 @@ fn expose_stale_replicas<O: StoreOptions>(
 }
 
 /// A wrong refill shows only if a read trusts that replica alone. So refills are frequent and slow, and R is 1.
-fn expose_refills<O: StoreOptions>(setup: &mut ClusterSetup<Store<O>>, faults: &mut FaultModel) {
-    let options = setup.options.base_mut();
+fn expose_refills(setup: &mut ClusterSetup<Server>, faults: &mut FaultModel) {
+    let options = &mut setup.options;
     (options.read_quorum, options.write_quorum) = (1, options.replicas);
     (options.initial_keys, options.chunk_keys) = (40, 1);
-    *faults = Store::<O>::fault_model(setup);
+    *faults = Server::fault_model(setup);
     faults.lose_disks_again_and_again(1);
     // A node that is out of reach gets removed, which ends the guarantee.
     let chaos = &mut faults.chaos;
@@ -119,8 +109,8 @@ fn expose_refills<O: StoreOptions>(setup: &mut ClusterSetup<Store<O>>, faults: &
 }
 
 /// Sets one option to a value that [`Checkable::draw_setup`] never draws.
-fn draw_unusual_option<O: StoreOptions>(setup: &mut ClusterSetup<Store<O>>, stream: &mut Stream) {
-    let (nodes, options) = (setup.nodes, setup.options.base_mut());
+fn draw_unusual_option(setup: &mut ClusterSetup<Server>, stream: &mut Stream) {
+    let (nodes, options) = (setup.nodes, &mut setup.options);
     match stream.between(0, 7) {
         0 | 1 => options.hinted_keys_max = stream.between(1, 3) as u32,
         2 => options.anti_entropy_interval_us = 0,
@@ -134,16 +124,16 @@ fn draw_unusual_option<O: StoreOptions>(setup: &mut ClusterSetup<Store<O>>, stre
     }
 }
 
-impl<O: StoreOptions> Checkable for Store<O> {
+impl Checkable for Server {
     type Judge = judge::StoreJudge;
 
     const OPERATION_KINDS: &'static [&'static str] = &["join", "leave", "remove"];
 
-    fn step_checkers(setup: &ClusterSetup<Store<O>>) -> Vec<Box<dyn StepChecker<Store<O>>>> {
+    fn step_checkers(setup: &ClusterSetup<Server>) -> Vec<Box<dyn StepChecker<Server>>> {
         vec![rules::checker(setup)]
     }
 
-    fn draw_setup(nodes: u16, stream: &mut Stream) -> ClusterSetup<Store<O>> {
+    fn draw_setup(nodes: u16, stream: &mut Stream) -> ClusterSetup<Server> {
         let mut one_of = |choices: &[u32]| one_of(choices, stream);
         let replicas = nodes.min(one_of(&[2, 3, 3, 3, 5]) as u16);
         let algorithm = one_of(&[0, 0, 0, 0, 1, 2, 3, 4, 5, 6]);
@@ -175,26 +165,20 @@ impl<O: StoreOptions> Checkable for Store<O> {
             keys: one_of(&[1, 4, 30]) as u16,
             ..Workload::default()
         };
-        ClusterSetup {
-            nodes,
-            clients: 3,
-            options: options.into(),
-            workload: Some(workload),
-            ..ClusterSetup::default()
-        }
+        ClusterSetup { nodes, clients: 3, options, workload: Some(workload), ..ClusterSetup::default() }
     }
 
     /// R and W of N nodes have to answer. Another node can stand in for one that is down, but in a read it counts only
     /// if it has something.
-    fn tolerance(setup: &ClusterSetup<Store<O>>) -> Tolerance {
-        let Options { replicas, read_quorum, write_quorum, .. } = *setup.options.base();
+    fn tolerance(setup: &ClusterSetup<Server>) -> Tolerance {
+        let Options { replicas, read_quorum, write_quorum, .. } = setup.options;
         Tolerance::of_any(replicas.min(setup.nodes).saturating_sub(read_quorum.max(write_quorum)))
     }
 
     /// Each pair of nodes has to compare its trees a few times, and tombstones have to grow old, be offered, and stay for as
     /// long again.
-    fn patience_us(setup: &ClusterSetup<Store<O>>) -> u64 {
-        let options = setup.options.base();
+    fn patience_us(setup: &ClusterSetup<Server>) -> u64 {
+        let options = &setup.options;
         let rounds = 12 * u64::from(setup.nodes);
         let tombstones_us =
             4 * options.tombstone_grace_us.min(GRACE_US_MAX) + rounds * options.handoff_interval_us;
@@ -203,24 +187,24 @@ impl<O: StoreOptions> Checkable for Store<O> {
 
     /// An update is a read, a write to the coordinator's own disk and one to the others'. Where a coordinator gives it up
     /// before all of that can be over, a client may ask for ever.
-    fn promises_progress(setup: &ClusterSetup<Store<O>>) -> bool {
-        let Options { replicas, read_quorum, write_quorum, .. } = *setup.options.base();
+    fn promises_progress(setup: &ClusterSetup<Server>) -> bool {
+        let Options { replicas, read_quorum, write_quorum, .. } = setup.options;
         let network = &setup.network;
         let round_trip_us =
             2 * network.latency_us_min.saturating_add(network.jitter_us_mean.saturating_mul(2));
         let takes_us = round_trip_us.saturating_add(setup.disk.sync_us_max).saturating_mul(2);
         // So many have to answer, and there are fewer.
         let are_enough = replicas.min(setup.nodes) >= read_quorum.max(write_quorum);
-        are_enough && setup.options.base().gives_up_after_us() >= takes_us
+        are_enough && setup.options.gives_up_after_us() >= takes_us
     }
 
     /// Gossip and hints find their way without a client. That an owner missed a write without anybody standing in for it
     /// is found out only by comparing trees (§4.7), or by a read of that very key, and at rest nobody reads.
-    fn promises_agreement(setup: &ClusterSetup<Store<O>>) -> bool {
-        setup.options.base().anti_entropy_interval_us > 0
+    fn promises_agreement(setup: &ClusterSetup<Server>) -> bool {
+        setup.options.anti_entropy_interval_us > 0
     }
 
-    fn fault_model(setup: &ClusterSetup<Store<O>>) -> FaultModel {
+    fn fault_model(setup: &ClusterSetup<Server>) -> FaultModel {
         FaultModel::asynchronous(setup.nodes)
     }
 
@@ -229,31 +213,31 @@ impl<O: StoreOptions> Checkable for Store<O> {
     /// Other runs have stragglers, or lose any number of disks, fewer than W at a time. Half of all runs are then switched to
     /// quorums that guarantee fresh reads, and a few to timers that make tombstone collection hard. Some get an unusual option,
     /// or racks.
-    fn harden(setup: &mut ClusterSetup<Store<O>>, faults: &mut FaultModel, stream: &mut Stream) {
+    fn harden(setup: &mut ClusterSetup<Server>, faults: &mut FaultModel, stream: &mut Stream) {
         let mut variant = Stream::new(stream.clone().bits().into(), VARIANT_STREAM);
-        let replicas = setup.options.base().replicas;
+        let replicas = setup.options.replicas;
         if stream.chance(250_000) && setup.nodes >= replicas + 2 {
-            (setup.options.base_mut().initial_members, faults.operators_ppm) = (replicas, 10_000);
+            (setup.options.initial_members, faults.operators_ppm) = (replicas, 10_000);
             if stream.chance(500_000) {
-                setup.options.base_mut().write_quorum = replicas;
+                setup.options.write_quorum = replicas;
             }
         } else if stream.chance(100_000) && setup.nodes >= 4 {
             // The fewer own a key, the sooner those that a straggler knows of have all given it up.
-            let options = setup.options.base_mut();
+            let options = &mut setup.options;
             (options.replicas, options.write_quorum, options.initial_members) = (2, 2, 2);
             options.read_quorum = options.read_quorum.min(2);
             faults.stragglers = true;
             // W members know of a join. If all of them forget it at once, nobody contradicts what a straggler tells them.
             faults.lose_disks_again_and_again(options.write_quorum - 1);
-        } else if stream.between(0, 7) == 7 && setup.options.base().write_quorum > 1 {
-            faults.lose_disks_again_and_again(setup.options.base().write_quorum - 1);
+        } else if stream.between(0, 7) == 7 && setup.options.write_quorum > 1 {
+            faults.lose_disks_again_and_again(setup.options.write_quorum - 1);
         }
         let is_fresh = variant.chance(500_000);
         if is_fresh {
             require_fresh_reads(setup, faults, &mut variant);
         } else if variant.chance(100_000) {
             // Replicas age a tombstone at different times, and compare their trees often in between.
-            let options = setup.options.base_mut();
+            let options = &mut setup.options;
             (options.gossip_interval_us, options.anti_entropy_interval_us) = (1_000_000, 30_000);
             (options.tombstone_grace_us, options.handoff_interval_us) = (300_000, 20_000);
             setup.workload = setup.workload.map(|workload| Workload { keys: 30, ..workload });
@@ -261,46 +245,36 @@ impl<O: StoreOptions> Checkable for Store<O> {
         if variant.chance(300_000) {
             draw_unusual_option(setup, &mut variant);
         }
-        if is_fresh && setup.options.base().replicas > 1 && !faults.stragglers && variant.chance(250_000) {
+        if is_fresh && setup.options.replicas > 1 && !faults.stragglers && variant.chance(250_000) {
             expose_refills(setup, faults);
         }
-        if let Some(topology) = setup.options.topology_mut().filter(|_| variant.chance(150_000)) {
-            topology.racks =
+        if variant.chance(150_000) {
+            setup.options.racks =
                 (0..setup.nodes).map(|_| format!("rack{}", variant.between(1, 3)).into()).collect();
         }
     }
 
     fn draw_command(
-        cluster: &Cluster<Store<O>>,
+        cluster: &Cluster<Server>,
         client: ClientId,
-        history: &[OperationOf<Store<O>>],
+        history: &[OperationOf<Server>],
         stream: &mut Stream,
     ) -> Option<Command> {
-        Some(commands::draw::<O>(
-            (cluster.seed(), cluster.setup().options.base().initial_keys),
-            client,
-            history,
-            stream,
-        ))
+        Some(commands::draw((cluster.seed(), cluster.setup().options.initial_keys), client, history, stream))
     }
 
-    fn audit(
-        _: &Cluster<Store<O>>,
-        judge: &Self::Judge,
-        history: &[OperationOf<Store<O>>],
-        audit: &mut Audit,
-    ) {
+    fn audit(_: &Cluster<Server>, judge: &Self::Judge, history: &[OperationOf<Server>], audit: &mut Audit) {
         judge.freshness.audit(audit);
-        commands::count_shapes::<O>(history, audit);
+        commands::count_shapes(history, audit);
     }
 
     /// Spare nodes join. A member leaves or is removed only if its number is beyond those that always stay, because
     /// an operator who removes nodes from every side at once removes them all. Some joins and leaves are taken back.
-    fn draw_operation(&self, setup: &ClusterSetup<Store<O>>, stream: &mut Stream) -> Option<Operation> {
-        let options = setup.options.base();
-        let suspects = self.suspects(setup.options.base());
+    fn draw_operation(&self, setup: &ClusterSetup<Server>, stream: &mut Stream) -> Option<Operation> {
+        let options = &setup.options;
+        let suspects = self.suspects(&setup.options);
         let dead = suspects.into_iter().find(|node| {
-            node.0 >= setup.options.base().replicas && self.membership().get(*node).status != Status::Outside
+            node.0 >= setup.options.replicas && self.membership().get(*node).status != Status::Outside
         });
         // Whoever removes the only node that holds a key has lost it.
         let is_held_twice = options.replicas > 1;
@@ -309,7 +283,7 @@ impl<O: StoreOptions> Checkable for Store<O> {
         }
         match self.entry().status {
             Status::Outside => Some(Operation::Join),
-            Status::Member if self.id().0 >= setup.options.base().replicas => Some(Operation::Leave),
+            Status::Member if self.id().0 >= setup.options.replicas => Some(Operation::Leave),
             Status::Leaving if stream.chance(300_000) => Some(Operation::Join),
             Status::Joining if stream.chance(200_000) => Some(Operation::Leave),
             _ => None,
@@ -336,7 +310,7 @@ impl<O: StoreOptions> Checkable for Store<O> {
         !matches!(answer, Answer::TooManySiblings)
     }
 
-    fn judge(_: &ClusterSetup<Store<O>>, history: &[OperationOf<Store<O>>]) -> Judgement {
+    fn judge(_: &ClusterSetup<Server>, history: &[OperationOf<Server>]) -> Judgement {
         for read in history {
             let (Command::Get { key }, Some((at, Answer::Versions { siblings }))) =
                 (&read.command, &read.answered.as_ref().map(|(at, answer)| (at, answer.clone())))
@@ -344,7 +318,7 @@ impl<O: StoreOptions> Checkable for Store<O> {
                 continue;
             };
             for version in siblings.iter().filter(|version| !version.dot.is_initial()) {
-                let wrote = |operation: &OperationOf<Store<O>>| match &operation.command {
+                let wrote = |operation: &OperationOf<Server>| match &operation.command {
                     Command::Put { key: other, value, .. } | Command::Update { key: other, value } => {
                         other == key
                             && !version.is_deleted
@@ -379,9 +353,9 @@ impl<O: StoreOptions> Checkable for Store<O> {
         })
     }
 
-    fn unsettled(cluster: &Cluster<Store<O>>) -> Option<String> {
-        let options = cluster.setup().options.base();
-        let mut nodes: Vec<&Store<O>> = Vec::new();
+    fn unsettled(cluster: &Cluster<Server>) -> Option<String> {
+        let options = &cluster.setup().options;
+        let mut nodes: Vec<&Server> = Vec::new();
         for (id, node) in (0..).map(NodeId).zip(cluster.nodes()) {
             let Some(node) = node else { return Some(evidence!("{id} is down", "{id} 已宕机")) };
             let entry = node.entry();
@@ -419,7 +393,7 @@ impl<O: StoreOptions> Checkable for Store<O> {
                 ));
             }
             for (place, held) in node.data() {
-                if !node.keeps_for_itself(place, options) || !held.hints.is_empty() {
+                if !node.keeps(place, options) || !held.hints.is_empty() {
                     return Some(evidence!(
                         "{} has not handed off {}",
                         "{} 尚未移交 {}",
@@ -447,8 +421,8 @@ impl<O: StoreOptions> Checkable for Store<O> {
         None
     }
 
-    fn differing(cluster: &Cluster<Store<O>>) -> Option<String> {
-        let options = cluster.setup().options.base();
+    fn differing(cluster: &Cluster<Server>) -> Option<String> {
+        let options = &cluster.setup().options;
         let nodes = || cluster.nodes().iter().flatten();
         let ring = nodes().next()?.ring();
         let places: BTreeSet<&Place> = nodes().flat_map(|node| node.data().map(|(place, _)| place)).collect();
@@ -475,7 +449,7 @@ impl<O: StoreOptions> Checkable for Store<O> {
 }
 
 /// How far a node's range transfer is.
-fn transfer_text<O: StoreOptions>(node: &Store<O>) -> String {
+fn transfer_text(node: &Server) -> String {
     match node.transfer().map(|transfer| transfer.progress()) {
         Some((_, done, sources)) => {
             evidence!(

@@ -8,7 +8,7 @@ use lamplight_protocol::{ClientId, EffectBody};
 use lamplight_sim::{Address, Happening, Step};
 
 use super::rule_names::{CAUSALITY, DURABLE_WRITES};
-use crate::protocol::store::{Answer, Command, Dot, Options, Record, Store, StoreOptions, Version};
+use crate::protocol::store::{Answer, Command, Dot, Options, Record, Server, Version};
 
 /// Each client's latest command, until a node logs its version. The flag is set if a version had the right value but
 /// the wrong context.
@@ -33,9 +33,9 @@ fn has_context(version: &Version, command: &Command, options: &Options) -> bool 
 }
 
 impl Writes {
-    pub(super) fn check<O: StoreOptions>(
+    pub(super) fn check(
         &mut self,
-        step: &Step<'_, Store<O>>,
+        step: &Step<'_, Server>,
         options: &Options,
         is_new: impl Fn(&Dot) -> bool,
     ) -> Option<RuleViolation> {

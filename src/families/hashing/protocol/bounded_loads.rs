@@ -111,11 +111,6 @@ impl BoundedLoads {
         self.bins.get(&node).map(|bin| self.capacity_of(bin, self.keys))
     }
 
-    /// How many keys are placed.
-    pub fn placed_count(&self) -> u64 {
-        self.placed.len() as u64
-    }
-
     /// Where a copy of a key is placed.
     pub fn placed_node(&self, key: &[u8], copy: u32) -> Option<NodeId> {
         self.placed.get(&Ball::new(key, copy)).copied()

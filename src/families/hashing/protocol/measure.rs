@@ -45,12 +45,6 @@ impl Balance {
         self.with_expected().filter(|(_, due)| *due > 0.0).map(|(load, due)| load / due).fold(0.0, f64::max)
     }
 
-    /// The smallest load as a multiple of the load that is due.
-    pub fn trough_over_mean(&self) -> f64 {
-        let ratios = self.with_expected().filter(|(_, due)| *due > 0.0).map(|(load, due)| load / due);
-        ratios.reduce(f64::min).unwrap_or_default()
-    }
-
     /// Pearson's statistic: Σ (load − due)² / due. For keys that choose their nodes independently by weight it
     /// is about the number of nodes less one.
     pub fn chi_square(&self) -> f64 {

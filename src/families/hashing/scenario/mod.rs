@@ -4,13 +4,13 @@ use lamplight_protocol::{ClientId, NodeId};
 use lamplight_scene::lang::{Caption, Lang};
 use lamplight_scene::names::Noun;
 use lamplight_scene::scenario::FieldKind;
-use lamplight_scene::scenario::preset::Preset;
+use lamplight_scene::scenario::preset::{Preset, Presets};
 use lamplight_scene::word;
 use lamplight_sim::{ClusterSetup, Intervention, InterventionOf, Scripted, Unsynced, Workload};
 
 use crate::protocol::Algorithm;
 use crate::protocol::store::{
-    BreakRules, Command, KeyValue, Operation, Options, Server, ServerOptions, VersionVector, key_name,
+    BreakRules, Command, KeyValue, Operation, Options, Server, VersionVector, key_name,
 };
 
 type Setup = ClusterSetup<Server>;
@@ -18,7 +18,7 @@ type Act = InterventionOf<Server>;
 
 pub(crate) const SERVER: Noun = Noun { singular: "server", plural: "servers", chinese: "服务器" };
 
-pub(crate) const FIELD_KINDS: &[(&str, FieldKind)] = &[
+const FIELD_KINDS: &[(&str, FieldKind)] = &[
     ("algorithm", FieldKind::HyphenatedChoice),
     ("spares", FieldKind::Nodes),
     ("server_names", FieldKind::Word),
@@ -27,7 +27,7 @@ pub(crate) const FIELD_KINDS: &[(&str, FieldKind)] = &[
     ("value", FieldKind::Word),
 ];
 
-pub(crate) const POINTS: &[(&str, &str)] = &[
+const POINTS: &[(&str, &str)] = &[
     ("consistent-hashing/join", "n5 is a member"),
     ("consistent-hashing/dies-during-the-move", "n5 is a member"),
     ("consistent-hashing/ring", "n5 is a member"),
@@ -52,7 +52,17 @@ pub(crate) const POINTS: &[(&str, &str)] = &[
     ("consistent-hashing/groceries", "step >= 16"),
 ];
 
-pub(crate) fn presets() -> Vec<Preset<Server>> {
+impl Presets for Server {
+    const FIELD_KINDS: &'static [(&'static str, FieldKind)] = FIELD_KINDS;
+    const NOUNS: &'static [Noun] = &[SERVER];
+    const POINTS: &'static [(&'static str, &'static str)] = POINTS;
+
+    fn presets() -> Vec<Preset<Self>> {
+        presets()
+    }
+}
+
+fn presets() -> Vec<Preset<Server>> {
     vec![
         preset("join", |l| word!(l, "A node joins", "节点加入"), join_text, join),
         preset(
@@ -200,7 +210,7 @@ fn fruit() -> Setup {
         chunk_keys: 3,
         ..Options::default()
     };
-    Setup { options: ServerOptions { initial_data: data(FRUIT), ..options.into() }, ..Setup::default() }
+    Setup { options: Options { initial_data: data(FRUIT), ..options }, ..Setup::default() }
 }
 
 fn groceries_text(lang: Lang) -> &'static str {
@@ -212,8 +222,7 @@ fn groceries_text(lang: Lang) -> &'static str {
 }
 
 fn groceries() -> Setup {
-    let options =
-        ServerOptions { initial_data: data(GROCERIES), clients_ask_members: true, ..fruit().options };
+    let options = Options { initial_data: data(GROCERIES), clients_ask_members: true, ..fruit().options };
     Setup { nodes: GROCERY_NODES, options, ..Setup::default() }
 }
 
@@ -252,8 +261,7 @@ fn four_and_a_spare(algorithm: Algorithm, virtual_nodes: u32) -> Setup {
             initial_members: 4,
             initial_keys: 120,
             ..Options::default()
-        }
-        .into(),
+        },
         workload: Some(Workload { think_us_mean: 120_000, keys: 120, ..Workload::default() }),
         ..Setup::default()
     }
@@ -354,7 +362,7 @@ fn hot_key(read_load_factor_thousandths: u32) -> Setup {
     setup.workload = None;
     let ring = |number: &u32| {
         let members: Vec<NodeId> = (0..setup.nodes).map(NodeId).collect();
-        let ring = crate::protocol::store::Ring::new(&members, &setup.options);
+        let ring = crate::protocol::store::Ring::new(&members, setup.nodes, &setup.options);
         let place = crate::protocol::store::Place::of(&key_name(*number));
         !ring.owners(&place, &setup.options).contains(&NodeId(0))
     };
@@ -414,7 +422,7 @@ fn replica_down_text(lang: Lang) -> &'static str {
 
 fn replica_down() -> Setup {
     Setup {
-        options: Options { anti_entropy_interval_us: 0, ..Options::default() }.into(),
+        options: Options { anti_entropy_interval_us: 0, ..Options::default() },
         script: vec![
             at(FIRST_US, put(0, "cart", "milk")),
             at(250_000, crash(1)),
@@ -436,7 +444,7 @@ fn siblings_text(lang: Lang) -> &'static str {
 fn siblings() -> Setup {
     Setup {
         clients: 4,
-        options: Options { anti_entropy_interval_us: 0, sloppy_quorum: false, ..Options::default() }.into(),
+        options: Options { anti_entropy_interval_us: 0, sloppy_quorum: false, ..Options::default() },
         script: vec![
             at(FIRST_US, put(0, "cart", "milk")),
             at(FIRST_US, put(1, "cart", "bread")),
@@ -478,8 +486,7 @@ fn reads_and_writes(quorum: u16) -> Setup {
             write_quorum: quorum,
             sloppy_quorum: false,
             ..Options::default()
-        }
-        .into(),
+        },
         script: vec![
             at(FIRST_US, put(0, "cart", "milk")),
             at(

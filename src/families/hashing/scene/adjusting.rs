@@ -14,9 +14,7 @@ use lamplight_scene::{Lang, say};
 use lamplight_sim::{Cluster, ClusterSetup, Intervention, Scripted, Unsynced};
 
 use crate::protocol::Algorithm;
-use crate::protocol::store::{
-    INITIAL_DATA_MAX, KeyValue, NAME_CHARS_MAX, Server, ServerOptions, Status, Topology, key_name,
-};
+use crate::protocol::store::{INITIAL_DATA_MAX, KeyValue, NAME_CHARS_MAX, Options, Server, Status, key_name};
 use crate::scenario::{FRUIT, GROCERIES, GROCERY_NODES, SERVER, data};
 
 pub(super) const ADJUSTER: Adjuster<Server> = Adjuster { restate, is_settled, explain, compare };
@@ -57,7 +55,7 @@ pub(super) fn words(typed: Option<&Value>) -> Vec<&str> {
 }
 
 /// The stored keys, each with one of its values, except those that the options generate.
-fn stored_data(options: &ServerOptions, nodes: &[Option<Server>]) -> Vec<KeyValue> {
+fn stored_data(options: &Options, nodes: &[Option<Server>]) -> Vec<KeyValue> {
     let given: SortedSet<_> = options.initial_data.iter().map(|entry| &entry.key).collect();
     let mut values = SortedMap::new();
     for (place, held) in nodes.iter().flatten().flat_map(Server::data) {
@@ -104,9 +102,9 @@ fn name_servers(setup: &mut ClusterSetup<Server>, names: &[&str], lang: Lang) ->
     (setup.nodes, setup.script) = ((count as u16 + SPARES).max(setup.nodes.min(GROCERY_NODES)), Vec::new());
     let options = &mut setup.options;
     (options.initial_members, options.spares, options.weights) = (count as u16, Vec::new(), Vec::new());
-    options.topology =
-        Topology { server_names: names.iter().map(|name| (*name).into()).collect(), ..Topology::default() };
-    match options.validate(setup.nodes).err().into_iter().flatten().find(|it| it.field == "server_names") {
+    options.server_names = names.iter().map(|name| (*name).into()).collect();
+    (options.tokens, options.token_range, options.key_tokens, options.racks) = Default::default();
+    match options.errors(setup.nodes).into_iter().find(|it| it.field == "server_names") {
         Some(_) => Err(say!(
             lang,
             "A server's name has at most {NAME_CHARS_MAX} characters, and is not another server's address, such as n2.",
@@ -201,7 +199,7 @@ fn after_crashes(setup: &ClusterSetup<Server>, names: &dyn Names) -> Option<Stri
 
 /// What the slider has changed: how many copies have another server, and how even the load is.
 fn compare(
-    old: &ServerOptions,
+    old: &Options,
     setup: &ClusterSetup<Server>,
     adjustment: &Adjustment,
     names: &dyn Names,
@@ -213,8 +211,8 @@ fn compare(
     let members = Vec::from_iter((0..setup.nodes).map(NodeId).filter(|node| new.is_initial_member(*node)));
     let generated = (0..new.initial_keys).map(key_name);
     let keys: SortedSet<_> = new.initial_data.iter().map(|it| it.key.clone()).chain(generated).collect();
-    let place = |options: &ServerOptions| {
-        let placement = options.topology.place(&members, setup.nodes, options).ok()?;
+    let place = |options: &Options| {
+        let placement = options.placement(&members, setup.nodes).ok()?;
         let list =
             |key: &std::sync::Arc<str>| placement.preference_list(key.as_bytes(), options.replicas.into());
         Some(Vec::from_iter(keys.iter().map(list)))

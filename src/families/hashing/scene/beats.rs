@@ -6,7 +6,7 @@ use lamplight_scene::playback::{Cue, Parties};
 use lamplight_scene::{Lang, say, word};
 use lamplight_sim::step::Body;
 
-use crate::protocol::store::{Answer, Command, Message, Reason, Store, StoreOptions};
+use crate::protocol::store::{Answer, Command, Message, Reason, Server};
 
 pub(super) fn cue(message: &Message, from: &Parties, to: &Parties, lang: Lang) -> Cue {
     let cue = Cue::new(action(message, from, to, lang));
@@ -78,12 +78,7 @@ fn action(message: &Message, from: &Parties, to: &Parties, lang: Lang) -> String
     }
 }
 
-pub(super) fn client_cue<O: StoreOptions>(
-    body: &Body<Store<O>>,
-    from: &Parties,
-    to: &Parties,
-    lang: Lang,
-) -> Option<String> {
+pub(super) fn client_cue(body: &Body<Server>, from: &Parties, to: &Parties, lang: Lang) -> Option<String> {
     let s = from.s();
     match body {
         Body::Request {

@@ -5,10 +5,9 @@ use lamplight_scene::playback::Decision;
 use lamplight_scene::say;
 
 use super::broken_reasons;
-use super::compat::SceneOptions;
-use crate::protocol::store::{Reason as R, Store};
+use crate::protocol::store::{Reason as R, Server};
 
-pub(super) fn of<O: SceneOptions>(decision: &Decision<'_, Store<O>>) -> Option<Because> {
+pub(super) fn of(decision: &Decision<'_, Server>) -> Option<Because> {
     let (why, who, lang) = (decision.why, decision.who, decision.lang);
     if decision.breaks_rule
         || broken_reasons::text(why, decision.node, decision.names.broken_rules(), lang).is_some()

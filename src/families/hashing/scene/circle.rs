@@ -7,7 +7,7 @@ use lamplight_protocol::sorted::SortedSet;
 use lamplight_scene::circle::{Circle, Key, Members, Owners, Placed, Point, Range, turn_of};
 
 use super::location::Locator;
-use crate::protocol::store::{Place, ServerOptions, Status, Store, StoreOptions};
+use crate::protocol::store::{Options, Place, Server, Status};
 use crate::protocol::{Algorithm, Placement, measure};
 
 /// Whether the keys of a range of the circle belong to the point at its end.
@@ -16,7 +16,7 @@ pub(super) fn has_ranges(algorithm: Algorithm) -> bool {
 }
 
 /// The members as the node knows them that has heard the latest.
-fn members<O: StoreOptions>(nodes: &[Option<Store<O>>], options: &ServerOptions) -> Option<Members> {
+fn members(nodes: &[Option<Server>], options: &Options) -> Option<Members> {
     let latest = nodes.iter().flatten().max_by_key(|node| node.membership().era())?;
     let then = |status| matches!(status, Status::Member | Status::Joining);
     Some(Members {
@@ -30,14 +30,10 @@ fn members<O: StoreOptions>(nodes: &[Option<Store<O>>], options: &ServerOptions)
 }
 
 /// The circle. What was found last is used again as far as members and keys are the same.
-pub(super) fn circle<O: StoreOptions>(
-    nodes: &[Option<Store<O>>],
-    options: &ServerOptions,
-    known: Option<&Circle>,
-) -> Option<Circle> {
+pub(super) fn circle(nodes: &[Option<Server>], options: &Options, known: Option<&Circle>) -> Option<Circle> {
     let members = members(nodes, options)?;
-    let sum = |node: &Option<Store<O>>| {
-        let data = node.iter().flat_map(Store::data);
+    let sum = |node: &Option<Server>| {
+        let data = node.iter().flat_map(Server::data);
         data.fold((0, 0u64), |(count, sum), (place, _)| (count + 1, sum.wrapping_add(place.position)))
     };
     let sums: Vec<(u64, u64)> = nodes.iter().map(sum).collect();
@@ -58,7 +54,7 @@ pub(super) fn circle<O: StoreOptions>(
         let place = || Place { position: key.position, key: key.name.clone() };
         let node = nodes.get(key.owners.then.index()).and_then(Option::as_ref);
         // A crashed or recovering node has read its keys from disk, but has not marked them as durable.
-        let is_from_disk = node.is_some_and(Store::is_recovering);
+        let is_from_disk = node.is_some_and(Server::is_recovering);
         // Of the keys that stay nobody asks.
         !key.owners.moves()
             || node
@@ -66,12 +62,12 @@ pub(super) fn circle<O: StoreOptions>(
                 .is_some_and(|held| is_from_disk || !held.durable.is_empty())
     });
     let arrived = arrived.collect();
-    let requests = nodes.iter().map(|node| node.as_ref().map_or(0, Store::coordinated)).collect();
+    let requests = nodes.iter().map(|node| node.as_ref().map_or(0, Server::coordinated)).collect();
     Some(Circle { placed, arrived, sums, requests })
 }
 
 /// All keys that anybody holds, by position.
-fn places<O: StoreOptions>(nodes: &[Option<Store<O>>]) -> Vec<Place> {
+fn places(nodes: &[Option<Server>]) -> Vec<Place> {
     let places: SortedSet<&Place> =
         nodes.iter().flatten().flat_map(|node| node.data().map(|(place, _)| place)).collect();
     places.into_iter().cloned().collect()
@@ -83,7 +79,7 @@ fn known_places(placed: &Placed) -> Vec<Place> {
 }
 
 /// Whether the nodes together hold these very keys: copies that came or went change nothing.
-fn holds_the_same<O: StoreOptions>(placed: &Placed, nodes: &[Option<Store<O>>]) -> bool {
+fn holds_the_same(placed: &Placed, nodes: &[Option<Server>]) -> bool {
     let position = |at: usize| {
         placed.by_position.get(at).and_then(|index| placed.keys.get(*index as usize)).map(|key| key.position)
     };
@@ -106,11 +102,11 @@ fn holds_the_same<O: StoreOptions>(placed: &Placed, nodes: &[Option<Store<O>>]) 
 }
 
 /// The placement of some members, or nothing where there are none.
-fn placement(members: &[NodeId], nodes: u16, options: &ServerOptions) -> Option<Box<dyn Placement>> {
-    if members.is_empty() { None } else { options.topology.place(members, nodes, options).ok() }
+fn placement(members: &[NodeId], nodes: u16, options: &Options) -> Option<Box<dyn Placement>> {
+    if members.is_empty() { None } else { options.placement(members, nodes).ok() }
 }
 
-fn place(places: Vec<Place>, members: &Members, nodes: u16, options: &ServerOptions) -> Option<Placed> {
+fn place(places: Vec<Place>, members: &Members, nodes: u16, options: &Options) -> Option<Placed> {
     let now = placement(&members.now, nodes, options)?;
     let before = placement(&members.before, nodes, options).unwrap_or_else(|| now.clone());
     let then = placement(&members.then, nodes, options).unwrap_or_else(|| now.clone());

@@ -15,7 +15,7 @@ use lamplight_scene::{say, word};
 use super::findings::{Finding, remembered};
 use super::tables::algorithm_text;
 use crate::protocol::measure::{Balance, ideal_share};
-use crate::protocol::store::ServerOptions;
+use crate::protocol::store::Options;
 use crate::protocol::{Algorithm, HashRing, Placement, PlacementError, Roster, Settings};
 
 /// For how long the lookups of one algorithm are timed, in ms.
@@ -58,23 +58,19 @@ struct Figures {
 
 impl Comparison {
     /// Places the keys with every algorithm, before the change and after it.
-    pub(super) fn of(placed: &Placed, nodes: u16, options: &ServerOptions) -> Comparison {
+    pub(super) fn of(placed: &Placed, nodes: u16, options: &Options) -> Comparison {
         let Members { before, then, .. } = &placed.members;
         let is_assumed = before == then;
         let mut after = then.clone();
         if is_assumed {
             after.push(NodeId(then.last().map_or(0, |last| last.0.saturating_add(1))));
         }
-        let roster = |members: &[NodeId]| options.topology.roster(members, options).unwrap_or_default();
+        let roster = |members: &[NodeId]| options.roster(members).unwrap_or_default();
         let (old, new) = (roster(before), roster(&after));
         let ideal = ideal_share(&old, &new) * placed.keys.len() as f64;
         let rows = candidates(options).into_iter().map(|(algorithm, settings, is_current)| {
-            let has_tokens = is_current && !options.topology.tokens.is_empty();
-            let empty = if has_tokens {
-                options.topology.place(&[], nodes, options)
-            } else {
-                algorithm.build(&settings)
-            };
+            let has_tokens = is_current && !options.tokens.is_empty();
+            let empty = if has_tokens { options.placement(&[], nodes) } else { algorithm.build(&settings) };
             Compared {
                 algorithm,
                 virtual_nodes: settings.virtual_nodes.filter(|_| !has_tokens),
@@ -115,7 +111,7 @@ impl Comparison {
 }
 
 /// The algorithms and their settings: that of the run with its own, all with their defaults.
-fn candidates(options: &ServerOptions) -> Vec<(Algorithm, Settings, bool)> {
+fn candidates(options: &Options) -> Vec<(Algorithm, Settings, bool)> {
     let mut candidates = Vec::new();
     for algorithm in Algorithm::ALL {
         let is_current = algorithm == options.algorithm;
@@ -179,13 +175,7 @@ fn limit_text(error: &PlacementError, algorithm: Algorithm, lang: Lang) -> Strin
 }
 
 /// The table. Without `with_rows` only its head.
-pub(super) fn table(
-    placed: &Placed,
-    nodes: u16,
-    options: &ServerOptions,
-    with_rows: bool,
-    lang: Lang,
-) -> Table {
+pub(super) fn table(placed: &Placed, nodes: u16, options: &Options, with_rows: bool, lang: Lang) -> Table {
     let mut table = Table {
         chart: None,
         title: word!(lang, "Algorithms", "算法对比").to_owned(),

@@ -11,7 +11,7 @@ use lamplight_scene::word;
 use lamplight_sim::Cluster;
 
 use crate::protocol::Placement;
-use crate::protocol::store::{Place, Status, Store, StoreOptions};
+use crate::protocol::store::{Options, Place, Server, Status};
 
 fn status(status: Status) -> &'static str {
     match status {
@@ -22,7 +22,7 @@ fn status(status: Status) -> &'static str {
     }
 }
 
-impl<O: StoreOptions> Store<O> {
+impl Server {
     pub(super) const NODE_FACTS: &'static [FactOf<Self>] = &[
         FactOf::new(
             "status",
@@ -85,7 +85,7 @@ impl<O: StoreOptions> Store<O> {
             "suspects",
             FactKind::Nodes,
             |lang| word!(lang, "the nodes it suspects have failed", "它怀疑已故障的节点"),
-            |node, options: &O| FactValue::Nodes(node.suspects(options.base())),
+            |node, options: &Options| FactValue::Nodes(node.suspects(options)),
         ),
         FactOf::new(
             "coordinates",
@@ -134,8 +134,7 @@ impl<O: StoreOptions> Store<O> {
                     )
                 }),
             },
-            read: |_, options: &O| {
-                let options = options.base();
+            read: |_, options: &Options| {
                 let both = options.read_quorum.saturating_add(options.write_quorum);
                 FactValue::number(both.saturating_sub(options.replicas))
             },
@@ -164,13 +163,13 @@ impl<O: StoreOptions> Store<O> {
 
     /// The members are those of the node that has heard of the most changes.
     fn moved_keys(cluster: &Cluster<Self>) -> Option<usize> {
-        let (options, nodes) = (cluster.setup().options.whole(), cluster.setup().nodes);
+        let (options, nodes) = (&cluster.setup().options, cluster.setup().nodes);
         let running = || cluster.nodes().iter().flatten();
         let latest =
             running().filter(|node| node.knows_the_ring()).max_by_key(|node| node.membership().era())?;
         let initial = Vec::from_iter((0..nodes).map(NodeId).filter(|node| options.is_initial_member(*node)));
         let after = latest.ring().placement().filter(|_| latest.ring().members() != initial)?;
-        let before = options.topology.place(&initial, nodes, &options).ok()?;
+        let before = options.placement(&initial, nodes).ok()?;
         let keys = BTreeSet::from_iter(running().flat_map(|node| node.data().map(|(place, _)| &*place.key)));
         let replicas = |placement: &dyn Placement, key: &str| {
             NodeSet::from_iter(placement.preference_list(key.as_bytes(), options.replicas.into()))

@@ -8,7 +8,7 @@ use lamplight_sim::Cluster;
 
 use super::{role_text, tables};
 use crate::protocol::Algorithm;
-use crate::protocol::store::{Entry, Status, Store, StoreOptions};
+use crate::protocol::store::{Entry, Server, Status};
 
 /// From so many requests on it is worth telling who serves them.
 const BUSY_REQUESTS: u64 = 3;
@@ -53,12 +53,12 @@ pub enum Headline {
 }
 
 /// How things stand in this cluster, as the node sees the ring that knows its latest version.
-pub(super) fn of<O: StoreOptions>(cluster: &Cluster<Store<O>>) -> Headline {
-    let (nodes, options) = (cluster.nodes(), cluster.setup().options.base());
+pub(super) fn of(cluster: &Cluster<Server>) -> Headline {
+    let (nodes, options) = (cluster.nodes(), &cluster.setup().options);
     let Some(latest) = nodes.iter().flatten().max_by_key(|node| node.membership().era()) else {
         return Headline::NoneRuns;
     };
-    let is_changing = |node: &&Store<O>| {
+    let is_changing = |node: &&Server| {
         matches!(node.entry().status, Status::Joining | Status::Leaving) || node.entry().refilling
     };
     if let Some(node) = nodes.iter().flatten().find(is_changing) {

@@ -9,7 +9,7 @@ use lamplight_scene::{say, word};
 use super::location::Locator;
 use super::{siblings_text, tables};
 use crate::protocol::store::storage::{COUNT_MAX, START_SHIFT};
-use crate::protocol::store::{Dot, Place, ServerOptions, Store, StoreOptions, VersionVector};
+use crate::protocol::store::{Dot, Options, Place, Server, VersionVector};
 
 /// A version vector as the paper writes it: `[n1: 3, n2: 1]`. A counter holds the writer's incarnation in its upper bits,
 /// which is shown after a restart: `2.1` is the first write of the second incarnation.
@@ -27,9 +27,9 @@ pub(super) fn dot_text(dot: Dot, names: &dyn Names) -> String {
 }
 
 /// A key's hash, its owners, and who holds which versions of it.
-pub(super) fn inspection<O: StoreOptions>(
-    nodes: &[Option<Store<O>>],
-    options: &ServerOptions,
+pub(super) fn inspection(
+    nodes: &[Option<Server>],
+    options: &Options,
     circle: &Circle,
     position: u64,
     lang: Lang,

@@ -7,13 +7,13 @@ use lamplight_scene::model::Field;
 use lamplight_scene::{say, word};
 
 use super::siblings_text;
-use crate::protocol::store::{Dynamo, Message, Place};
+use crate::protocol::store::{Message, Place, Server};
 
 /// A larger chunk's token counts its keys instead of naming them.
 const NAMED_KEYS_MAX: usize = 3;
 
 fn kind(message: &Message) -> &'static str {
-    Dynamo::MESSAGE_KINDS.get(usize::from(Dynamo::message_kind(message))).copied().unwrap_or_default()
+    Server::MESSAGE_KINDS.get(usize::from(Server::message_kind(message))).copied().unwrap_or_default()
 }
 
 pub(super) fn text(message: &Message, lang: Lang) -> String {

@@ -6,7 +6,6 @@ mod because;
 mod broken_reasons;
 mod circle;
 pub mod comparison;
-mod compat;
 mod conclusion;
 mod facts;
 mod findings;
@@ -47,19 +46,19 @@ use lamplight_scene::playback::{Because, Cue, Decision, Parties};
 use lamplight_scene::portray::{Face, Layout, Portrait, Portray, ViolationOf};
 use lamplight_scene::property::Property;
 use lamplight_scene::scenario::json::value_of;
+use lamplight_scene::settings::SettingValue;
 use lamplight_scene::story::Hints;
 use lamplight_scene::{Topic, meaning, say, word};
 use lamplight_sim::step::Body;
 use lamplight_sim::{Address, Cluster, ClusterSetup, Intervention, InterventionOf};
 use serde_json::{Value, json};
 
-use self::compat::SceneOptions;
 use self::headline::Headline;
 use self::location::Locator;
 use crate::describe::status_text;
 use crate::protocol::store::{
-    Answer, Command, Entry, Message, Operation, Reason, Record, Siblings, Status, Store, Timer, Version,
-    VersionVector,
+    Answer, Command, Entry, Message, Operation, Options, Reason, Record, Server, Siblings, Status, Timer,
+    Version, VersionVector,
 };
 
 /// What a version says: its value, or a dagger for a tombstone.
@@ -114,7 +113,7 @@ fn answer_text(answer: &Answer, lang: Lang) -> String {
     }
 }
 
-impl<O: SceneOptions> Portray for Store<O> {
+impl Portray for Server {
     type Headline = Headline;
 
     const ROUTINE_KINDS: &'static [&'static str] = &["Gossip"];
@@ -122,7 +121,7 @@ impl<O: SceneOptions> Portray for Store<O> {
     const FACTS: &'static [FactOf<Self>] = Self::NODE_FACTS;
     const VERBS: &'static [Verb] = facts::VERBS;
     const CHECKER: Option<RunChecker<Self>> = Some(findings);
-    const ADJUSTER: Option<Adjuster<Self>> = O::ADJUSTER;
+    const ADJUSTER: Option<Adjuster<Self>> = Some(adjusting::ADJUSTER);
     const STORY: Hints<Self> = Hints { topics: story::topics, harm: story::harm };
     const CLUSTER_FACTS: &'static [ClusterFactOf<Self>] = Self::MONITOR_FACTS;
     const FACTS_IN_CLUSTER: &'static [FactInCluster<Self>] = &[Self::MOVED];
@@ -155,7 +154,7 @@ impl<O: SceneOptions> Portray for Store<O> {
         )
     }
 
-    fn layout(_: &O) -> Layout {
+    fn layout(_: &Options) -> Layout {
         Layout::Circle
     }
 
@@ -164,11 +163,15 @@ impl<O: SceneOptions> Portray for Store<O> {
     }
 
     fn setup_form(_: Lang) -> SetupForm {
-        SetupForm { omitted: O::OMITTED.to_vec(), ..SetupForm::default() }
+        let omitted = vec![
+            ("token_range", SettingValue::Figure(0)),
+            ("clients_ask_members", SettingValue::Switch(false)),
+        ];
+        SetupForm { omitted, ..SetupForm::default() }
     }
 
     fn picture(moment: &Moment<'_, Self>) -> Option<Picture> {
-        O::picture(moment)
+        Some(picture::picture(moment))
     }
 
     fn move_label(action: &InterventionOf<Self>, names: &dyn Names) -> Option<String> {
@@ -192,11 +195,11 @@ impl<O: SceneOptions> Portray for Store<O> {
     }
 
     fn conclusion(made: &Move<'_, Self>, now: &Moment<'_, Self>) -> Option<Conclusion> {
-        O::conclusion(made, now)
+        Some(conclusion::of(made, now))
     }
 
-    fn host_name(node: NodeId, options: &O) -> Option<String> {
-        options.whole().topology.server_names.get(node.index()).map(ToString::to_string)
+    fn host_name(node: NodeId, options: &Options) -> Option<String> {
+        options.server_names.get(node.index()).map(ToString::to_string)
     }
 
     fn cue(message: &Message, from: &Parties, to: &Parties, lang: Lang) -> Option<Cue> {
@@ -240,13 +243,13 @@ impl<O: SceneOptions> Portray for Store<O> {
         Face { letter, tone, answer }
     }
 
-    fn portrait(&self, _: NodeId, options: &O, lang: Lang) -> Portrait {
+    fn portrait(&self, _: NodeId, options: &Options, lang: Lang) -> Portrait {
         let entry = self.entry();
         let tone = match entry.status {
             _ if entry.refilling => Tone::Bad,
             Status::Outside => Tone::Plain,
             // As on the circle: amber for those that join or leave, else a colour of its own.
-            Status::Member if options.whole().is_initial_member(self.id()) => Tone::Owner(self.id().0),
+            Status::Member if options.is_initial_member(self.id()) => Tone::Owner(self.id().0),
             Status::Joining | Status::Member | Status::Leaving => Tone::Leader,
         };
         let figure = match self.data().len() {
@@ -259,7 +262,7 @@ impl<O: SceneOptions> Portray for Store<O> {
         Portrait { role: role_text(entry, lang).to_owned(), figure, tone, tail: Vec::new() }
     }
 
-    fn quorums(nodes: &[Option<Store<O>>], options: &O) -> Vec<Quorum> {
+    fn quorums(nodes: &[Option<Server>], options: &Options) -> Vec<Quorum> {
         let mut found = Vec::new();
         for node in nodes.iter().flatten() {
             for (request, is_write) in node.requests() {
@@ -268,7 +271,7 @@ impl<O: SceneOptions> Portray for Store<O> {
                 if members.is_empty() {
                     continue;
                 }
-                let needed = if is_write { options.base().write_quorum } else { options.base().read_quorum };
+                let needed = if is_write { options.write_quorum } else { options.read_quorum };
                 found.push(Quorum {
                     asked_by: Address::Node(node.id()),
                     is_complete: members.len() >= usize::from(needed),
@@ -280,7 +283,7 @@ impl<O: SceneOptions> Portray for Store<O> {
         found
     }
 
-    fn headline(cluster: &Cluster<Store<O>>) -> Headline {
+    fn headline(cluster: &Cluster<Server>) -> Headline {
         headline::of(cluster)
     }
 
@@ -336,8 +339,8 @@ impl<O: SceneOptions> Portray for Store<O> {
             .or_else(|| released_gossip::text(detail, names.lang()))
     }
 
-    fn broken_rules(options: &O) -> RuleSet {
-        options.base().broken_rules()
+    fn broken_rules(options: &Options) -> RuleSet {
+        options.broken_rules()
     }
 
     fn reason_source(why: &Reason) -> &'static str {
@@ -348,10 +351,10 @@ impl<O: SceneOptions> Portray for Store<O> {
         reasons::weight(why)
     }
 
-    fn fields(&self, options: &O, lang: Lang) -> Vec<Field> {
+    fn fields(&self, options: &Options, lang: Lang) -> Vec<Field> {
         let entry = self.entry();
         let hints: usize = self.data().map(|(_, held)| held.hints.len()).sum();
-        let stray = self.data().filter(|(place, _)| !self.keeps_for_itself(place, options.base())).count();
+        let stray = self.data().filter(|(place, _)| !self.keeps(place, options)).count();
         let siblings = self.data().filter(|(_, held)| held.siblings.len() > 1).count();
         let names = |nodes: &[NodeId]| match nodes {
             [] => "–".to_owned(),
@@ -375,11 +378,7 @@ impl<O: SceneOptions> Portray for Store<O> {
                 "this node's view of the ring",
                 "该节点的成员视图"
             )),
-            Field::new(
-                "suspects",
-                word!(lang, "suspects", "怀疑故障"),
-                names(&self.suspects(options.base())),
-            ),
+            Field::new("suspects", word!(lang, "suspects", "怀疑故障"), names(&self.suspects(options))),
             Field::new(
                 "coordinates",
                 word!(lang, "coordinating", "正在协调"),
@@ -398,41 +397,46 @@ impl<O: SceneOptions> Portray for Store<O> {
         fields
     }
 
-    fn tables(_: &[Option<Store<O>>], _: &O, _: Lang) -> Vec<Table> {
+    fn tables(_: &[Option<Server>], _: &Options, _: Lang) -> Vec<Table> {
         // All of them are about the keys on the circle.
         Vec::new()
     }
 
-    fn circle(nodes: &[Option<Store<O>>], options: &O, known: Option<&Circle>) -> Option<Circle> {
-        circle::circle(nodes, &options.whole(), known)
+    fn circle(nodes: &[Option<Server>], options: &Options, known: Option<&Circle>) -> Option<Circle> {
+        circle::circle(nodes, options, known)
     }
 
-    fn extra_tables(_: &[Option<Store<O>>], options: &O, circle: Option<&Circle>, lang: Lang) -> Vec<Table> {
-        circle.map(|circle| tables::placement(&circle.placed, &options.whole(), lang)).into_iter().collect()
+    fn extra_tables(
+        _: &[Option<Server>],
+        options: &Options,
+        circle: Option<&Circle>,
+        lang: Lang,
+    ) -> Vec<Table> {
+        circle.map(|circle| tables::placement(&circle.placed, options, lang)).into_iter().collect()
     }
 
     fn circle_tables(
-        nodes: &[Option<Store<O>>],
-        options: &O,
+        nodes: &[Option<Server>],
+        options: &Options,
         circle: &Circle,
         shown: usize,
         lang: Lang,
     ) -> Vec<Table> {
         vec![
             tables::loads(nodes, circle, shown == 0, lang),
-            comparison::table(&circle.placed, nodes.len() as u16, &options.whole(), shown == 1, lang),
-            tables::keys(nodes, circle, Locator::new(&options.whole()), shown == 2, lang),
+            comparison::table(&circle.placed, nodes.len() as u16, options, shown == 1, lang),
+            tables::keys(nodes, circle, Locator::new(options), shown == 2, lang),
         ]
     }
 
     fn inspect_key(
-        nodes: &[Option<Store<O>>],
-        options: &O,
+        nodes: &[Option<Server>],
+        options: &Options,
         circle: &Circle,
         position: u64,
         lang: Lang,
     ) -> Option<Inspection> {
-        key::inspection(nodes, &options.whole(), circle, position, lang)
+        key::inspection(nodes, options, circle, position, lang)
     }
 
     fn time_lookups(circle: &Circle, clock: &dyn Fn() -> f64) -> bool {
@@ -461,6 +465,7 @@ impl<O: SceneOptions> Portray for Store<O> {
                 let nodes = node_list(removed);
                 say!(lang, "ranges of {nodes} filled", "{nodes} 的区间已补齐")
             }
+            Record::CaughtUp { .. } => say!(lang, "caught up with the ring", "已追上当前的哈希环"),
         }
     }
 
@@ -598,7 +603,7 @@ impl<O: SceneOptions> Portray for Store<O> {
     }
 
     fn operations_on(cluster: &Cluster<Self>, node: NodeId, lang: Lang) -> Vec<(NodeId, Prompt)> {
-        let [join, leave, remove] = match circle::has_ranges(cluster.setup().options.base().algorithm) {
+        let [join, leave, remove] = match circle::has_ranges(cluster.setup().options.algorithm) {
             true => [
                 word!(lang, "Join the ring", "加入哈希环"),
                 word!(lang, "Leave the ring", "离开哈希环"),
@@ -618,7 +623,7 @@ impl<O: SceneOptions> Portray for Store<O> {
             None => {
                 let mut servers = cluster.nodes().iter().flatten();
                 let can_remove =
-                    |server: &&Store<O>| server.entry().owns() && server.membership().get(node).owns();
+                    |server: &&Server| server.entry().owns() && server.membership().get(node).owns();
                 let Some(member) = servers.find(can_remove) else { return Vec::new() };
                 (member.id(), remove, Operation::Remove { node })
             }
@@ -627,7 +632,7 @@ impl<O: SceneOptions> Portray for Store<O> {
     }
 
     fn properties(setup: &ClusterSetup<Self>, lang: Lang) -> Vec<Property> {
-        properties::list(setup.options.base(), lang)
+        properties::list(&setup.options, lang)
     }
 
     fn rule_text(name: &str, lang: Lang) -> Option<&'static str> {
@@ -638,17 +643,17 @@ impl<O: SceneOptions> Portray for Store<O> {
         properties::examples(lang)
     }
 
-    fn violation_text(violation: &ViolationOf<Store<O>>, lang: Lang) -> (String, String) {
+    fn violation_text(violation: &ViolationOf<Server>, lang: Lang) -> (String, String) {
         reasons::violation(violation, lang)
     }
 
     /// How the node stands to the ring, how many keys and hints it holds, the keys that became durable, and what waits for
     /// the disk.
-    fn trace_state(&self, _: Option<&Store<O>>) -> Value {
+    fn trace_state(&self, _: Option<&Server>) -> Value {
         let durable = self.lately_durable().iter().map(|place| {
             let versions = self.on_disk(place);
             let values: Vec<&str> = versions.iter().map(version_text).collect();
-            let position = Locator::of_ring(self.ring()).position(place);
+            let position = Locator::new(self.ring().options()).position(place);
             json!({ "key": place.key, "position": position_text(position), "values": values })
         });
         json!({

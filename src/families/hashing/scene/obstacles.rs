@@ -9,10 +9,9 @@ use lamplight_scene::telling::{leading_effect, listed};
 use lamplight_scene::{Lang, Portray, say, word};
 use lamplight_sim::Happening;
 
-use super::compat::SceneOptions;
-use crate::protocol::store::{LeaveObstacle, Operation, Reason, Status, Store, Timer};
+use crate::protocol::store::{LeaveObstacle, Operation, Reason, Server, Status, Timer};
 
-pub(super) fn step_text<O: SceneOptions>(detail: &Detail<Store<O>>, names: &dyn Names) -> Option<String> {
+pub(super) fn step_text(detail: &Detail<Server>, names: &dyn Names) -> Option<String> {
     let Happening::Input { input: Some(input), .. } = &detail.happening else { return None };
     let (node, lang) = (detail.after.as_ref()?, names.lang());
     let has = |wanted: fn(&Reason) -> bool| detail.effects.iter().any(|effect| wanted(&effect.why));
@@ -26,7 +25,7 @@ pub(super) fn step_text<O: SceneOptions>(detail: &Detail<Store<O>>, names: &dyn 
             let offer =
                 leading_effect(&detail.effects).filter(|effect| effect.why != Reason::HasKeysOfOthers);
             let offer = offer
-                .map(|effect| Store::<O>::named_reason(&effect.why, node.id(), names) + word!(lang, " ", ""));
+                .map(|effect| Server::named_reason(&effect.why, node.id(), names) + word!(lang, " ", ""));
             Some(offer.unwrap_or_default() + &wait)
         }
         _ => None,
@@ -40,7 +39,7 @@ fn is_vague_refusal(why: &Reason) -> bool {
     )
 }
 
-fn refusal<O>(node: &Store<O>, operation: &Operation, lang: Lang) -> String {
+fn refusal(node: &Server, operation: &Operation, lang: Lang) -> String {
     let (id, own) = (node.id(), node.entry());
     let cause = match (operation, own.status) {
         (Operation::Join, Status::Member) => say!(lang, "it is already a member", "它已经是成员"),
@@ -74,7 +73,7 @@ fn refusal<O>(node: &Store<O>, operation: &Operation, lang: Lang) -> String {
     }
 }
 
-fn transfer_wait<O>(node: &Store<O>, lang: Lang) -> Option<String> {
+fn transfer_wait(node: &Server, lang: Lang) -> Option<String> {
     let id = node.id();
     let goal = match node.entry().status {
         Status::Joining => word!(lang, "finish joining", "完成加入"),
@@ -96,7 +95,7 @@ fn transfer_wait<O>(node: &Store<O>, lang: Lang) -> Option<String> {
     })
 }
 
-fn leave_wait<O>(node: &Store<O>, lang: Lang) -> Option<String> {
+fn leave_wait(node: &Server, lang: Lang) -> Option<String> {
     let id = node.id();
     let until = match node.leave_obstacle()? {
         LeaveObstacle::Starting => say!(lang, "it has finished starting", "它完成启动"),

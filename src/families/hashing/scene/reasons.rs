@@ -7,14 +7,14 @@ use lamplight_scene::{say, word};
 
 use super::routing;
 use crate::describe::status_text;
-use crate::protocol::store::{DiskLoss, Dynamo, Reason, Violation};
+use crate::protocol::store::{DiskLoss, Reason, Server, Violation};
 
 /// How much a reader wants to hear this reason, of all those of a step.
 pub(super) fn weight(why: &Reason) -> u8 {
     use Reason as R;
     match why {
         R::DiskLost { .. } | R::Joined { .. } | R::Left { .. } | R::Refilled { .. } | R::Removes { .. } => 10,
-        _ if Dynamo::is_milestone(why) => 9,
+        _ if Server::is_milestone(why) => 9,
         // Always milestones. They are named so that a new reason does not compile without a rank.
         R::Joins { .. } | R::Leaves { .. } | R::Filled { .. } | R::TombstonesCollected { .. } => 9,
         R::ReadRepair { .. } | R::WriteAcknowledged { .. } | R::HintDelivered { .. } | R::Dropped { .. } => 9,

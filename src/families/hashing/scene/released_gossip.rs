@@ -8,10 +8,9 @@ use lamplight_scene::telling::leading_effect;
 use lamplight_scene::{Lang, say};
 use lamplight_sim::{Happening, InputKind};
 
-use super::compat::SceneOptions;
-use crate::protocol::store::{Message, Reason, Store};
+use crate::protocol::store::{Message, Reason, Server};
 
-pub(super) fn text<O: SceneOptions>(detail: &Detail<Store<O>>, lang: Lang) -> Option<String> {
+pub(super) fn text(detail: &Detail<Server>, lang: Lang) -> Option<String> {
     let is_synced = matches!(detail.happening, Happening::Input { kind: InputKind::Synced, .. });
     let leading = leading_effect(&detail.effects).filter(|_| is_synced)?;
     let is_gossip = matches!(leading.body, EffectBody::Send { message: Message::Gossip { .. }, .. });

@@ -6,12 +6,11 @@ use lamplight_scene::telling::leading_effect;
 use lamplight_scene::{Lang, say};
 use lamplight_sim::Happening;
 
-use super::compat::SceneOptions;
 use super::location::Locator;
-use crate::protocol::store::{Message, Place, Reason, Store, Timer};
+use crate::protocol::store::{Message, Place, Reason, Server, Timer};
 
 /// The sentence of such a step. Unlike the reason alone, the step tells the key's name and position.
-pub(super) fn step_text<O: SceneOptions>(detail: &Detail<Store<O>>, lang: Lang) -> Option<String> {
+pub(super) fn step_text(detail: &Detail<Server>, lang: Lang) -> Option<String> {
     let node = detail.before.as_ref()?;
     let Happening::Input { input: Some(input), .. } = &detail.happening else { return None };
     let command = match input {
@@ -22,7 +21,7 @@ pub(super) fn step_text<O: SceneOptions>(detail: &Detail<Store<O>>, lang: Lang) 
         _ => return None,
     };
     let key = command.key();
-    let at = Locator::of_ring(node.ring()).text(&Place::of(key), lang);
+    let at = Locator::new(node.ring().options()).text(&Place::of(key), lang);
     let for_key = say!(lang, " for “{key}” at {at}", "（键“{key}”，位置：{at}）");
     text(&leading_effect(&detail.effects)?.why, node.id(), &for_key, lang)
 }

@@ -4,9 +4,9 @@ use lamplight_scene::names::Names;
 use lamplight_scene::say;
 use lamplight_scene::story::{Clue, Harm, Kind, Topic};
 
-use crate::protocol::store::{Reason as R, Store, StoreOptions, Violation as V};
+use crate::protocol::store::{Reason as R, Server, Violation as V};
 
-pub(super) fn topics<O: StoreOptions>(clue: Clue<'_, Store<O>>) -> Vec<Topic> {
+pub(super) fn topics(clue: Clue<'_, Server>) -> Vec<Topic> {
     match clue {
         Clue::Reason(
             R::NewVersion { position, .. }
@@ -29,7 +29,7 @@ pub(super) fn topics<O: StoreOptions>(clue: Clue<'_, Store<O>>) -> Vec<Topic> {
     }
 }
 
-pub(super) fn harm<O: StoreOptions>(harm: Harm<'_, Store<O>>, names: &dyn Names) -> Option<String> {
+pub(super) fn harm(harm: Harm<'_, Server>, names: &dyn Names) -> Option<String> {
     let lang = names.lang();
     Some(match harm {
         Harm::Violation(V::AcknowledgedWriteLost { .. }) => {

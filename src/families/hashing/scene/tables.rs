@@ -11,7 +11,7 @@ use lamplight_sim::Address;
 use super::location::Locator;
 use super::siblings_text;
 use crate::protocol::Algorithm;
-use crate::protocol::store::{Held, Place, ServerOptions, Store, StoreOptions};
+use crate::protocol::store::{Held, Options, Place, Server};
 
 /// The most keys of the table of keys.
 const KEYS_SHOWN: usize = 40;
@@ -40,8 +40,8 @@ fn cell(text: String, tone: Tone, settled: bool, hint: String) -> Option<Cell> {
 }
 
 /// For each node, how many keys it holds that are not its own, now or after the change.
-fn strays<O: StoreOptions>(nodes: &[Option<Store<O>>], placed: &Placed) -> Vec<Option<usize>> {
-    let count = |(at, node): (usize, &Option<Store<O>>)| {
+fn strays(nodes: &[Option<Server>], placed: &Placed) -> Vec<Option<usize>> {
+    let count = |(at, node): (usize, &Option<Server>)| {
         let (node, id) = (node.as_ref()?, NodeId(at as u16));
         let is_own = |index: usize| {
             placed.owners_of(index).contains(&id) || placed.coming_owners_of(index).contains(&id)
@@ -61,12 +61,7 @@ fn strays<O: StoreOptions>(nodes: &[Option<Store<O>>], placed: &Placed) -> Vec<O
 }
 
 /// What each node has to bear, and the peak over the mean: requests where clients ask, else keys.
-pub(super) fn loads<O: StoreOptions>(
-    nodes: &[Option<Store<O>>],
-    circle: &Circle,
-    with_rows: bool,
-    lang: Lang,
-) -> Table {
+pub(super) fn loads(nodes: &[Option<Server>], circle: &Circle, with_rows: bool, lang: Lang) -> Table {
     let placed = &circle.placed;
     let (keys, members) = (placed.keys.len(), placed.members.now.as_slice());
     let firsts = placed.loads(nodes.len(), |owners| owners.now);
@@ -79,7 +74,7 @@ pub(super) fn loads<O: StoreOptions>(
     }
     let peak = ratio_text(firsts.iter().copied().max().unwrap_or(0), keys, members.len());
     let strays = if with_rows { strays(nodes, placed) } else { Vec::new() };
-    let row = |(at, node): (usize, &Option<Store<O>>)| {
+    let row = |(at, node): (usize, &Option<Server>)| {
         let id = NodeId(at as u16);
         let is_member = members.contains(&id);
         let (first, replica) = (firsts.get(at).copied().unwrap_or(0), replicas.get(at).copied().unwrap_or(0));
@@ -174,7 +169,7 @@ fn held_cell(held: &Held, is_owner: bool, lang: Lang) -> Option<Cell> {
 }
 
 /// Which keys are listed: those that clients have written first, because the others are all alike.
-fn listed<O: StoreOptions>(nodes: &[Option<Store<O>>], placed: &Placed) -> Vec<usize> {
+fn listed(nodes: &[Option<Server>], placed: &Placed) -> Vec<usize> {
     let mut fresh: SortedSet<u64> = SortedSet::new();
     for node in nodes.iter().flatten() {
         let is_written = |held: &Held| held.siblings.iter().any(|version| !version.dot.is_initial());
@@ -188,8 +183,8 @@ fn listed<O: StoreOptions>(nodes: &[Option<Store<O>>], placed: &Placed) -> Vec<u
 }
 
 /// Each key: its hash, its walk to the owners, and who holds which versions.
-pub(super) fn keys<O: StoreOptions>(
-    nodes: &[Option<Store<O>>],
+pub(super) fn keys(
+    nodes: &[Option<Server>],
     circle: &Circle,
     locator: Locator<'_>,
     with_rows: bool,
@@ -237,7 +232,7 @@ pub(super) fn keys<O: StoreOptions>(
 
 /// The primary of some keys, evenly spaced in hash order, before and after the membership change. For modulo placement each
 /// cell begins with the remainder that selects the node.
-pub(super) fn placement(placed: &Placed, options: &ServerOptions, lang: Lang) -> Table {
+pub(super) fn placement(placed: &Placed, options: &Options, lang: Lang) -> Table {
     let locator = Locator::new(options);
     let is_modulo = options.algorithm == Algorithm::Modulo;
     let sizes = [placed.members.before.len(), placed.members.then.len()];

@@ -7,12 +7,11 @@ use lamplight_scene::say;
 
 use super::broken_reasons;
 use super::circle::has_ranges;
-use super::compat::SceneOptions;
-use crate::protocol::store::{DiskLoss, Reason as R, Status, Store};
+use crate::protocol::store::{DiskLoss, Reason as R, Server, Status};
 
 /// `None` if the usual sentence fits.
-pub(super) fn text<O: SceneOptions>(why: &R, step: &Detail<Store<O>>, names: &dyn Names) -> Option<String> {
-    let store = step.after.as_ref().filter(|store| !has_ranges(store.ring().layout().0))?;
+pub(super) fn text(why: &R, step: &Detail<Server>, names: &dyn Names) -> Option<String> {
+    let store = step.after.as_ref().filter(|store| !has_ranges(store.ring().options().algorithm))?;
     let (node, lang) = (store.id(), names.lang());
     if broken_reasons::text(why, node, names.broken_rules(), lang).is_some() {
         return None;

@@ -4,7 +4,6 @@ use lamplight_hashing::PROTOCOLS;
 use lamplight_hashing::protocol::Algorithm;
 use lamplight_hashing::protocol::measure::Moves;
 use lamplight_hashing::protocol::store::Options;
-use lamplight_hashing::protocol::store::ring::build;
 use lamplight_protocol::NodeId;
 use lamplight_protocol::sorted::SortedSet;
 use lamplight_scene::circle::position_text;
@@ -107,7 +106,7 @@ fn what_moves_is_what_the_measure_says() {
             let placed = &circle.placed;
             assert_eq!(placed.members.then.len(), if change == "join" { 6 } else { 5 });
             let placements = [&placed.members.before, &placed.members.then]
-                .map(|members| build(members, &options).unwrap());
+                .map(|members| options.placement(members, 6).unwrap());
             let keys = placed.keys.iter().map(|key| key.name.as_bytes());
             let moves = Moves::between(&*placements[0], &*placements[1], keys);
             assert_eq!(placed.moved as u64, moves.moved, "{algorithm:?} {change}");

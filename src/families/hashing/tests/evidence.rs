@@ -32,7 +32,7 @@ fn a_key_that_was_given_up_is_not_said_to_be_deleted() {
 #[test]
 fn narration_does_not_claim_what_a_broken_rule_skips() {
     let told = |options: &Options, why| {
-        Server::named_reason(&why, NodeId(0), &Roles::<Server>::new(&options.clone().into(), Lang::En))
+        Server::named_reason(&why, NodeId(0), &Roles::<Server>::new(options, Lang::En))
     };
     let (mut options, stored) = (Options::default(), Reason::StoredDurably { position: 0 });
     assert!(told(&options, stored).contains("is now durable"));

@@ -210,7 +210,7 @@ fn what_the_cluster_begins_with_is_on_the_disks_before_anybody_says_so() {
 fn a_node_stands_in_with_no_more_keys_than_are_allowed() {
     let mut run = Run::of(include_str!("field/leave-never-ends.json"), |setup| {
         setup.script.truncate(1);
-        setup.options.base = Options { write_quorum: 3, hinted_keys_max: 2, ..Options::default() };
+        setup.options = Options { write_quorum: 3, hinted_keys_max: 2, ..Options::default() };
         (setup.clients, setup.workload) =
             (4, Some(Workload { keys: 50, think_us_mean: 5_000, ..Workload::default() }));
     });
@@ -379,7 +379,7 @@ fn whoever_joins_is_told_that_another_has_left_before_it_takes_too_little() {
         run.until_us(3_900_000);
         assert_eq!(run.node(4).entry().status, Status::Member);
         let options = run.cluster.setup().options.clone();
-        let ring = Ring::new(&[0, 1, 2, 4].map(NodeId), &options);
+        let ring = Ring::new(&[0, 1, 2, 4].map(NodeId), run.cluster.setup().nodes, &options);
         let places = (0..options.initial_keys).map(|number| Place::of(&key_name(number)));
         let lacks = |place: &Place| {
             ring.is_owner(NodeId(4), place, &options) && run.node(4).on_disk(place).is_empty()
@@ -730,7 +730,7 @@ fn whoever_leaves_hands_over_to_those_who_are_about_to_join() {
         }
         // Others would hand it over later. Until then a read of one owner would miss it.
         let options = run.cluster.setup().options.clone();
-        let ring = Ring::new(&[0, 1, 3].map(NodeId), &options);
+        let ring = Ring::new(&[0, 1, 3].map(NodeId), run.cluster.setup().nodes, &options);
         let places = (0..options.initial_keys).map(|number| Place::of(&key_name(number)));
         let lacks = |place: &Place| {
             ring.is_owner(NodeId(3), place, &options) && run.node(3).on_disk(place).is_empty()

@@ -151,7 +151,7 @@ fn strict(algorithm: Algorithm, weights: &[u32]) -> ClusterSetup<Server> {
         anti_entropy_interval_us: 0,
         ..Options::default()
     };
-    ClusterSetup { nodes: 7, clients: 3, options: options.into(), ..ClusterSetup::default() }
+    ClusterSetup { nodes: 7, clients: 3, options, ..ClusterSetup::default() }
 }
 
 #[test]
@@ -232,18 +232,18 @@ fn members_of_a_hash_ring_fetch_nothing_when_another_node_joins() {
     );
 }
 
-/// Saved runs depend on this. The digests are those of release d06d5f3, and each run loses a disk.
+/// Saved runs depend on this. The digests were recorded without fencing, and each run loses a disk.
 #[test]
 fn fencing_changes_no_run_without_a_membership_change() {
     let scenario = json::read::<Server>(include_str!("field/strict-quorums-fixed-ring.json")).unwrap();
-    for (seed, released) in
+    for (seed, unfenced) in
         [(1, 0x199a_0119_c54a_2099), (2, 0x729e_cdc1_ab23_099f), (3, 0xa364_2305_cabf_015c)]
     {
         let mut recording = Recording::new(scenario.setup.clone(), seed);
         recording.record_until(u64::MAX, 3_000).unwrap();
         let mut digest = Digest::default();
         recording.run_on(&mut recording.at(0), 3_000, &mut digest);
-        assert_eq!(digest.finish(), released, "seed {seed}");
+        assert_eq!(digest.finish(), unfenced, "seed {seed}");
     }
 }
 

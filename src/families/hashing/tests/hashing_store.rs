@@ -52,7 +52,7 @@ struct Run {
 impl Run {
     /// A cluster that has started and is idle.
     fn ready(nodes: u16, options: Options) -> Run {
-        let setup = ClusterSetup { nodes, clients: 16, options: options.into(), ..ClusterSetup::default() };
+        let setup = ClusterSetup { nodes, clients: 16, options, ..ClusterSetup::default() };
         setup.validate().unwrap();
         let cluster = Cluster::new(Arc::new(setup), 1);
         let mut run = Run { cluster, scratch: Scratch::default(), seen: Seen::default() };
@@ -467,7 +467,7 @@ fn a_tombstone_stays_while_an_owner_is_down_that_may_have_what_was_deleted() {
 #[test]
 fn an_aged_tombstone_is_compared_again_while_it_has_a_hint() {
     let mut run = Run::ready(3, Options { tombstone_grace_us: 1_000_000, ..Options::default() });
-    let options = run.options().clone().into();
+    let options = run.options().clone();
     let handle = |node: &mut Server, input| {
         let setup = Setup { id: node.id(), nodes: 3, options: &options };
         let mut random = Stream::new(0, 0);

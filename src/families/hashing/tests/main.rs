@@ -27,7 +27,6 @@ mod moves;
 mod picture;
 mod questions;
 mod refusals;
-mod released;
 mod ring;
 mod scenarios;
 mod step_rules;

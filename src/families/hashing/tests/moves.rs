@@ -1,7 +1,7 @@
 //! Every move of a reader ends in a true verdict. The checks send their own reads to copies of the run.
 
 use lamplight_hashing::PROTOCOLS;
-use lamplight_hashing::protocol::store::{Place, Ring, ServerOptions};
+use lamplight_hashing::protocol::store::{Options, Place, Ring};
 use lamplight_protocol::{ClientId, NodeId};
 use lamplight_scene::{Action, Lang, Workbench};
 use lamplight_sim::random::Stream;
@@ -20,7 +20,7 @@ fn command(stream: &mut Stream) -> String {
     }
 }
 
-fn options(seen: &Seen) -> ServerOptions {
+fn options(seen: &Seen) -> Options {
     let file: serde_json::Value = serde_json::from_str(&seen.now.json()).unwrap();
     serde_json::from_value(file["setup"]["options"].clone()).unwrap()
 }
@@ -52,12 +52,14 @@ fn members(run: &dyn Workbench) -> Vec<NodeId> {
     run.circle().unwrap().placed.members.now.clone()
 }
 
-fn replicas(key: &str, members: &[NodeId], options: &ServerOptions) -> Vec<NodeId> {
-    Ring::new(members, options).owners(&Place::of(&key.into()), options)
+fn ring(members: &[NodeId], seen: &Seen) -> Ring {
+    let file: serde_json::Value = serde_json::from_str(&seen.now.json()).unwrap();
+    Ring::new(members, serde_json::from_value(file["setup"]["nodes"].clone()).unwrap(), &options(seen))
 }
 
 fn belongs(seen: &mut Seen, texts: &[&str]) -> bool {
-    replicas(texts[0], &members(seen.now.as_ref()), &options(seen)) == nodes(texts[1])
+    let ring = ring(&members(seen.now.as_ref()), seen);
+    ring.owners(&Place::of(&texts[0].into()), &options(seen)) == nodes(texts[1])
 }
 
 fn comes_true(run: &mut dyn Workbench, condition: &str, steps: u32) -> bool {
@@ -157,7 +159,7 @@ fn lacks_quorum(seen: &mut Seen, texts: &[&str]) -> bool {
 fn have_moved(seen: &mut Seen, texts: &[&str]) -> bool {
     let [.., moved, all] = texts else { return false };
     let (options, before, now) = (options(seen), members(seen.before.as_ref()), members(seen.now.as_ref()));
-    let rings = [&before, &now].map(|members| Ring::new(members, &options));
+    let rings = [&before, &now].map(|members| ring(members, seen));
     let lists = keys(seen.now.as_ref())
         .into_iter()
         .map(|key| rings.each_ref().map(|ring| ring.owners(&Place::of(&key.as_str().into()), &options)));

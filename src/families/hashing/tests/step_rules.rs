@@ -43,14 +43,8 @@ fn every_mechanism_notices_a_missing_effect() {
         let act = Intervention::Operation { node: NodeId(4), operation: Operation::Join };
         let script = vec![Scripted { at_us: 100_000, from_leader: false, act }];
         let workload = Some(Workload::default());
-        let setup = ClusterSetup {
-            nodes: 5,
-            clients: 3,
-            options: options.into(),
-            script,
-            workload,
-            ..ClusterSetup::default()
-        };
+        let setup =
+            ClusterSetup { nodes: 5, clients: 3, options, script, workload, ..ClusterSetup::default() };
         let finding = finding_without(setup, is_removed);
         assert!(
             finding.contains(expected) && finding.is_empty() == expected.is_empty(),
@@ -75,8 +69,7 @@ fn an_overloaded_node_leaves_the_run_undecided() {
 /// The run goes on after the model's own findings.
 fn expect_violation(text: &str, options: Options, doctor: Doctor<Server>) {
     let workload = Some(Workload { keys: 1, think_us_mean: 1_000, ..Workload::default() });
-    let mut setup =
-        ClusterSetup { nodes: 3, clients: 3, options: options.into(), workload, ..ClusterSetup::default() };
+    let mut setup = ClusterSetup { nodes: 3, clients: 3, options, workload, ..ClusterSetup::default() };
     setup.network.loss_ppm = 200_000;
     // Otherwise the clients mostly wait for lost messages, while anti-entropy repairs the replicas.
     setup.client.timeout_us = 20_000;

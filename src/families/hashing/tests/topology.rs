@@ -4,11 +4,10 @@ use lamplight_check::range::check;
 use lamplight_check::run::{Plan, Subject};
 use lamplight_hashing::protocol::store::{KeyToken, KeyValue};
 use lamplight_hashing::protocol::{Algorithm, Ketama, key_hash};
-use lamplight_hashing::{Dynamo, PROTOCOLS, Server};
+use lamplight_hashing::{PROTOCOLS, Server};
 use lamplight_protocol::NodeId;
 use lamplight_scene::circle::position_text;
 use lamplight_scene::parts::Parts;
-use lamplight_scene::scenario::Presets;
 use lamplight_scene::{Lang, Selection, registry};
 use lamplight_sim::ClusterSetup;
 use lamplight_testkit::field::passes;
@@ -138,7 +137,7 @@ fn a_store_with_names_tokens_spares_and_data_survives_faults() {
     let changes: [fn(&mut ClusterSetup<Server>); 2] = [
         |setup| {
             let options = &mut setup.options;
-            options.topology.server_names = ["a.example", "b.example", "c.example"].map(Into::into).into();
+            options.server_names = ["a.example", "b.example", "c.example"].map(Into::into).into();
             options.initial_data = vec![KeyValue { key: "user:0".into(), value: "given".into() }];
             if options.initial_members > options.replicas {
                 options.spares = vec![NodeId(options.replicas)];
@@ -147,8 +146,8 @@ fn a_store_with_names_tokens_spares_and_data_survives_faults() {
         |setup| {
             let options = &mut setup.options;
             (options.algorithm, options.weights) = (Algorithm::Ring, Vec::new());
-            options.topology.tokens = vec![5, 90, 30, 55, 70, 20, 45];
-            options.topology.key_tokens = vec![KeyToken { key: "user:0".into(), token: 30 }];
+            options.tokens = vec![5, 90, 30, 55, 70, 20, 45];
+            options.key_tokens = vec![KeyToken { key: "user:0".into(), token: 30 }];
         },
     ];
     for adjust in changes {
@@ -156,16 +155,6 @@ fn a_store_with_names_tokens_spares_and_data_survives_faults() {
             check(&Subject::Protocol { nodes: 5, adjust, broken: None }, 0..20, Plan::of::<Server>(), 1);
         let failures = Vec::from_iter(report.failures.iter().map(|(seed, failure)| (seed, &failure.finding)));
         assert!(failures.is_empty() && report.acknowledged > 0, "{failures:?}");
-    }
-}
-
-#[test]
-fn the_released_type_has_the_same_scenarios_in_the_same_form() {
-    assert_eq!(Dynamo::presets().len(), 20);
-    for (released, current) in Dynamo::presets().iter().zip(Server::presets()) {
-        let texts = [serde_json::to_string(&(released.setup)()), serde_json::to_string(&(current.setup)())];
-        let [released, current] = texts.map(Result::unwrap);
-        assert_eq!(released, current);
     }
 }
 
@@ -189,5 +178,5 @@ fn replicas_are_in_distinct_racks_and_skipped_nodes_follow() {
 
 /// Keeps the setup with which a seed has found a defect.
 pub(crate) fn without_racks(setup: &mut ClusterSetup<Server>) {
-    setup.options.topology.racks.clear();
+    setup.options.racks.clear();
 }

@@ -11,7 +11,7 @@ use super::versions::{digest, is_tombstone};
 use super::{Rules, Verdict};
 use crate::protocol::store::merkle::MerkleTree;
 use crate::protocol::store::message::Item;
-use crate::protocol::store::{Message, Place, Siblings, Store, StoreOptions, Timer};
+use crate::protocol::store::{Message, Place, Server, Siblings, Timer};
 
 /// The hashes of a larger store are not recomputed, because that takes a scan of all keys.
 const KEYS_MAX: usize = 256;
@@ -152,8 +152,8 @@ impl AntiEntropyRules {
     }
 }
 
-impl<O: StoreOptions> Rules<O> for AntiEntropyRules {
-    fn input(&mut self, input: &Input<Store<O>>, facts: &Facts) -> Verdict {
+impl Rules for AntiEntropyRules {
+    fn input(&mut self, input: &Input<Server>, facts: &Facts) -> Verdict {
         self.is_optional = false;
         let accepts = |ring: &u64| facts.is_ready() && *ring == fingerprint(facts);
         match input {
@@ -190,7 +190,7 @@ impl<O: StoreOptions> Rules<O> for AntiEntropyRules {
         Ok(())
     }
 
-    fn effect(&mut self, effect: &Effect<Store<O>>, facts: &Facts) -> Verdict {
+    fn effect(&mut self, effect: &Effect<Server>, facts: &Facts) -> Verdict {
         match &effect.body {
             EffectBody::Send { to, message } => self.on_send(*to, message, facts)?,
             EffectBody::SetTimer { timer: Timer::AntiEntropy, after_us } => {
@@ -206,7 +206,7 @@ impl<O: StoreOptions> Rules<O> for AntiEntropyRules {
         self.intake.effect(effect)
     }
 
-    fn finish(&mut self, _: &Store<O>, facts: &Facts) -> Verdict {
+    fn finish(&mut self, _: &Server, facts: &Facts) -> Verdict {
         if let Some((peer, _)) = self.due.take().filter(|_| !self.is_optional) {
             return Err(evidence!(
                 "did not begin or continue anti-entropy with {peer}",

@@ -13,7 +13,7 @@ use super::log::{Image, Log};
 use super::placement::Placements;
 use crate::protocol::disruption::has_stable_order;
 use crate::protocol::store::{
-    Entry, Message, Place, Reason, Record, ServerOptions, Status, Store, StoreOptions, Timer, key_name,
+    Entry, Message, Options, Place, Reason, Record, Server, Status, Timer, key_name,
 };
 
 /// With fenced quorums, an entry's number rises by this whenever its node enters or leaves the ring.
@@ -25,7 +25,7 @@ const VERSION_SHIFT: u32 = 45;
 
 /// What all processes of a run have in common.
 pub(super) struct Shared {
-    options: ServerOptions,
+    options: Options,
     nodes: u16,
     pub clients: u16,
     pub is_fenced: bool,
@@ -34,8 +34,8 @@ pub(super) struct Shared {
 }
 
 impl Shared {
-    pub(super) fn new<O: StoreOptions>(setup: &ClusterSetup<Store<O>>) -> Shared {
-        let options = setup.options.whole().into_owned();
+    pub(super) fn new(setup: &ClusterSetup<Server>) -> Shared {
+        let options = setup.options.clone();
         let intersect =
             !options.sloppy_quorum && options.read_quorum + options.write_quorum > options.replicas;
         Shared {
@@ -84,11 +84,11 @@ pub(super) struct Facts {
 }
 
 impl Facts {
-    pub(super) fn start<O: StoreOptions>(
+    pub(super) fn start(
         id: NodeId,
         shared: Rc<Shared>,
         disk: &Disk,
-        effects: &[Effect<Store<O>>],
+        effects: &[Effect<Server>],
     ) -> Result<Facts, String> {
         let found = wal::recover::<Record>(&disk.bytes());
         let mut image = Image::of(&found.records, shared.nodes);
@@ -106,7 +106,7 @@ impl Facts {
                 "丢失了磁盘，却没有记下必须以新的写入者标识补齐数据"
             );
         }
-        let is_counted = |effect: &Effect<Store<O>>| {
+        let is_counted = |effect: &Effect<Server>| {
             matches!(effect.body, EffectBody::Append { record: Record::Started { starts, life } }
                 if life == image.life && starts >= image.starts + u64::from(!is_lost))
         };
@@ -153,7 +153,7 @@ impl Facts {
         };
     }
 
-    pub(super) fn input<O: StoreOptions>(&mut self, input: &Input<Store<O>>) {
+    pub(super) fn input(&mut self, input: &Input<Server>) {
         self.has_ring_changed = false;
         self.log.touched.clear();
         match input {
@@ -174,11 +174,17 @@ impl Facts {
         }
     }
 
-    pub(super) fn effect<O: StoreOptions>(&mut self, effect: &Effect<Store<O>>) -> Verdict {
+    pub(super) fn effect(&mut self, effect: &Effect<Server>) -> Verdict {
         match (&effect.body, effect.why) {
             (EffectBody::Append { record }, _) => {
                 self.log.append(record, self.id);
-                if matches!(record, Record::Heard { .. } | Record::Filled { .. } | Record::Unfilled { .. }) {
+                if matches!(
+                    record,
+                    Record::Heard { .. }
+                        | Record::Filled { .. }
+                        | Record::CaughtUp { .. }
+                        | Record::Unfilled { .. }
+                ) {
                     self.has_ring_changed = true;
                     self.update_roles();
                 }
@@ -204,7 +210,7 @@ impl Facts {
     }
 
     /// The node's memory must equal its log after every step, the first one included.
-    pub(super) fn compare<O: StoreOptions>(&self, node: &Store<O>) -> Verdict {
+    pub(super) fn compare(&self, node: &Server) -> Verdict {
         let image = &self.log.image;
         require!(self.log.is_syncing_all(), "wrote a record without syncing it", "写入了记录却没有同步");
         require!(
@@ -255,7 +261,7 @@ impl Facts {
     }
 
     /// The node must suspect exactly the peers that seem to be down.
-    pub(super) fn compare_suspects<O: StoreOptions>(&self, node: &Store<O>) -> Verdict {
+    pub(super) fn compare_suspects(&self, node: &Server) -> Verdict {
         let suspects: NodeSet = node.suspects(self.options()).into_iter().collect();
         for peer in self.all().iter() {
             require!(
@@ -272,7 +278,7 @@ impl Facts {
         Ok(())
     }
 
-    pub(super) fn options(&self) -> &ServerOptions {
+    pub(super) fn options(&self) -> &Options {
         &self.shared.options
     }
 

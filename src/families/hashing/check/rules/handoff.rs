@@ -13,7 +13,7 @@ use super::replica::Intake;
 use super::versions::{self, digest, is_tombstone};
 use super::{Rules, Verdict};
 use crate::protocol::store::message::{Item, Offered};
-use crate::protocol::store::{Message, Place, Reason, Record, Status, Store, StoreOptions, Timer, Writer};
+use crate::protocol::store::{Message, Place, Reason, Record, Server, Status, Timer, Writer};
 
 /// A chunk is sent again after at most this many replica timeouts.
 const RETRY_TIMEOUTS_MAX: u64 = 32;
@@ -383,8 +383,8 @@ fn has_taken(items: &[Item], facts: &Facts) -> bool {
         && items.iter().all(|(place, siblings)| versions::includes_all(&facts.log.on_disk(place), siblings))
 }
 
-impl<O: StoreOptions> Rules<O> for HandoffRules {
-    fn input(&mut self, input: &Input<Store<O>>, facts: &Facts) -> Verdict {
+impl Rules for HandoffRules {
+    fn input(&mut self, input: &Input<Server>, facts: &Facts) -> Verdict {
         self.is_release = matches!(input, Input::Synced(_));
         self.must_offer =
             matches!(input, Input::Timer(Timer::Handoff)) && facts.log.is_clean() && facts.knows_the_ring();
@@ -406,7 +406,7 @@ impl<O: StoreOptions> Rules<O> for HandoffRules {
         Ok(())
     }
 
-    fn effect(&mut self, effect: &Effect<Store<O>>, facts: &Facts) -> Verdict {
+    fn effect(&mut self, effect: &Effect<Server>, facts: &Facts) -> Verdict {
         match &effect.body {
             EffectBody::Send { to, message } => self.on_send(*to, message, facts)?,
             EffectBody::Append { record } => {
@@ -427,7 +427,7 @@ impl<O: StoreOptions> Rules<O> for HandoffRules {
         self.intake.effect(effect)
     }
 
-    fn finish(&mut self, _: &Store<O>, facts: &Facts) -> Verdict {
+    fn finish(&mut self, _: &Server, facts: &Facts) -> Verdict {
         self.intake.finish(facts)?;
         self.note_gossip(facts);
         self.gossip = None;

@@ -61,15 +61,18 @@ impl Image {
                     self.keys.remove(place);
                 }
             }
-            Record::Filled { removed } => {
-                self.unfilled
-                    .retain(|node, due| !removed.iter().any(|(of, number)| of == node && number >= due));
-                if removed.len() == self.entries.len() {
-                    self.caught_up.clone_from(removed);
-                }
+            Record::Filled { removed } => self.fill(removed),
+            Record::CaughtUp { entries } => {
+                self.fill(entries);
+                self.caught_up.clone_from(entries);
             }
             Record::Unfilled { removed } => self.unfilled.extend(removed.iter().copied()),
         }
+    }
+
+    /// Notes that the ranges gained by these decisions, or by earlier ones about the same nodes, have arrived.
+    fn fill(&mut self, decisions: &[(NodeId, u64)]) {
+        self.unfilled.retain(|node, due| !decisions.iter().any(|(of, number)| of == node && number >= due));
     }
 }
 

@@ -10,7 +10,7 @@ use super::facts::{EPOCH, Facts, START_SHIFT};
 use super::{Rules, Verdict};
 use crate::describe;
 use crate::protocol::store::message::Rumour;
-use crate::protocol::store::{Entry, Message, Operation, Reason, Record, Status, Store, StoreOptions, Timer};
+use crate::protocol::store::{Entry, Message, Operation, Reason, Record, Server, Status, Timer};
 
 /// The higher number wins. On a tie, a removal does.
 pub(super) fn supersedes(entry: Entry, known: Entry) -> bool {
@@ -159,8 +159,8 @@ fn next_entry(node: NodeId, status: Status, facts: &Facts) -> Entry {
     }
 }
 
-impl<O: StoreOptions> Rules<O> for MembershipRules {
-    fn input(&mut self, input: &Input<Store<O>>, facts: &Facts) -> Verdict {
+impl Rules for MembershipRules {
+    fn input(&mut self, input: &Input<Server>, facts: &Facts) -> Verdict {
         self.is_release = matches!(input, Input::Synced(_));
         match input {
             Input::Operation(operation) => {
@@ -195,7 +195,7 @@ impl<O: StoreOptions> Rules<O> for MembershipRules {
         Ok(())
     }
 
-    fn effect(&mut self, effect: &Effect<Store<O>>, facts: &Facts) -> Verdict {
+    fn effect(&mut self, effect: &Effect<Server>, facts: &Facts) -> Verdict {
         match &effect.body {
             EffectBody::Append { record: Record::Heard { node, entry } } => {
                 self.check_entry(*node, *entry, effect.why, facts)?
@@ -223,7 +223,7 @@ impl<O: StoreOptions> Rules<O> for MembershipRules {
         Ok(())
     }
 
-    fn finish(&mut self, _: &Store<O>, facts: &Facts) -> Verdict {
+    fn finish(&mut self, _: &Server, facts: &Facts) -> Verdict {
         if let Some((node, entry)) = self.due.first() {
             return Err(evidence!(
                 "did not record {node} as {} with entry {}",

@@ -27,18 +27,18 @@ use lamplight_sim::ClusterSetup;
 
 use self::facts::{Facts, Shared};
 use super::rule_names::{ANTI_ENTROPY, DISK, HANDOFF, MEMBERSHIP, REPLICA, REQUESTS, TRANSFERS};
-use crate::protocol::store::{Store, StoreOptions};
+use crate::protocol::store::Server;
 
 /// A node sheds load at 1,024 requests or 4,096 actions that wait for its disk. The rules do not describe that.
 const BACKLOG_MAX: usize = 1_000;
 
 /// The rules of one mechanism, for one process.
-trait Rules<O: StoreOptions> {
-    fn input(&mut self, input: &Input<Store<O>>, facts: &Facts) -> Verdict;
+trait Rules {
+    fn input(&mut self, input: &Input<Server>, facts: &Facts) -> Verdict;
 
-    fn effect(&mut self, effect: &Effect<Store<O>>, facts: &Facts) -> Verdict;
+    fn effect(&mut self, effect: &Effect<Server>, facts: &Facts) -> Verdict;
 
-    fn finish(&mut self, node: &Store<O>, facts: &Facts) -> Verdict;
+    fn finish(&mut self, node: &Server, facts: &Facts) -> Verdict;
 
     /// How many requests or responses are outstanding.
     fn backlog(&self) -> usize {
@@ -46,14 +46,14 @@ trait Rules<O: StoreOptions> {
     }
 }
 
-struct Process<O: StoreOptions> {
+struct Process {
     facts: Facts,
-    rules: [(CheckedRule, Box<dyn Rules<O>>); 6],
+    rules: [(CheckedRule, Box<dyn Rules>); 6],
 }
 
-impl<O: StoreOptions> Process<O> {
+impl Process {
     fn new(facts: Facts) -> Self {
-        let rules: [(_, Box<dyn Rules<O>>); 6] = [
+        let rules: [(_, Box<dyn Rules>); 6] = [
             (MEMBERSHIP, Box::<membership::MembershipRules>::default()),
             (REQUESTS, Box::<requests::RequestRules>::default()),
             (REPLICA, Box::<replica::ReplicaRules>::default()),
@@ -66,9 +66,9 @@ impl<O: StoreOptions> Process<O> {
 
     fn check(
         &mut self,
-        input: Option<&Input<Store<O>>>,
-        effects: &[Effect<Store<O>>],
-        node: &Store<O>,
+        input: Option<&Input<Server>>,
+        effects: &[Effect<Server>],
+        node: &Server,
     ) -> Result<(), Stop> {
         let Process { facts, rules } = self;
         if let Some(input) = input {
@@ -84,7 +84,7 @@ impl<O: StoreOptions> Process<O> {
         rules.iter_mut().try_for_each(|(name, rules)| rules.finish(node, facts).under(*name))
     }
 
-    fn is_overloaded(&self, node: &Store<O>) -> bool {
+    fn is_overloaded(&self, node: &Server) -> bool {
         let syncs = self.facts.log.syncs_outstanding();
         self.rules.iter().any(|(_, rules)| rules.backlog() >= BACKLOG_MAX)
             || syncs >= BACKLOG_MAX
@@ -92,24 +92,24 @@ impl<O: StoreOptions> Process<O> {
     }
 }
 
-pub(super) fn checker<O: StoreOptions>(setup: &ClusterSetup<Store<O>>) -> Box<dyn StepChecker<Store<O>>> {
-    PerNode::<Store<O>, Process<O>>::sharing(setup, Rc::new(Shared::new(setup)))
+pub(super) fn checker(setup: &ClusterSetup<Server>) -> Box<dyn StepChecker<Server>> {
+    PerNode::<Server, Process>::sharing(setup, Rc::new(Shared::new(setup)))
 }
 
-impl<O: StoreOptions> NodeModel<Store<O>> for Process<O> {
+impl NodeModel<Server> for Process {
     type Shared = Rc<Shared>;
     const RULE: CheckedRule = DISK;
     const PROPERTY: Option<&'static str> = Some("store rules");
 
     fn start(
-        step: &mut NodeStep<'_, Store<O>>,
+        step: &mut NodeStep<'_, Server>,
         _: Option<Self>,
         shared: &mut Rc<Shared>,
     ) -> Result<Option<Self>, Stop> {
         Ok(Some(Process::new(Facts::start(step.id, shared.clone(), &step.host.disk, step.effects)?)))
     }
 
-    fn step(&mut self, step: &mut NodeStep<'_, Store<O>>, _: &mut Rc<Shared>) -> Result<(), Stop> {
+    fn step(&mut self, step: &mut NodeStep<'_, Server>, _: &mut Rc<Shared>) -> Result<(), Stop> {
         self.facts.now_us = step.clock_us();
         self.check(step.input, step.effects, step.node)?;
         if self.is_overloaded(step.node) {

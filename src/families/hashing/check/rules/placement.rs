@@ -12,7 +12,7 @@ use md5::{Digest, Md5};
 use siphasher::sip::SipHasher13;
 
 use crate::protocol::Algorithm;
-use crate::protocol::store::{Place, ServerOptions};
+use crate::protocol::store::{Options, Place};
 
 const MAGLEV_ENTRIES: u64 = 2_039;
 const PROBES: u64 = 21;
@@ -24,8 +24,8 @@ pub(super) fn hash(role: u64, bytes: &[u8]) -> u64 {
     SipHasher13::new_with_keys(role, 0).hash(bytes)
 }
 
-fn name_hash(role: u64, node: NodeId, options: &ServerOptions) -> u64 {
-    hash(role, options.topology.name(node).as_bytes())
+fn name_hash(role: u64, node: NodeId, options: &Options) -> u64 {
+    hash(role, options.server_name(node).as_bytes())
 }
 
 /// The finalizer of SplitMix64.
@@ -45,7 +45,7 @@ fn md5_words(text: &str) -> [u64; 4] {
 }
 
 /// Each node claims its next free entry whenever its weight has added up to that of the heaviest node.
-fn maglev_entries(members: NodeSet, options: &ServerOptions) -> BTreeMap<NodeId, Vec<u64>> {
+fn maglev_entries(members: NodeSet, options: &Options) -> BTreeMap<NodeId, Vec<u64>> {
     let heaviest = members.iter().map(|node| options.weight(node)).max().map_or(1, u64::from);
     let wishes = |node| {
         let (offset, skip) = (
@@ -68,16 +68,16 @@ fn maglev_entries(members: NodeSet, options: &ServerOptions) -> BTreeMap<NodeId,
     nodes.into_iter().map(|(node, _, entries)| (node, entries)).collect()
 }
 
-fn points(members: NodeSet, nodes: u16, options: &ServerOptions) -> BTreeMap<NodeId, Vec<u64>> {
+fn points(members: NodeSet, nodes: u16, options: &Options) -> BTreeMap<NodeId, Vec<u64>> {
     let total = members.iter().map(|node| u64::from(options.weight(node))).sum::<u64>() as f32;
     let servers = f32::from(members.len());
     let of_node = |(index, node): (usize, NodeId)| {
         let weight = options.weight(node);
-        let mut name = options.topology.name(node);
+        let mut name = options.server_name(node);
         if options.algorithm == Algorithm::KetamaLibmemcached && name.ends_with(":11211") {
             name.truncate(name.len() - ":11211".len());
         }
-        let tokens = options.topology.tokens.iter().skip(node.index()).step_by(nodes.max(1).into());
+        let tokens = options.tokens.iter().skip(node.index()).step_by(nodes.max(1).into());
         let virtual_nodes = |default| {
             let each = if options.virtual_nodes == 0 { default } else { options.virtual_nodes };
             split_mix(name_hash(1, node, options), u64::from(weight) * u64::from(each))
@@ -86,9 +86,7 @@ fn points(members: NodeSet, nodes: u16, options: &ServerOptions) -> BTreeMap<Nod
             |digests: f32| (0..digests as u32).flat_map(|at| md5_words(&format!("{name}-{at}"))).collect();
         let share = weight as f32 / total;
         let points = match options.algorithm {
-            _ if !options.topology.tokens.is_empty() => {
-                tokens.map(|it| options.topology.position(*it)).collect()
-            }
+            _ if !options.tokens.is_empty() => tokens.map(|it| options.token_position(*it)).collect(),
             Algorithm::Ring => virtual_nodes(160),
             Algorithm::MultiProbe => virtual_nodes(1),
             Algorithm::Ketama => ketama((f64::from(share) * 40.0 * f64::from(servers)) as f32),
@@ -106,8 +104,8 @@ fn points(members: NodeSet, nodes: u16, options: &ServerOptions) -> BTreeMap<Nod
     points
 }
 
-fn rank(points: &BTreeMap<NodeId, Vec<u64>>, key: &str, options: &ServerOptions) -> Rc<[NodeId]> {
-    let given = options.topology.token_of(key).map(|token| options.topology.position(token));
+fn rank(points: &BTreeMap<NodeId, Vec<u64>>, key: &str, options: &Options) -> Rc<[NodeId]> {
+    let given = options.token_of(key).map(|token| options.token_position(token));
     let position = given.unwrap_or_else(|| hash(0, key.as_bytes()));
     let probes = match options.algorithm {
         Algorithm::MultiProbe => split_mix(position, PROBES),
@@ -130,7 +128,7 @@ fn rank(points: &BTreeMap<NodeId, Vec<u64>>, key: &str, options: &ServerOptions)
     };
     let mut ranking: Vec<(u64, NodeId)> = points.iter().map(least).collect();
     ranking.sort_unstable();
-    let rack = |(_, node): &(u64, NodeId)| options.topology.racks.get(node.index());
+    let rack = |(_, node): &(u64, NodeId)| options.racks.get(node.index());
     // The nearest node of each rack comes before all others.
     let is_repeat = |it: &(u64, NodeId)| ranking.iter().any(|other| other < it && rack(other) == rack(it));
     let mut by_rack = ranking.clone();
@@ -154,7 +152,7 @@ impl Placements {
     }
 
     /// All members, in the key's order of preference.
-    pub(super) fn list(&self, members: NodeSet, place: &Place, options: &ServerOptions) -> Rc<[NodeId]> {
+    pub(super) fn list(&self, members: NodeSet, place: &Place, options: &Options) -> Rc<[NodeId]> {
         let mut layouts = self.layouts.borrow_mut();
         if layouts.len() > LAYOUTS_MAX {
             layouts.clear();

@@ -8,7 +8,7 @@ use lamplight_protocol::{Effect, EffectBody, Input, NodeId, NodeSet};
 use super::facts::Facts;
 use super::log::{Deferred, Key};
 use super::{Rules, Verdict, versions};
-use crate::protocol::store::{Message, Place, Reason, Record, Siblings, Store, StoreOptions};
+use crate::protocol::store::{Message, Place, Reason, Record, Server, Siblings};
 
 /// The versions that a step must merge into the node's keys. It may store no others.
 #[derive(Default)]
@@ -35,7 +35,7 @@ impl Intake {
         self.due = Some(items.iter().map(merge).collect());
     }
 
-    pub(super) fn effect<O: StoreOptions>(&self, effect: &Effect<Store<O>>) -> Verdict {
+    pub(super) fn effect(&self, effect: &Effect<Server>) -> Verdict {
         if let (Some(due), EffectBody::Append { record: Record::Stored { place, .. } }) =
             (&self.due, &effect.body)
         {
@@ -94,8 +94,8 @@ pub(super) struct ReplicaRules {
     unacknowledged: Deferred<Write>,
 }
 
-impl<O: StoreOptions> Rules<O> for ReplicaRules {
-    fn input(&mut self, input: &Input<Store<O>>, facts: &Facts) -> Verdict {
+impl Rules for ReplicaRules {
+    fn input(&mut self, input: &Input<Server>, facts: &Facts) -> Verdict {
         match input {
             Input::Message { from, message: Message::Read { number, place } } if facts.serves_reads() => {
                 self.read = Some((*from, *number, place.clone()));
@@ -116,7 +116,7 @@ impl<O: StoreOptions> Rules<O> for ReplicaRules {
         Ok(())
     }
 
-    fn effect(&mut self, effect: &Effect<Store<O>>, facts: &Facts) -> Verdict {
+    fn effect(&mut self, effect: &Effect<Server>, facts: &Facts) -> Verdict {
         match (&effect.body, effect.why) {
             (EffectBody::Note, Reason::LeavesWritesToOthers) => {
                 require!(
@@ -181,7 +181,7 @@ impl<O: StoreOptions> Rules<O> for ReplicaRules {
         self.intake.effect(effect)
     }
 
-    fn finish(&mut self, _: &Store<O>, facts: &Facts) -> Verdict {
+    fn finish(&mut self, _: &Server, facts: &Facts) -> Verdict {
         if let Some((from, _, place)) = self.read.take() {
             return Err(evidence!(
                 "did not respond to {from}'s read of {}",

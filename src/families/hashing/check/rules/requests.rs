@@ -9,7 +9,7 @@ use super::coordination::Coordination;
 use super::facts::Facts;
 use super::gate::Call;
 use super::{Rules, Verdict};
-use crate::protocol::store::{Answer, Message, Reason, Record, Store, StoreOptions, Timer};
+use crate::protocol::store::{Answer, Message, Reason, Record, Server, Timer};
 
 /// A node forwards a request this often, or once per replica if that is more.
 const FORWARDS_MIN: u16 = 3;
@@ -167,8 +167,8 @@ impl RequestRules {
     }
 }
 
-impl<O: StoreOptions> Rules<O> for RequestRules {
-    fn input(&mut self, input: &Input<Store<O>>, facts: &Facts) -> Verdict {
+impl Rules for RequestRules {
+    fn input(&mut self, input: &Input<Server>, facts: &Facts) -> Verdict {
         let call = |client: &ClientId, request: &RequestId, command, gate| Call {
             client: *client,
             request: *request,
@@ -226,7 +226,7 @@ impl<O: StoreOptions> Rules<O> for RequestRules {
         Ok(())
     }
 
-    fn effect(&mut self, effect: &Effect<Store<O>>, facts: &Facts) -> Verdict {
+    fn effect(&mut self, effect: &Effect<Server>, facts: &Facts) -> Verdict {
         match (&effect.body, effect.why) {
             (EffectBody::SetTimer { timer: Timer::Request(number), after_us }, why) => {
                 self.on_timer_set(*number, *after_us, why, facts)?;
@@ -320,7 +320,7 @@ impl<O: StoreOptions> Rules<O> for RequestRules {
         Ok(())
     }
 
-    fn finish(&mut self, node: &Store<O>, facts: &Facts) -> Verdict {
+    fn finish(&mut self, node: &Server, facts: &Facts) -> Verdict {
         let turn = std::mem::take(&mut self.turn);
         require!(
             turn.response.is_none(),

@@ -13,7 +13,7 @@ use super::membership::supersedes;
 use super::replica::Intake;
 use super::{Rules, Verdict};
 use crate::protocol::store::message::Item;
-use crate::protocol::store::{Message, Place, Reason, Record, Store, StoreOptions, Timer};
+use crate::protocol::store::{Message, Place, Reason, Record, Server, Timer};
 
 /// The response that a Fetch is due, unless the node is no source or knows of a change that the asker does not.
 fn range_for(from: NodeId, fetch: &Message, facts: &Facts) -> Option<Message> {
@@ -156,8 +156,8 @@ impl TransferRules {
     }
 }
 
-impl<O: StoreOptions> Rules<O> for TransferRules {
-    fn input(&mut self, input: &Input<Store<O>>, facts: &Facts) -> Verdict {
+impl Rules for TransferRules {
+    fn input(&mut self, input: &Input<Server>, facts: &Facts) -> Verdict {
         let progress = &mut self.progress;
         (progress.lacking_before, self.has_ended) = (progress.lacking, false);
         match input {
@@ -184,7 +184,7 @@ impl<O: StoreOptions> Rules<O> for TransferRules {
         Ok(())
     }
 
-    fn effect(&mut self, effect: &Effect<Store<O>>, facts: &Facts) -> Verdict {
+    fn effect(&mut self, effect: &Effect<Server>, facts: &Facts) -> Verdict {
         match (&effect.body, effect.why) {
             (EffectBody::SetTimer { timer: Timer::Transfer, .. }, Reason::TransferBegins { .. }) => {
                 self.progress = Progress { roles: facts.roles, ..Progress::default() };
@@ -193,7 +193,7 @@ impl<O: StoreOptions> Rules<O> for TransferRules {
                 self.has_ended = true;
                 std::mem::take(&mut self.progress).check_end(facts)?;
             }
-            (EffectBody::Append { record: Record::Filled { .. } }, _)
+            (EffectBody::Append { record: Record::Filled { .. } | Record::CaughtUp { .. } }, _)
             | (
                 EffectBody::Append { record: Record::Heard { .. } },
                 Reason::Joined { .. } | Reason::Refilled { .. },
@@ -224,7 +224,7 @@ impl<O: StoreOptions> Rules<O> for TransferRules {
         self.intake.effect(effect)
     }
 
-    fn finish(&mut self, node: &Store<O>, facts: &Facts) -> Verdict {
+    fn finish(&mut self, node: &Server, facts: &Facts) -> Verdict {
         self.intake.finish(facts)?;
         self.settle_fetch(facts);
         if let Some((from, _)) = self.ranges.overdue(&facts.log).first() {

@@ -17,9 +17,9 @@ use super::reason::Reason;
 use super::ring::Place;
 use super::storage::Held;
 use super::version::Siblings;
-use super::{Context, Store};
+use super::{Context, Server};
 
-impl<O> Store<O> {
+impl Server {
     pub(super) fn plan_anti_entropy(&mut self, cx: &mut Context) {
         let mean_us = cx.options.anti_entropy_interval_us;
         if mean_us > 0 {

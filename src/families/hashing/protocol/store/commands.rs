@@ -2,16 +2,16 @@
 
 use lamplight_protocol::{ClientId, Commands, NodeId};
 
-use super::{Command, Operation, Store, StoreOptions};
+use super::{Command, Operation, Options, Server};
 
-impl<O: StoreOptions> Commands for Store<O> {
+impl Commands for Server {
     fn random_command(client: ClientId, _nodes: u16, keys: u16, random: &mut dyn rand::Rng) -> Command {
         Command::random(client, keys, random)
     }
 
-    fn is_known_to_clients(node: NodeId, nodes: &[Option<Self>], options: &O) -> bool {
+    fn is_known_to_clients(node: NodeId, nodes: &[Option<Self>], options: &Options) -> bool {
         let informed = nodes.iter().flatten().filter(|it| it.knows_the_ring());
-        !options.clients_ask_members()
+        !options.clients_ask_members
             || informed
                 .max_by_key(|it| it.membership().era())
                 .is_none_or(|it| it.membership().get(node).owns())

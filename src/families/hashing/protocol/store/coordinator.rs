@@ -18,7 +18,7 @@ use super::reason::Reason;
 use super::ring::Place;
 use super::storage::{COUNT_MAX, numbered};
 use super::version::{Dot, Siblings};
-use super::{Context, Store};
+use super::{Context, Server};
 
 /// The most requests that a node coordinates or passes on at a time.
 pub(super) const REQUESTS_MAX: usize = 1_024;
@@ -99,7 +99,7 @@ pub struct Request {
     pub(super) timeouts: u8,
 }
 
-impl<O> Store<O> {
+impl Server {
     /// The first N healthy nodes for a key, each with the owner that it is asked for.
     pub(super) fn slots(&self, place: &Place, is_read: bool, options: &Options) -> Vec<Slot> {
         let walk = self.rings.current.walk(place, self.rings.current.members().len());

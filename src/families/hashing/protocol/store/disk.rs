@@ -15,7 +15,7 @@ use super::reason::Reason;
 use super::ring::Place;
 use super::storage::{self, Persistent, Record};
 use super::version::Siblings;
-use super::{Context, Store};
+use super::{Context, Server};
 
 /// How much may wait for a disk that hangs. A node that has so much held back takes nothing more upon itself.
 const HELD_MAX: usize = 4_096;
@@ -104,7 +104,7 @@ impl Disk {
     }
 }
 
-impl<O> Store<O> {
+impl Server {
     /// What it has decided to say or do and holds back until its disk has finished, in order.
     pub fn held_for_disk(&self) -> impl Iterator<Item = &impl Serialize> {
         self.disk.held.iter()

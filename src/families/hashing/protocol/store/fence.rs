@@ -28,7 +28,7 @@ use super::options::Options;
 use super::reason::Reason;
 use super::ring::{Place, Ring};
 use super::storage::Record;
-use super::{Context, Store};
+use super::{Context, Server};
 use crate::protocol::disruption::has_stable_order;
 
 /// A request or transfer number holds the ring version above this bit.
@@ -59,10 +59,10 @@ enum Retained {
 }
 
 impl Fence {
-    /// Restores the last catch-up from the log. Its record is the one that names every node.
-    pub(super) fn recover(records: &[Record], nodes: u16) -> Fence {
+    /// Restores the last catch-up from the log.
+    pub(super) fn recover(records: &[Record]) -> Fence {
         let caught_up = records.iter().rev().find_map(|record| match record {
-            Record::Filled { removed } if removed.len() == usize::from(nodes) => Some(removed.clone()),
+            Record::CaughtUp { entries } => Some(entries.clone()),
             _ => None,
         });
         Fence { caught_up: caught_up.unwrap_or_default(), ..Fence::default() }
@@ -70,7 +70,7 @@ impl Fence {
 
     /// The record of the last catch-up, if there was one.
     pub(super) fn record(&self) -> Option<Record> {
-        (!self.caught_up.is_empty()).then(|| Record::Filled { removed: self.caught_up.clone() })
+        (!self.caught_up.is_empty()).then(|| Record::CaughtUp { entries: self.caught_up.clone() })
     }
 
     /// Whether the node may have gained keys since it last caught up.
@@ -89,7 +89,7 @@ fn ring_version(epochs: impl Iterator<Item = u64>) -> u64 {
     sum + u64::from(has_changed)
 }
 
-impl<O> Store<O> {
+impl Server {
     /// Recomputes the ring version and the retained keys after a change of membership.
     pub(super) fn update_fence(&mut self, cx: &Context) {
         if !cx.options.fences_quorums() {
@@ -122,7 +122,7 @@ impl<O> Store<O> {
         if members == self.rings.current.members() {
             return Retained::All;
         }
-        Retained::OwnedIn(self.rings.current.pool().ring(&members, cx.options))
+        Retained::OwnedIn(self.rings.current.pool().ring(&members))
     }
 
     /// Whether this node knows of no change to the initial ring, or quorums are not fenced.
@@ -182,7 +182,7 @@ impl<O> Store<O> {
             return;
         }
         self.fence.caught_up = self.membership.iter().map(|(node, entry)| (node, entry.number)).collect();
-        self.append(Record::Filled { removed: self.fence.caught_up.clone() }, why, cx);
+        self.append(Record::CaughtUp { entries: self.fence.caught_up.clone() }, why, cx);
     }
 }
 

@@ -12,7 +12,7 @@ use super::coordinator::{Asked, REQUESTS_MAX};
 use super::message::{Answer, Command, Message, RequestNumber, Timer};
 use super::reason::Reason;
 use super::ring::Place;
-use super::{Context, Store};
+use super::{Context, Server};
 
 /// How many nodes a request is passed on to before it is given up: as many as own a key, and no fewer than this. All owners
 /// but those that a quorum needs may fail, and they may be the first on the list.
@@ -31,7 +31,7 @@ pub(crate) struct PassedOn {
     tried: Vec<NodeId>,
 }
 
-impl<O> Store<O> {
+impl Server {
     pub(super) fn on_request(
         &mut self,
         client: ClientId,

@@ -15,7 +15,7 @@ use super::message::{Message, Rumour, Timer};
 use super::options::{Options, Rule};
 use super::reason::Reason;
 use super::storage::{COUNT_MAX, Record, START_SHIFT, numbered};
-use super::{Context, Store};
+use super::{Context, Server};
 
 /// What a node has heard of the others' heartbeats.
 #[derive(Clone, PartialEq, Debug)]
@@ -49,7 +49,7 @@ impl Heartbeats {
     }
 }
 
-impl<O> Store<O> {
+impl Server {
     /// An input has come: what time it is.
     pub(super) fn look_at_the_clock(&mut self, cx: &Context) {
         self.heartbeats.now_us = cx.surroundings.now_us;

@@ -36,7 +36,7 @@ use super::reason::Reason;
 use super::ring::Place;
 use super::storage::{COUNT_MAX, Held, Record, numbered, stored};
 use super::version::{Siblings, Writer};
-use super::{Context, Status, Store};
+use super::{Context, Server, Status};
 
 /// How many times as long as usual a node may take to answer at most.
 const PATIENCE_GROWTH: u64 = 16;
@@ -177,7 +177,7 @@ fn strike_off(owed: &mut SortedMap<NodeId, SharedSet<Place>>, node: NodeId, plac
     }
 }
 
-impl<O> Store<O> {
+impl Server {
     pub(super) fn plan_handoff(&mut self, cx: &mut Context) {
         if !self.handoff.is_planned {
             self.handoff.is_planned = true;

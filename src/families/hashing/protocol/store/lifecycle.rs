@@ -24,7 +24,6 @@
 //! Each of these survives a crash at any point: the decision is on disk, what has arrived is on disk, and the
 //! process that starts next goes on.
 
-use std::marker::PhantomData;
 use std::sync::Arc;
 
 use lamplight_protocol::NodeId;
@@ -37,7 +36,7 @@ use super::options::{Options, Rule};
 use super::reason::Reason;
 use super::ring::{Place, Ring, RingPool};
 use super::storage::{DiskLoss, Persistent, Record};
-use super::{Context, Store};
+use super::{Context, Server};
 
 /// The rings that a node acts by.
 #[derive(Clone, PartialEq, Debug)]
@@ -56,13 +55,8 @@ pub(super) struct Rings {
 }
 
 impl Rings {
-    pub(super) fn of(
-        membership: &Membership,
-        unfilled: &SortedMap<NodeId, u64>,
-        options: &Options,
-        pool: &RingPool,
-    ) -> Rings {
-        let of = |members: &[NodeId]| pool.ring(members, options);
+    pub(super) fn of(membership: &Membership, unfilled: &SortedMap<NodeId, u64>, pool: &RingPool) -> Rings {
+        let of = |members: &[NodeId]| pool.ring(members);
         let current = of(&membership.nodes_with(Entry::owns));
         let same_or = |is: fn(&Entry) -> bool| {
             let members = membership.nodes_with(is);
@@ -110,14 +104,14 @@ pub(crate) enum LeaveObstacle {
     Unannounced,
 }
 
-impl<O> Store<O> {
-    pub(super) fn with(id: NodeId, found: Persistent, pool: &RingPool, cx: &mut Context) -> Store<O> {
+impl Server {
+    pub(super) fn with(id: NodeId, found: Persistent, pool: &RingPool, cx: &mut Context) -> Server {
         let begins_anew = found.starts > 0 && cx.breaks(Rule::StartsNotCounted);
-        Store {
+        Server {
             id,
             starts: if begins_anew { found.starts } else { found.starts.saturating_add(1) },
             life: found.life,
-            rings: Rings::of(&found.membership, &found.unfilled, cx.options, pool),
+            rings: Rings::of(&found.membership, &found.unfilled, pool),
             membership: found.membership,
             unfilled: found.unfilled,
             data: Arc::new(found.data.iter().map(|(place, held)| (place.clone(), held.clone())).collect()),
@@ -138,17 +132,11 @@ impl<O> Store<O> {
             next_peer: id.0,
             last_leaf: 0,
             fresh: Vec::new(),
-            options: PhantomData,
         }
     }
 
     /// Starts with a disk that cannot be trusted: it says so, and knows nothing.
-    pub(super) fn with_a_lost_disk(
-        id: NodeId,
-        loss: DiskLoss,
-        pool: &RingPool,
-        cx: &mut Context,
-    ) -> Store<O> {
+    pub(super) fn with_a_lost_disk(id: NodeId, loss: DiskLoss, pool: &RingPool, cx: &mut Context) -> Server {
         // Numbers of earlier lives may still be under way. It is unlikely that it draws one of those.
         let starts = cx.surroundings.random_between(1 << 16, 1 << 20);
         let life = cx.surroundings.random_between(1, u64::from(u32::MAX)) as u32;
@@ -156,7 +144,7 @@ impl<O> Store<O> {
         membership.set(id, Entry { status: Status::Outside, refilling: true, ..Entry::default() });
         let (data, unfilled) = (Default::default(), Default::default());
         let found = Persistent { starts, life, membership, data, unfilled };
-        let node = Store::with(id, found, pool, cx);
+        let node = Server::with(id, found, pool, cx);
         let why = Reason::DiskLost { loss };
         cx.effects.note(why);
         cx.effects.rewrite(node.persistent().records(id), why);
@@ -195,7 +183,7 @@ impl<O> Store<O> {
     /// The membership has changed, so others own what.
     pub(super) fn set_rings(&mut self, cx: &mut Context) {
         let pool = self.rings.current.pool();
-        self.rings = Rings::of(&self.membership, &self.unfilled, cx.options, pool);
+        self.rings = Rings::of(&self.membership, &self.unfilled, pool);
         self.update_fence(cx);
         self.trees.clear();
         self.confirm_tombstones_anew(cx);
@@ -213,7 +201,7 @@ impl<O> Store<O> {
     }
 
     /// Whether a key belongs here: now, once this node has joined, or once those have left that are leaving.
-    pub(super) fn keeps(&self, place: &Place, options: &Options) -> bool {
+    pub(crate) fn keeps(&self, place: &Place, options: &Options) -> bool {
         let owns = |ring: &Ring| ring.is_owner(self.id, place, options);
         match self.membership.get(self.id).status {
             Status::Outside => false,
@@ -257,11 +245,11 @@ impl<O> Store<O> {
 
     /// Whether the read with this number may count on this node.
     pub(super) fn is_read_from(&self, number: RequestNumber, place: &Place, options: &Options) -> bool {
-        self.is_same_ring(number, options) && self.has_its_share(place, options)
+        self.is_same_ring(number, options) && self.counts_in_reads(place, options)
     }
 
     /// Whether a read may count on this node: it owns the key, and has all that an owner must have.
-    pub(super) fn has_its_share(&self, place: &Place, options: &Options) -> bool {
+    pub fn counts_in_reads(&self, place: &Place, options: &Options) -> bool {
         let is_owner = |ring: &Ring| ring.is_owner(self.id, place, options);
         let entry = self.membership.get(self.id);
         let is_needed = options.read_quorum >= options.replicas;

@@ -95,12 +95,9 @@ pub struct Membership {
 impl Membership {
     /// What the operator writes to every disk before the first start.
     pub fn initial(nodes: u16, options: &Options) -> Membership {
-        Membership::of(nodes, |node| options.is_initial_member(node))
-    }
-
-    pub(super) fn of(nodes: u16, is_member: impl Fn(NodeId) -> bool) -> Membership {
         let entry = |node| {
-            let status = if is_member(NodeId(node)) { Status::Member } else { Status::Outside };
+            let status =
+                if options.is_initial_member(NodeId(node)) { Status::Member } else { Status::Outside };
             Entry { status, refilling: false, number: 1, is_removed: false }
         };
         Membership { entries: (0..nodes).map(entry).collect() }

@@ -8,7 +8,8 @@
 //! | file | rule | section |
 //! |---|---|---|
 //! | [`ring`] | which nodes own a key: the preference list | §4.2, §4.3 |
-//! | `topology` | the servers' names and tokens | |
+//! | `topology` | the servers' names, tokens and racks | |
+//! | [`options`], `validation` | what an operator configures, and what is refused | |
 //! | [`version`] | which version has replaced which; siblings | §4.4 |
 //! | `gate` | a request is passed on to a node of the preference list | §4.5 |
 //! | `coordinator`, `read`, `write` | R and W; nodes that stand in for others; read repair | §4.5, §4.6, §5 |
@@ -27,7 +28,6 @@
 
 mod anti_entropy;
 mod commands;
-mod compat;
 mod coordinator;
 mod deque;
 mod disk;
@@ -45,16 +45,15 @@ mod read;
 pub mod reason;
 mod replica;
 pub mod ring;
-mod server_options;
 mod state;
 pub mod storage;
 mod topology;
 mod transfer;
+mod validation;
 pub mod version;
 mod watched;
 mod write;
 
-use std::marker::PhantomData;
 use std::sync::Arc;
 
 pub use coordinator::Request;
@@ -63,36 +62,24 @@ pub(crate) use lifecycle::LeaveObstacle;
 pub use member::{Entry, Membership, Status};
 pub use message::{Answer, Command, Message, Operation, Timer, key_name};
 pub use monitor::{DynamoMonitor, Violation};
-pub use options::{BreakRules, Options, Rule};
+pub use options::{BreakRules, KeyToken, KeyValue, Options, Rule};
+#[cfg(feature = "scene")]
+pub(crate) use options::{INITIAL_DATA_MAX, NAME_CHARS_MAX};
 pub use reason::Reason;
 pub use ring::{Place, Ring};
-#[cfg(feature = "scene")]
-pub(crate) use server_options::INITIAL_DATA_MAX;
-#[doc(hidden)]
-pub use server_options::StoreOptions;
-pub use server_options::{KeyValue, ServerOptions};
 pub use storage::{DiskLoss, Held, Record};
-#[cfg(feature = "scene")]
-pub(crate) use topology::NAME_CHARS_MAX;
-pub use topology::{KeyToken, Topology};
 pub use version::{Dot, Sessions, Siblings, Version, VersionVector, Writer};
 
 use lamplight_protocol::sorted::{SharedMap, SortedMap, SortedSet};
 use lamplight_protocol::wal::{Recovered, Tail};
 use lamplight_protocol::{
-    Disposition, Effects, Input, Invalid, NodeId, Participant, RuleName, Setup, Surroundings,
+    Disposition, Effects, Input, NodeId, OptionError, Participant, RuleName, Setup, Surroundings,
 };
 use ring::RingPool;
 
 /// One node of the store.
-pub type Server = Store<ServerOptions>;
-
-/// A [`Server`] that has only the [`Options`] of the first release. It takes the same steps.
-pub type Dynamo = Store<Options>;
-
-/// A [`Server`] or a [`Dynamo`], depending on the type of its options.
 #[derive(Clone, PartialEq, Debug)]
-pub struct Store<O> {
+pub struct Server {
     id: NodeId,
 
     // Durable, or on the way to the disk.
@@ -130,12 +117,10 @@ pub struct Store<O> {
     last_leaf: u16,
     /// The keys that became durable with the latest input.
     fresh: Vec<Place>,
-    options: PhantomData<O>,
 }
 
-/// What a rule needs besides the node's own state. No rule reads the newer options, which only shape the rings and the
-/// first disks.
-type Context<'a, 'r> = lamplight_protocol::Context<'a, 'r, Dynamo>;
+/// What a rule needs besides the node's own state.
+type Context<'a, 'r> = lamplight_protocol::Context<'a, 'r, Server>;
 
 impl lamplight_protocol::HasRules for Options {
     type Rule = Rule;
@@ -145,8 +130,8 @@ impl lamplight_protocol::HasRules for Options {
     }
 }
 
-impl<O: StoreOptions> Participant for Store<O> {
-    type Options = O;
+impl Participant for Server {
+    type Options = Options;
     type Message = Message;
     type Timer = Timer;
     type Record = Record;
@@ -161,65 +146,62 @@ impl<O: StoreOptions> Participant for Store<O> {
     const TIMERS: &'static [&'static str] = Timer::NAMES;
     const RULES: &'static [RuleName] = Rule::NAMES;
 
-    fn validate(options: &O, nodes: u16) -> Result<(), Vec<Invalid>> {
-        options.whole().validate(nodes)
+    fn option_errors(options: &Options, nodes: u16) -> Vec<OptionError> {
+        options.errors(nodes)
     }
 
-    fn break_rule(options: &mut O, index: u8) {
-        options.base_mut().break_rules.break_rule(index);
+    fn break_rule(options: &mut Options, index: u8) {
+        options.break_rules.break_rule(index);
     }
 
-    fn format(setup: Setup<'_, O>) -> Vec<Record> {
-        storage::format_one(setup.id, setup.nodes, &setup.options.whole())
+    fn format(setup: Setup<'_, Options>) -> Vec<Record> {
+        storage::format(setup)
     }
 
-    fn format_all(nodes: u16, options: &O) -> Vec<Vec<Record>> {
-        storage::format_some(0..nodes, nodes, &options.whole())
+    fn format_all(nodes: u16, options: &Options) -> Vec<Vec<Record>> {
+        storage::format_some(0..nodes, nodes, options)
     }
 
     fn start(
-        setup: Setup<'_, O>,
+        setup: Setup<'_, Options>,
         disk: Recovered<Record>,
         surroundings: &mut Surroundings<'_>,
         effects: &mut Effects<Self>,
     ) -> Self {
-        let pool = RingPool::new(setup.nodes, &setup.options.whole().topology);
-        effects.lend(|effects| Store::start_with(&pool, base(setup), disk, surroundings, effects))
+        let pool = RingPool::new(setup.nodes, setup.options);
+        Server::start_with(&pool, setup, disk, surroundings, effects)
     }
 
     fn start_beside(
         peer: &Self,
-        setup: Setup<'_, O>,
+        setup: Setup<'_, Options>,
         disk: Recovered<Record>,
         surroundings: &mut Surroundings<'_>,
         effects: &mut Effects<Self>,
     ) -> Self {
-        effects
-            .lend(|effects| Store::start_with(peer.ring().pool(), base(setup), disk, surroundings, effects))
+        Server::start_with(peer.ring().pool(), setup, disk, surroundings, effects)
     }
 
     fn handle(
         &mut self,
-        setup: Setup<'_, O>,
+        setup: Setup<'_, Options>,
         input: Input<Self>,
         surroundings: &mut Surroundings<'_>,
         effects: &mut Effects<Self>,
     ) {
-        effects.lend(|effects| {
-            let cx = &mut Context::new(&base(setup), surroundings, effects, ());
-            self.fresh.clear();
-            self.look_at_the_clock(cx);
-            match input {
-                Input::Message { from, message } => self.on_message(from, message, cx),
-                Input::Timer(timer) => self.on_timer(timer, cx),
-                Input::Request { client, request, command } => self.on_request(client, request, command, cx),
-                Input::Synced(sync) => self.on_synced(sync, cx),
-                Input::Operation(Operation::Join) => self.on_join_asked(cx),
-                Input::Operation(Operation::Leave) => self.on_leave_asked(cx),
-                Input::Operation(Operation::Remove { node }) => self.on_removal_asked(node, cx),
-            }
-            self.finish(cx);
-        });
+        let cx = &mut Context::new(&setup, surroundings, effects, ());
+        self.fresh.clear();
+        self.look_at_the_clock(cx);
+        match input {
+            Input::Message { from, message } => self.on_message(from, message, cx),
+            Input::Timer(timer) => self.on_timer(timer, cx),
+            Input::Request { client, request, command } => self.on_request(client, request, command, cx),
+            Input::Synced(sync) => self.on_synced(sync, cx),
+            Input::Operation(Operation::Join) => self.on_join_asked(cx),
+            Input::Operation(Operation::Leave) => self.on_leave_asked(cx),
+            Input::Operation(Operation::Remove { node }) => self.on_removal_asked(node, cx),
+        }
+        self.finish(cx);
     }
 
     fn message_kind(message: &Message) -> u8 {
@@ -238,25 +220,21 @@ impl<O: StoreOptions> Participant for Store<O> {
     }
 }
 
-fn base<O: StoreOptions>(Setup { id, nodes, options }: Setup<'_, O>) -> Setup<'_, Options> {
-    Setup { id, nodes, options: options.base() }
-}
-
-impl<O> Store<O> {
+impl Server {
     /// Starts a process that takes its rings from `pool`.
     fn start_with(
         pool: &RingPool,
         setup: Setup<'_, Options>,
         disk: Recovered<Record>,
         surroundings: &mut Surroundings<'_>,
-        effects: &mut Effects<Dynamo>,
+        effects: &mut Effects<Self>,
     ) -> Self {
         let mut cx = Context::new(&setup, surroundings, effects, ());
         let tail = disk.tail;
-        let fence = fence::Fence::recover(&disk.records, setup.nodes);
+        let fence = fence::Fence::recover(&disk.records);
         let mut node = match storage::recover(&setup, disk) {
-            Ok(found) => Store { fence, ..Store::with(setup.id, found, pool, &mut cx) },
-            Err(loss) => Store::with_a_lost_disk(setup.id, loss, pool, &mut cx),
+            Ok(found) => Server { fence, ..Server::with(setup.id, found, pool, &mut cx) },
+            Err(loss) => Server::with_a_lost_disk(setup.id, loss, pool, &mut cx),
         };
         if let Tail::Torn { at } = tail {
             // Whoever opened the log for appending has cut it off there.

@@ -1,14 +1,14 @@
 //! What an operator configures.
 
-// Public because release 5588e95 defined it here.
-pub use lamplight_protocol::NODES_MAX;
-use lamplight_protocol::{Invalid, NodeId, Problem, rules};
+use std::sync::Arc;
+
+use lamplight_protocol::{NodeId, rules};
 use serde::{Deserialize, Serialize};
 
-use crate::protocol::{Algorithm, POINTS_MAX, PlacementError, Settings, WEIGHT_MAX};
+use crate::protocol::{Algorithm, Settings};
 
 /// The longest interval or timeout, in µs: an hour.
-const DURATION_US_MAX: u64 = 3_600_000_000;
+pub(super) const DURATION_US_MAX: u64 = 3_600_000_000;
 /// The most replicas of a key.
 pub const REPLICAS_MAX: u16 = 16;
 /// The most keys that a cluster can begin with.
@@ -21,7 +21,15 @@ pub(super) const PATIENCE: u8 = 3;
 /// does not replace any.
 pub const SIBLINGS_MAX: usize = 32;
 /// The greatest bound on the entries of a version vector.
-const VECTOR_ENTRIES_MAX: u64 = 10_000;
+pub(super) const VECTOR_ENTRIES_MAX: u64 = 10_000;
+/// The most keys in [`Options::initial_data`]. Each is a part of a run's link.
+pub(crate) const INITIAL_DATA_MAX: usize = 200;
+/// The longest name of a server or a rack.
+pub(crate) const NAME_CHARS_MAX: usize = 64;
+/// The most entries of [`Options::tokens`], and of [`Options::key_tokens`].
+pub(super) const TOKENS_MAX: usize = 1_000;
+/// The range of a 32-bit hash.
+pub(super) const TOKEN_RANGE_MAX: u64 = 1 << 32;
 
 /// Options for the Dynamo-style store. All nodes use the same values.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
@@ -45,10 +53,10 @@ pub struct Options {
     #[cfg_attr(feature = "schema", schemars(range(max = 1_000)))]
     pub virtual_nodes: u32,
     /// The weight of each node, in order. Nodes beyond the end of the list have weight 1.
-    #[cfg_attr(feature = "schema", schemars(length(max = NODES_MAX), inner(range(min = 1, max = WEIGHT_MAX))))]
+    #[cfg_attr(feature = "schema", schemars(length(max = lamplight_protocol::NODES_MAX), inner(range(min = 1, max = crate::protocol::WEIGHT_MAX))))]
     pub weights: Vec<u32>,
     /// How many nodes, counting from n1, start as members. The rest wait for a `join` operation. 0 means all nodes.
-    #[cfg_attr(feature = "schema", schemars(range(max = NODES_MAX)))]
+    #[cfg_attr(feature = "schema", schemars(range(max = lamplight_protocol::NODES_MAX)))]
     pub initial_members: u16,
     /// How many keys the store starts with. They are named `user:0`, `user:1` and so on.
     #[cfg_attr(feature = "schema", schemars(range(max = 10_000)))]
@@ -105,6 +113,63 @@ pub struct Options {
     pub tombstone_grace_us: u64,
     /// Protocol rules to break on purpose, to show why each is needed.
     pub break_rules: BreakRules,
+    /// The name of each node, in order. The placement algorithm hashes it instead of the address, such as `n1`.
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    pub server_names: Vec<Arc<str>>,
+    /// The nodes' positions on the ring, as with Cassandra's `initial_token`. The first token is n1's, the second n2's, and so
+    /// on. Further tokens are assigned in the same order, starting again at n1. This option overrides `virtual_nodes`.
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    #[cfg_attr(feature = "schema", schemars(length(max = TOKENS_MAX)))]
+    pub tokens: Vec<u64>,
+    /// Tokens run from 0 to this number minus 1, and a key's hash is scaled to that range. 0 selects the first power of ten
+    /// above all of `tokens` and `key_tokens`.
+    #[serde(skip_serializing_if = "is_zero")]
+    #[cfg_attr(feature = "schema", schemars(range(max = TOKEN_RANGE_MAX)))]
+    pub token_range: u64,
+    /// Keys that have a given token instead of their hash, to reproduce an example that uses another hash function.
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    #[cfg_attr(feature = "schema", schemars(length(max = TOKENS_MAX)))]
+    pub key_tokens: Vec<KeyToken>,
+    /// The rack or zone of each node, in order. A key's replicas are then in distinct racks, if there are enough racks.
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    pub racks: Vec<Arc<str>>,
+    /// Nodes that wait for a `join` operation, although `initial_members` includes them.
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    pub spares: Vec<NodeId>,
+    /// Keys that the store starts with, in addition to `initial_keys`, such as `[{"key": "a", "value": "1"}]`.
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    #[cfg_attr(feature = "schema", schemars(length(max = INITIAL_DATA_MAX)))]
+    pub initial_data: Vec<KeyValue>,
+    /// Whether clients send requests only to the ring's current members, like a client that polls the membership (Dynamo §6.4).
+    /// Otherwise they also ask nodes outside the ring, which forward the requests.
+    #[serde(skip_serializing_if = "std::ops::Not::not")]
+    pub clients_ask_members: bool,
+}
+
+/// A key with its value.
+#[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
+#[cfg_attr(feature = "schema", derive(schemars::JsonSchema), schemars(inline))]
+#[serde(deny_unknown_fields)]
+pub struct KeyValue {
+    /// The key.
+    pub key: Arc<str>,
+    /// Its value.
+    pub value: Arc<str>,
+}
+
+/// A key with a given position on the ring.
+#[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
+#[cfg_attr(feature = "schema", derive(schemars::JsonSchema), schemars(inline))]
+#[serde(deny_unknown_fields)]
+pub struct KeyToken {
+    /// The key.
+    pub key: Arc<str>,
+    /// Its token.
+    pub token: u64,
+}
+
+fn is_zero(number: &u64) -> bool {
+    *number == 0
 }
 
 rules! {
@@ -203,6 +268,14 @@ impl Default for Options {
             vector_entries_max: 10,
             tombstone_grace_us: 60_000_000,
             break_rules: BreakRules::default(),
+            server_names: Vec::new(),
+            tokens: Vec::new(),
+            token_range: 0,
+            key_tokens: Vec::new(),
+            racks: Vec::new(),
+            spares: Vec::new(),
+            initial_data: Vec::new(),
+            clients_ask_members: false,
         }
     }
 }
@@ -251,132 +324,6 @@ impl Options {
 
     /// Whether a node is a member at the start.
     pub fn is_initial_member(&self, node: NodeId) -> bool {
-        self.initial_members == 0 || node.0 < self.initial_members
-    }
-
-    /// Whether a cluster of `nodes` can be run with these options.
-    ///
-    /// # Errors
-    /// All that is wrong, one line for each option.
-    pub fn validate(&self, nodes: u16) -> Result<(), Vec<Invalid>> {
-        let mut wrong = Vec::new();
-        let mut within = |field: &str, value: u64, low: u64, high: u64| {
-            wrong.extend(Problem::of_range(value, low, high).map(|problem| Invalid::new(field, problem)));
-        };
-        within("nodes", u64::from(nodes), 1, u64::from(NODES_MAX));
-        within("replicas", u64::from(self.replicas), 1, u64::from(REPLICAS_MAX));
-        within("read_quorum", u64::from(self.read_quorum), 1, u64::from(self.replicas));
-        within("write_quorum", u64::from(self.write_quorum), 1, u64::from(self.replicas));
-        within("virtual_nodes", u64::from(self.virtual_nodes), 0, u64::from(VIRTUAL_NODES_MAX));
-        within("initial_members", u64::from(self.initial_members), 0, u64::from(nodes));
-        within("initial_keys", u64::from(self.initial_keys), 0, u64::from(INITIAL_KEYS_MAX));
-        within("gossip_interval_us", self.gossip_interval_us, 1_000, DURATION_US_MAX);
-        within("suspect_after_us", self.suspect_after_us, 1_000, DURATION_US_MAX);
-        within("replica_timeout_us", self.replica_timeout_us, 1_000, DURATION_US_MAX);
-        within("handoff_interval_us", self.handoff_interval_us, 1_000, DURATION_US_MAX);
-        within("chunk_keys", u64::from(self.chunk_keys), 1, 1_024);
-        within("compact_every_records", u64::from(self.compact_every_records), 0, 1_000_000);
-        within("hinted_keys_max", u64::from(self.hinted_keys_max), 0, 1_000_000);
-        within("vector_entries_max", u64::from(self.vector_entries_max), 0, VECTOR_ENTRIES_MAX);
-        if self.tombstone_grace_us != 0 {
-            within("tombstone_grace_us", self.tombstone_grace_us, 1_000, DURATION_US_MAX);
-        }
-        if self.anti_entropy_interval_us != 0 {
-            within("anti_entropy_interval_us", self.anti_entropy_interval_us, 1_000, DURATION_US_MAX);
-        }
-        if self.read_load_factor_thousandths != 0 {
-            within(
-                "read_load_factor_thousandths",
-                self.read_load_factor_thousandths.into(),
-                1_001,
-                1_000_000,
-            );
-        }
-        if self.weights.len() > usize::from(nodes) {
-            wrong.push(Invalid::new("weights", Problem::MoreThanNodes));
-        }
-        let mut weights = self.weights.iter();
-        let problem = weights.find_map(|weight| Problem::of_range((*weight).into(), 1, WEIGHT_MAX.into()));
-        wrong.extend(problem.map(|problem| Invalid::new("weights", problem)));
-        self.validate_placement(nodes, &mut wrong);
-        if wrong.is_empty() { Ok(()) } else { Err(wrong) }
-    }
-
-    fn validate_placement(&self, nodes: u16, wrong: &mut Vec<Invalid>) {
-        const FIELD: &str = "algorithm";
-        let problem = match self.algorithm {
-            Algorithm::Jump => Problem::OnlyLastLeaves,
-            Algorithm::Anchor => Problem::DependsOnOrder,
-            Algorithm::BoundedLoads => Problem::NeedsAllKeys,
-            _ if self.weights.iter().any(|weight| *weight != 1) && !self.algorithm.has_weights() => {
-                Problem::HasNoWeights
-            }
-            _ => {
-                // What remains are the limits of the placement itself, which it knows best.
-                let all: Vec<NodeId> = (0..nodes.min(NODES_MAX)).map(NodeId).collect();
-                if wrong.is_empty()
-                    && let Err(error) = super::ring::build(&all, self)
-                {
-                    wrong.push(Invalid::new(FIELD, problem_of(&error)));
-                }
-                return;
-            }
-        };
-        wrong.push(Invalid::new(FIELD, problem));
-    }
-}
-
-/// Why no placement can be built. The options were looked at before, so that little but its size is left.
-fn problem_of(error: &PlacementError) -> Problem {
-    match *error {
-        PlacementError::TooManyPoints(points) => Problem::TooManyPoints { points, most: POINTS_MAX },
-        _ => Problem::NoPlacement,
-    }
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    fn fields(options: &Options, nodes: u16) -> Vec<String> {
-        options.validate(nodes).err().unwrap_or_default().into_iter().map(|invalid| invalid.field).collect()
-    }
-
-    #[test]
-    fn the_defaults_are_valid_for_every_size_that_is_allowed() {
-        for nodes in [1, 2, 3, 10, NODES_MAX] {
-            assert_eq!(Options::default().validate(nodes), Ok(()), "{nodes} nodes");
-        }
-        assert_eq!(fields(&Options::default(), 0), ["nodes"]);
-        assert_eq!(fields(&Options::default(), NODES_MAX + 1), ["nodes"]);
-    }
-
-    #[test]
-    fn everything_that_is_wrong_is_said_at_once() {
-        let options = Options {
-            read_quorum: 4,
-            chunk_keys: 0,
-            weights: vec![1, 0],
-            algorithm: Algorithm::Jump,
-            ..Options::default()
-        };
-        assert_eq!(fields(&options, 5), ["read_quorum", "chunk_keys", "weights", "algorithm"]);
-    }
-
-    #[test]
-    fn a_placement_that_nodes_with_different_histories_would_see_differently_is_refused() {
-        for algorithm in Algorithm::ALL {
-            let expected: &[&str] = match algorithm {
-                Algorithm::Jump | Algorithm::Anchor | Algorithm::BoundedLoads => &["algorithm"],
-                _ => &[],
-            };
-            assert_eq!(fields(&Options { algorithm, ..Options::default() }, 5), expected, "{algorithm:?}");
-        }
-        let weighted = Options { algorithm: Algorithm::Modulo, weights: vec![2], ..Options::default() };
-        assert_eq!(fields(&weighted, 5), ["algorithm"]);
-        let points = Options { weights: vec![100_000], ..Options::default() };
-        assert_eq!(fields(&points, 5), [] as [&str; 0], "1,600,000 points are allowed");
-        let too_many = Options { weights: vec![1_000_000], ..Options::default() };
-        assert_eq!(fields(&too_many, 5), ["algorithm"], "16,000,000 points are not");
+        (self.initial_members == 0 || node.0 < self.initial_members) && !self.spares.contains(&node)
     }
 }

@@ -7,9 +7,9 @@ use super::message::{Answer, Message, RequestNumber};
 use super::options::Rule;
 use super::reason::Reason;
 use super::version::Siblings;
-use super::{Context, Store};
+use super::{Context, Server};
 
-impl<O> Store<O> {
+impl Server {
     pub(super) fn begin_read(&mut self, number: RequestNumber, mut request: Request, cx: &mut Context) {
         request.slots = self.slots(&request.place, true, cx.options);
         let slots = request.slots.clone();

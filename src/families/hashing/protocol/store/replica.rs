@@ -11,9 +11,9 @@ use super::reason::Reason;
 use super::ring::Place;
 use super::storage::Held;
 use super::version::Siblings;
-use super::{Context, Store};
+use super::{Context, Server};
 
-impl<O> Store<O> {
+impl Server {
     pub(super) fn on_read(&mut self, from: NodeId, number: RequestNumber, place: &Place, cx: &mut Context) {
         let position = place.position;
         if !self.may_answer_reads(place, cx) {

@@ -10,8 +10,7 @@ use lamplight_protocol::{NodeId, deliberate_bug, shared};
 use serde::{Deserialize, Serialize};
 
 use super::options::Options;
-use super::topology::Topology;
-use crate::protocol::{Placement, PlacementError, key_hash};
+use crate::protocol::{Placement, key_hash};
 
 /// A key and its hash, by which a node sorts its keys. The hash is also the key's position on the ring, except with ketama
 /// and for a key in `key_tokens`.
@@ -43,8 +42,6 @@ pub struct Ring {
 #[derive(Debug)]
 struct Tables {
     members: Vec<NodeId>,
-    #[cfg(feature = "scene")]
-    algorithm: crate::protocol::Algorithm,
     /// `None` without members, or if the options were not validated.
     placement: Option<Box<dyn Placement>>,
     /// Walks that were taken before. A walk from a key is always the same, and is asked for at nearly every step.
@@ -53,38 +50,29 @@ struct Tables {
 
 /// The rings that are in use in one cluster, so that its nodes build and store each ring once.
 ///
-/// A ring depends only on its members and the options, so sharing it cannot change a run. All rings of a pool must have the
-/// same options. The pool does not keep a ring alive.
-#[derive(Clone, Default)]
+/// A ring depends only on its members and the options, so sharing it cannot change a run. The pool does not keep a ring alive.
+#[derive(Clone)]
 pub(crate) struct RingPool(Rc<Pool>);
 
-#[derive(Default)]
 struct Pool {
-    topology: Topology,
+    options: Options,
     nodes: u16,
     rings: RefCell<Vec<Weak<Tables>>>,
 }
 
 impl RingPool {
-    pub(crate) fn new(nodes: u16, topology: &Topology) -> RingPool {
-        RingPool(Rc::new(Pool { topology: topology.clone(), nodes, rings: RefCell::default() }))
+    pub(crate) fn new(nodes: u16, options: &Options) -> RingPool {
+        RingPool(Rc::new(Pool { options: options.clone(), nodes, rings: RefCell::default() }))
     }
 
     /// The ring of these members, by rising number.
-    pub(crate) fn ring(&self, members: &[NodeId], options: &Options) -> Ring {
-        let Pool { topology, nodes, rings } = &*self.0;
+    pub(crate) fn ring(&self, members: &[NodeId]) -> Ring {
+        let Pool { options, nodes, rings } = &*self.0;
         let mut known = rings.borrow_mut();
         let same = known.iter().rev().filter_map(Weak::upgrade).find(|tables| tables.members == members);
         let tables = same.unwrap_or_else(|| {
-            let placement =
-                if members.is_empty() { None } else { topology.place(members, *nodes, options).ok() };
-            let tables = Rc::new(Tables {
-                members: members.into(),
-                #[cfg(feature = "scene")]
-                algorithm: options.algorithm,
-                placement,
-                walks: RefCell::default(),
-            });
+            let placement = if members.is_empty() { None } else { options.placement(members, *nodes).ok() };
+            let tables = Rc::new(Tables { members: members.into(), placement, walks: RefCell::default() });
             known.retain(|tables| tables.strong_count() > 0);
             known.push(Rc::downgrade(&tables));
             tables
@@ -112,18 +100,10 @@ impl PartialEq for Ring {
     }
 }
 
-/// The placement of these members, without names or tokens.
-///
-/// # Errors
-/// A limit of the algorithm.
-pub fn build(members: &[NodeId], options: &Options) -> Result<Box<dyn Placement>, PlacementError> {
-    Topology::default().place(members, 0, options)
-}
-
 impl Ring {
-    /// The ring of these members, by rising number, without names or tokens.
-    pub fn new(members: &[NodeId], options: &Options) -> Ring {
-        RingPool::default().ring(members, options)
+    /// The ring of these members, by rising number, in a cluster of `nodes`.
+    pub fn new(members: &[NodeId], nodes: u16, options: &Options) -> Ring {
+        RingPool::new(nodes, options).ring(members)
     }
 
     /// The pool that this ring belongs to.
@@ -131,10 +111,10 @@ impl Ring {
         &self.pool
     }
 
-    /// The options that decide where a key is on the ring.
+    /// The options that it was built with.
     #[cfg(feature = "scene")]
-    pub(crate) fn layout(&self) -> (crate::protocol::Algorithm, &Topology) {
-        (self.tables.algorithm, &self.pool.0.topology)
+    pub(crate) fn options(&self) -> &Options {
+        &self.pool.0.options
     }
 
     /// The members, by rising number.

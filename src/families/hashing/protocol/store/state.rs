@@ -2,16 +2,15 @@
 
 use lamplight_protocol::NodeId;
 
-use super::Store;
+use super::Server;
 use super::coordinator::{Request, Work};
 use super::member::{Entry, Membership};
-use super::options::Options;
 use super::ring::{Place, Ring};
 use super::storage::Held;
 use super::transfer::Transfer;
 use super::version::{Dot, Siblings};
 
-impl<O> Store<O> {
+impl Server {
     /// Who this node is.
     pub fn id(&self) -> NodeId {
         self.id
@@ -70,16 +69,6 @@ impl<O> Store<O> {
     /// The keys that became durable with the latest input.
     pub fn lately_durable(&self) -> &[Place] {
         &self.fresh
-    }
-
-    /// Whether a key belongs to it, now or once it has joined.
-    pub fn keeps_for_itself(&self, place: &Place, options: &Options) -> bool {
-        self.keeps(place, options)
-    }
-
-    /// Whether it counts in reads of a key: it owns it, as it sees the ring, and has all that an owner must have.
-    pub fn counts_in_reads(&self, place: &Place, options: &Options) -> bool {
-        self.has_its_share(place, options)
     }
 
     /// The transfer to it, while it joins or refills a lost disk.

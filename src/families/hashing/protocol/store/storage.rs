@@ -13,8 +13,7 @@ use serde::{Deserialize, Serialize};
 use super::member::{Entry, Membership};
 use super::message::key_name;
 use super::options::Options;
-use super::ring::{Place, RingPool};
-use super::server_options::ServerOptions;
+use super::ring::{Place, Ring};
 use super::version::{Dot, Sessions, Siblings, Version, VersionVector, Writer};
 
 /// By how much a start is shifted in the numbers that a node counts with: dots, heartbeats, requests. What a
@@ -89,6 +88,11 @@ pub enum Record {
     Unfilled {
         /// Each with the number of that decision.
         removed: Vec<(NodeId, u64)>,
+    },
+    /// The node has fetched all that it owns in this ring. Only a store with strict quorums and R + W > N writes this.
+    CaughtUp {
+        /// Every node, with the number of its entry.
+        entries: Vec<(NodeId, u64)>,
     },
 }
 
@@ -168,18 +172,14 @@ pub(super) fn stored(place: &Place, held: &Held) -> Record {
 
 /// What the operator writes before a node's first start: the members, and the keys that the cluster begins
 /// with.
-pub fn format(setup: Setup<'_, Options>) -> Vec<Record> {
-    format_one(setup.id, setup.nodes, &setup.options.clone().into())
-}
-
-pub(super) fn format_one(NodeId(id): NodeId, nodes: u16, options: &ServerOptions) -> Vec<Record> {
+pub(super) fn format(Setup { id: NodeId(id), nodes, options }: Setup<'_, Options>) -> Vec<Record> {
     format_some(id..id.saturating_add(1), nodes, options).pop().unwrap_or_default()
 }
 
 /// The results of [`format()`] for these nodes. The ring is built once, and each key is placed once.
-pub(super) fn format_some(ids: Range<u16>, nodes: u16, options: &ServerOptions) -> Vec<Vec<Record>> {
-    let membership = Membership::of(nodes, |node| options.is_initial_member(node));
-    let ring = RingPool::new(nodes, &options.topology).ring(&membership.nodes_with(Entry::owns), options);
+pub(super) fn format_some(ids: Range<u16>, nodes: u16, options: &Options) -> Vec<Vec<Record>> {
+    let membership = Membership::initial(nodes, options);
+    let ring = Ring::new(&membership.nodes_with(Entry::owns), nodes, options);
     let (data, unfilled) = (LongMap::new(), SortedMap::new());
     let mut disks = vec![Persistent { starts: 0, life: 0, membership, data, unfilled }; ids.len()];
     let generated = (0..options.initial_keys).map(|number| (key_name(number), "initial".into()));
@@ -259,8 +259,8 @@ pub fn recover(setup: &Setup<'_, Options>, disk: Recovered<Record>) -> Result<Pe
                     }
                 }
             }
-            Record::Filled { removed } => {
-                for (node, number) in removed {
+            Record::Filled { removed: decisions } | Record::CaughtUp { entries: decisions } => {
+                for (node, number) in decisions {
                     if found.unfilled.get(&node).is_some_and(|known| *known <= number) {
                         found.unfilled.remove(&node);
                     }

@@ -35,7 +35,7 @@ use super::options::Rule;
 use super::reason::Reason;
 use super::ring::{Place, Ring};
 use super::storage::Record;
-use super::{Context, Status, Store};
+use super::{Context, Server, Status};
 
 /// A transfer under way to this node.
 #[derive(Clone, PartialEq, Debug)]
@@ -89,7 +89,7 @@ impl Transfer {
     }
 }
 
-impl<O> Store<O> {
+impl Server {
     /// Begins a transfer if one is needed and none is under way for this very ring.
     pub(super) fn begin_transfer(&mut self, cx: &mut Context) {
         let own = self.membership.get(self.id);
@@ -218,7 +218,7 @@ impl<O> Store<O> {
         }
         let ring_of = |members: &[NodeId]| -> Ring {
             let known = self.rings.all().find(|ring| ring.members() == members);
-            known.cloned().unwrap_or_else(|| self.rings.current.pool().ring(members, cx.options))
+            known.cloned().unwrap_or_else(|| self.rings.current.pool().ring(members))
         };
         // It is going to own what it gains when those have left that are leaving, and they may not know that it joins.
         let staying =

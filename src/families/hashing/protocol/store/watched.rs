@@ -2,9 +2,9 @@
 
 use lamplight_protocol::{Lane, Standing, Watched};
 
-use super::{Reason, Server, Status, Store, StoreOptions};
+use super::{Reason, Server, Status};
 
-impl<O: StoreOptions> Watched for Store<O> {
+impl Watched for Server {
     fn lane(&self) -> Lane {
         let own = self.membership.get(self.id);
         let standing = match own.status {
@@ -46,13 +46,5 @@ impl<O: StoreOptions> Watched for Store<O> {
                 | Reason::KeepsHint { .. }
                 | Reason::HintDelivered { .. }
         )
-    }
-}
-
-impl Reason {
-    /// Whether a step with this reason is a milestone.
-    #[deprecated(note = "use `Watched::is_milestone`")]
-    pub fn is_milestone(&self) -> bool {
-        <Server as Watched>::is_milestone(self)
     }
 }

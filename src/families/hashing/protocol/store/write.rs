@@ -10,9 +10,9 @@ use super::options::{Rule, SIBLINGS_MAX};
 use super::reason::Reason;
 use super::storage::{COUNT_MAX, Record, numbered};
 use super::version::{Dot, Sessions, Siblings, Version, VersionVector, Writer};
-use super::{Context, Store};
+use super::{Context, Server};
 
-impl<O> Store<O> {
+impl Server {
     /// Makes the new version and stores it here first: nobody hears of a version that its maker could forget.
     pub(super) fn begin_write(
         &mut self,

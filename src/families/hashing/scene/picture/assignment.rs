@@ -7,7 +7,7 @@ use lamplight_protocol::{NodeId, NodeSet};
 use lamplight_scene::circle::Placed;
 use lamplight_scene::picture::key_ring::{RingRange, Turn};
 
-use crate::protocol::store::ServerOptions;
+use crate::protocol::store::Options;
 use crate::protocol::{Circle, Disruption, Placement};
 use crate::scene::circle::has_ranges;
 use crate::scene::findings::{Finding, remembered};
@@ -50,7 +50,7 @@ impl Replicas {
 }
 
 pub(super) struct Assignment {
-    pub options: ServerOptions,
+    pub options: Options,
     pub change: Change,
     /// The placement after the change.
     pub placement: Box<dyn Placement>,
@@ -67,8 +67,8 @@ pub(super) fn turn(position: u64) -> Turn {
 }
 
 /// `None` if the algorithm has no virtual nodes, or the operator has placed them.
-pub(super) fn virtual_nodes(options: &ServerOptions) -> Option<u32> {
-    options.settings().virtual_nodes.filter(|_| options.topology.tokens.is_empty())
+pub(super) fn virtual_nodes(options: &Options) -> Option<u32> {
+    options.settings().virtual_nodes.filter(|_| options.tokens.is_empty())
 }
 
 impl Assignment {
@@ -76,7 +76,7 @@ impl Assignment {
     pub(super) fn of(
         placed: &Placed,
         nodes: u16,
-        options: &ServerOptions,
+        options: &Options,
         change: Change,
     ) -> Option<Rc<Assignment>> {
         let mut known = remembered::<Assignments>(placed, Finding::Assignments)?.try_borrow_mut().ok()?;
@@ -90,9 +90,8 @@ impl Assignment {
         Some(assignment)
     }
 
-    fn new(placed: &Placed, nodes: u16, options: &ServerOptions, change: Change) -> Option<Assignment> {
-        let place =
-            |members: NodeSet| options.topology.place(&Vec::from_iter(members.iter()), nodes, options).ok();
+    fn new(placed: &Placed, nodes: u16, options: &Options, change: Change) -> Option<Assignment> {
+        let place = |members: NodeSet| options.placement(&Vec::from_iter(members.iter()), nodes).ok();
         let placement = place(change.after)?;
         let earlier = change.node().and_then(|_| place(change.before));
         let list = |placement: &dyn Placement, key: &str| {

@@ -11,13 +11,13 @@ use super::assignment::{Assignment, virtual_nodes};
 use super::spread::{Focus, Spread};
 use super::{inputs, ring};
 use crate::protocol::Algorithm;
-use crate::protocol::store::ServerOptions;
+use crate::protocol::store::Options;
 use crate::scene::tables::algorithm_text;
 
 /// `compared` has the options of the second panel, and `other` its assignment if that algorithm can place the members.
 pub(super) fn panels(
     spread: &Spread<'_>,
-    compared: Option<&ServerOptions>,
+    compared: Option<&Options>,
     other: Option<&Assignment>,
 ) -> Vec<Block> {
     let moment = spread.moment;
@@ -44,11 +44,7 @@ fn loads(spread: &Spread<'_>, assignment: &Assignment, is_after: bool) -> Vec<u3
     loads
 }
 
-fn panel(
-    spread: &Spread<'_>,
-    options: &ServerOptions,
-    contents: Option<(&Assignment, &Vec<NodeSet>)>,
-) -> Bars {
+fn panel(spread: &Spread<'_>, options: &Options, contents: Option<(&Assignment, &Vec<NodeSet>)>) -> Bars {
     let (moment, members) = (spread.moment, spread.own.change.after);
     let bar = |node: NodeId| Bar { is_member: members.contains(node), ..Bar::default() };
     let has_servers = moment.cluster.setup().nodes > ring::SERVERS_MAX;
@@ -94,7 +90,7 @@ pub(super) fn name(algorithm: Algorithm, lang: Lang) -> &'static str {
     }
 }
 
-fn title(spread: &Spread<'_>, options: &ServerOptions) -> Label {
+fn title(spread: &Spread<'_>, options: &Options) -> Label {
     let (moment, lang) = (spread.moment, spread.moment.lang);
     let name = match options.algorithm {
         Algorithm::Modulo => {

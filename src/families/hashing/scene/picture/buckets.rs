@@ -24,7 +24,7 @@ const SHORT_HASHES: u64 = 840;
 pub(super) fn suit(moment: &Moment<'_, Server>) -> bool {
     let options = moment.options();
     options.algorithm == Algorithm::Modulo
-        && options.topology.racks.is_empty()
+        && options.racks.is_empty()
         && moment.cluster.setup().nodes <= BUCKETS_MAX
         && options.initial_keys as usize + options.initial_data.len() <= INITIAL_DATA_MAX
 }

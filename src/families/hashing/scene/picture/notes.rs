@@ -17,7 +17,7 @@ impl Walk<'_> {
     pub(super) fn rules(&self) -> Block {
         let options = self.moment.options();
         let lang = self.moment.lang;
-        let Options { replicas, read_quorum, write_quorum, .. } = options.base;
+        let Options { replicas, read_quorum, write_quorum, .. } = *options;
         let quorums = format!("N = {replicas}, W = {write_quorum}, R = {read_quorum}");
         let (guarantee, tone) = self.guarantee();
         let mut texts = vec![Text::new(Label::or(format!("{quorums} ({guarantee})"), quorums)).tone(tone)];

@@ -11,7 +11,7 @@ use super::assignment::{Assignment, turn};
 use super::inputs;
 use super::spread::{Focus, Spread, typed_words};
 use crate::protocol::Algorithm;
-use crate::protocol::store::{Options, Place, ServerOptions};
+use crate::protocol::store::{Options, Place};
 use crate::scene::circle::has_ranges;
 use crate::scene::location::Locator;
 
@@ -31,18 +31,18 @@ pub(super) fn with_servers(own: &Assignment, servers: Vec<RingServer>, followed:
     let is_home = |(position, node): &(Turn, NodeId)| {
         servers.iter().any(|it| (it.position, it.node) == (*position, *node))
     };
-    let topology = &own.options.topology;
+    let options = &own.options;
     let key_token =
-        followed.and_then(|name| topology.token_of(name)).filter(|it| !topology.tokens.contains(it));
-    let tokens = topology
+        followed.and_then(|name| options.token_of(name)).filter(|it| !options.tokens.contains(it));
+    let tokens = options
         .tokens
         .iter()
         .chain(&key_token)
-        .map(|token| (turn(topology.position(*token)), token.to_string()));
+        .map(|token| (turn(options.token_position(*token)), token.to_string()));
     KeyRing {
         ranges: own.ranges.clone(),
         virtual_nodes: points.filter(|point| !is_home(point)).collect(),
-        tokens: tokens.filter(|_| topology.tokens.len() <= VIRTUAL_NODES_MAX).collect(),
+        tokens: tokens.filter(|_| options.tokens.len() <= VIRTUAL_NODES_MAX).collect(),
         walk: followed.and_then(|name| walk(own, name)),
         servers,
         ..KeyRing::default()
@@ -95,11 +95,10 @@ pub(super) fn of_spread(spread: &Spread<'_>) -> KeyRing {
 }
 
 /// Where a server is drawn: at its first virtual node. Ketama has no first one, so this picks one that spaces the servers out.
-fn home(node: NodeId, nodes: u16, options: &ServerOptions) -> Turn {
+fn home(node: NodeId, nodes: u16, options: &Options) -> Turn {
     let even = ((2 * u64::from(node.0) + 1) * u64::from(Turn::MAX) / (2 * u64::from(nodes))) as Turn;
-    let alone = Options { virtual_nodes: 1, weights: Vec::new(), ..options.base.clone() };
-    let placement =
-        has_ranges(options.algorithm).then(|| options.topology.place(&[node], nodes, &alone).ok()).flatten();
+    let alone = Options { virtual_nodes: 1, weights: Vec::new(), ..options.clone() };
+    let placement = has_ranges(options.algorithm).then(|| alone.placement(&[node], nodes).ok()).flatten();
     let point = placement.as_ref().and_then(|it| it.points()?.successor(u64::from(even) << 32).copied());
     point.map_or(even, |point| turn(point.position))
 }
@@ -144,15 +143,15 @@ fn walk(own: &Assignment, name: &str) -> Option<RingWalk> {
 
 /// A key's hash, and the position or remainder that follows from it.
 pub(super) fn hash_note(own: &Assignment, name: &str, lang: Lang) -> Label {
-    let topology = &own.options.topology;
-    if let Some(token) = topology.token_of(name) {
+    let options = &own.options;
+    if let Some(token) = options.token_of(name) {
         return say!(lang, "token {token}", "令牌 {token}").into();
     }
     let position = Locator::new(&own.options).position(&Place::of(&name.into()));
     let result = match own.options.algorithm {
-        _ if !topology.tokens.is_empty() => {
+        _ if !options.tokens.is_empty() => {
             // Rounding up keeps a key that is just past a token from seeming to be on it.
-            let tenths = (u128::from(position) * u128::from(topology.range()) * 10).div_ceil(1 << 64);
+            let tenths = (u128::from(position) * u128::from(options.ring_size()) * 10).div_ceil(1 << 64);
             format!(" → {}.{}", tenths / 10, tenths % 10)
         }
         _ if !own.ranges.is_empty() => format!(" → {}°", (u64::from(turn(position)) * 360) >> 32),

@@ -13,7 +13,7 @@ use lamplight_sim::Intervention;
 
 use super::assignment::{Assignment, Change, Replicas};
 use super::{bars, buckets, groups, halves, headline, inputs, ring};
-use crate::protocol::store::{Operation, Place, Server, ServerOptions};
+use crate::protocol::store::{Operation, Options, Place, Server};
 use crate::scene::adjusting::{self, COMPARISON, KEY, VIRTUAL_NODES};
 use crate::scene::conclusion::health::Health;
 
@@ -203,7 +203,7 @@ impl<'a> Spread<'a> {
             }
     }
 
-    fn compared_options(&self) -> ServerOptions {
+    fn compared_options(&self) -> Options {
         let choices = adjusting::compared_with(self.own.options.algorithm);
         let chosen = match self.moment.preview(COMPARISON) {
             Some(Value::Number(index)) => choices.get(*index as usize),
@@ -212,7 +212,7 @@ impl<'a> Spread<'a> {
         let algorithm = chosen.or(choices.first()).copied().unwrap_or(self.own.options.algorithm);
         let mut options = self.own.options.clone();
         options.algorithm = algorithm;
-        (options.topology.tokens, options.topology.key_tokens) = Default::default();
+        (options.tokens, options.key_tokens) = Default::default();
         options
     }
 

@@ -136,7 +136,7 @@ fn listed(walk: &Walk<'_>, mut ring: KeyRing, hash: Block, side: Vec<Block>) -> 
     };
     let side = [hash].into_iter().chain(side).filter(|_| moment.has_choice());
     let list = Block::column([moment.listed(&host)].into_iter().chain(side).collect()).gaps(0, 6);
-    // Released scripts could not choose the clients here, so a choice of parts keeps them.
+    // Saved scripts choose parts without naming the clients, so a choice of parts keeps them.
     Block::column(vec![moment.client_lines(), halves(Part::KeyRing(Box::new(ring)).into(), list)]).gaps(0, 4)
 }
 

@@ -6,10 +6,10 @@ use lamplight_protocol::sorted::SharedMap;
 use lamplight_protocol::{NodeId, Observation};
 
 use super::Violation;
+use crate::protocol::store::Server;
 use crate::protocol::store::options::Options;
 use crate::protocol::store::ring::Place;
 use crate::protocol::store::version::{Dot, Siblings, Version, VersionVector};
-use crate::protocol::store::{Store, StoreOptions};
 
 /// A set of nodes, at most 128.
 #[derive(Clone, Copy, PartialEq, Eq, Default, Debug)]
@@ -132,11 +132,11 @@ fn include(siblings: &Siblings, dot: &Dot, all: &[Known]) -> bool {
 
 impl Ledger {
     /// A process has started: what is on its disk, and what is not.
-    pub(super) fn started<O: StoreOptions>(
+    pub(super) fn started(
         &mut self,
-        node: &Store<O>,
+        node: &Server,
         disk_lost: bool,
-        step: &Observation<'_, Store<O>>,
+        step: &Observation<'_, Server>,
     ) -> Option<Violation> {
         let id = node.id();
         let mut violation = None;
@@ -148,7 +148,7 @@ impl Ledger {
                 known.holders.remove(id);
                 if disk_lost {
                     known.lost.insert(id);
-                    violation = violation.or(known.check_lost(place, step.options.base()));
+                    violation = violation.or(known.check_lost(place, step.options));
                 } else {
                     let (position, dot) = (place.position, known.dot);
                     violation.get_or_insert(Violation::AcknowledgementKept { position, dot, node: id });
@@ -183,29 +183,18 @@ impl Ledger {
     }
 
     /// Whether a node has a version on its disk, or what replaces it.
-    pub(super) fn has<O: StoreOptions>(&self, node: &Store<O>, place: &Place, dot: &Dot) -> bool {
+    pub(super) fn has(&self, node: &Server, place: &Place, dot: &Dot) -> bool {
         let all = self.keys.get(place).map(Vec::as_slice).unwrap_or_default();
         include(&node.on_disk(place), dot, all)
     }
 
     /// A node has new versions of a key on its disk.
-    pub(super) fn learn<O: StoreOptions>(
-        &mut self,
-        node: &Store<O>,
-        place: &Place,
-        nodes: &[Option<Store<O>>],
-    ) {
+    pub(super) fn learn(&mut self, node: &Server, place: &Place, nodes: &[Option<Server>]) {
         let Some(held) = node.held(place) else { return };
         self.on_disk(node.id(), place, &held.durable, nodes);
     }
 
-    fn on_disk<O: StoreOptions>(
-        &mut self,
-        node: NodeId,
-        place: &Place,
-        durable: &Siblings,
-        nodes: &[Option<Store<O>>],
-    ) {
+    fn on_disk(&mut self, node: NodeId, place: &Place, durable: &Siblings, nodes: &[Option<Server>]) {
         let keys = Arc::make_mut(&mut self.keys);
         let all = keys.get_or_insert_with(place.clone(), Default::default);
         let there: Vec<bool> = all.iter().map(|known| include(durable, &known.dot, all)).collect();

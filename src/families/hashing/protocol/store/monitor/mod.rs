@@ -11,14 +11,14 @@ use lamplight_protocol::{EffectBody, Monitor, NodeId, Observation};
 use serde::Serialize;
 
 use self::ledger::{Ledger, Nodes};
+use super::Server;
 use super::member::{Entry, Status};
 use super::message::{Answer, Message};
 use super::options::Options;
 use super::reason::Reason;
-use super::ring::{Place, Ring, RingPool};
+use super::ring::{Place, Ring};
 use super::storage::Record;
 use super::version::Dot;
-use super::{Store, StoreOptions};
 use crate::protocol::disruption::is_minimal_change;
 
 /// A property that does not hold, and the facts that contradict each other.
@@ -145,24 +145,23 @@ pub struct DynamoMonitor {
     reported: u8,
 }
 
-impl<O: StoreOptions> Monitor<Store<O>> for DynamoMonitor {
+impl Monitor<Server> for DynamoMonitor {
     type Violation = Violation;
 
-    fn new(nodes: u16, options: &O) -> Self {
-        let options = &*options.whole();
-        let membership = super::Membership::of(nodes, |node| options.is_initial_member(node));
+    fn new(nodes: u16, options: &Options) -> Self {
+        let membership = super::Membership::initial(nodes, options);
         DynamoMonitor {
             is_up: Nodes::default(),
             ledger: Ledger::default(),
             entries: membership.iter().map(|(_, entry)| entry).collect(),
-            ring: RingPool::new(nodes, &options.topology).ring(&membership.nodes_with(Entry::owns), options),
+            ring: Ring::new(&membership.nodes_with(Entry::owns), nodes, options),
             expected: SortedMap::new(),
             removed: Nodes::default(),
             reported: 0,
         }
     }
 
-    fn observe(&mut self, step: &Observation<'_, Store<O>>) -> Option<Violation> {
+    fn observe(&mut self, step: &Observation<'_, Server>) -> Option<Violation> {
         let Some(node) = step.subject() else {
             self.is_up.remove(step.node);
             return None;
@@ -179,7 +178,7 @@ impl<O: StoreOptions> Monitor<Store<O>> for DynamoMonitor {
             let lost = step.effects.iter().any(|effect| matches!(effect.why, Reason::DiskLost { .. }));
             found = self.ledger.started(node, lost, step);
             if lost {
-                self.excuse(node, step.options.base());
+                self.excuse(node, step.options);
             }
         } else {
             for place in node.lately_durable() {
@@ -189,7 +188,7 @@ impl<O: StoreOptions> Monitor<Store<O>> for DynamoMonitor {
         for effect in step.effects {
             found = found.or(match (&effect.body, effect.why) {
                 (EffectBody::Append { record: Record::Dropped { places, given_to, .. } }, _) => {
-                    self.ledger.dropped(step.node, places, given_to, step.options.base())
+                    self.ledger.dropped(step.node, places, given_to, step.options)
                 }
                 (EffectBody::Append { record: Record::Collected { places, .. } }, _) => {
                     self.ledger.collected(step.node, places);
@@ -198,7 +197,7 @@ impl<O: StoreOptions> Monitor<Store<O>> for DynamoMonitor {
                 // It leaves by this decision. When others hear of it, once it is on disk, the ring may be another one:
                 // a node that keeps its keys may be leaving itself meanwhile, and see to them then.
                 (EffectBody::Append { .. }, Reason::Left { .. }) => {
-                    let owners = |place: &Place| node.staying_ring().owners(place, step.options.base());
+                    let owners = |place: &Place| node.staying_ring().owners(place, step.options);
                     self.ledger.left(step.node, owners)
                 }
                 (
@@ -208,21 +207,19 @@ impl<O: StoreOptions> Monitor<Store<O>> for DynamoMonitor {
                         ..
                     },
                     Reason::WriteAcknowledged { .. },
-                ) => self.ledger.acknowledged(place, dot, step.options.base()),
+                ) => self.ledger.acknowledged(place, dot, step.options),
                 (EffectBody::Append { .. }, Reason::Removes { node: removed }) => {
                     self.removed.insert(removed);
-                    self.excuse(node, step.options.base());
+                    self.excuse(node, step.options);
                     None
                 }
-                (_, Reason::ReadSpread { to, weights, .. }) => {
-                    load_bound(node, to, weights, step.options.base())
-                }
+                (_, Reason::ReadSpread { to, weights, .. }) => load_bound(node, to, weights, step.options),
                 _ => None,
             });
         }
         let known = self.entries.get(step.node.index()).copied().unwrap_or_default();
         if node.entry() != known {
-            let changed = self.entry_changed(node, known, step.options.base());
+            let changed = self.entry_changed(node, known, step.options);
             // A process that starts goes on from its last decision that reached the disk. Nobody had heard of a
             // later one, so that is not a change of its own.
             found = found.or(changed.filter(|_| !has_started));
@@ -234,12 +231,7 @@ impl<O: StoreOptions> Monitor<Store<O>> for DynamoMonitor {
 }
 
 /// Mirrokni et al., §1: with m reads under way no node has more than ⌈c·m·w/W⌉.
-fn load_bound<O: StoreOptions>(
-    node: &Store<O>,
-    to: NodeId,
-    weights: u64,
-    options: &Options,
-) -> Option<Violation> {
+fn load_bound(node: &Server, to: NodeId, weights: u64, options: &Options) -> Option<Violation> {
     let loads = node.reads_under_way();
     let under_way: u64 = loads.iter().map(|(_, load)| load).sum();
     let load = loads.iter().find(|(other, _)| *other == to).map_or(0, |(_, load)| *load);
@@ -286,12 +278,7 @@ impl DynamoMonitor {
         self.ledger.copies(place, dot)
     }
 
-    fn entry_changed<O: StoreOptions>(
-        &mut self,
-        node: &Store<O>,
-        known: Entry,
-        options: &Options,
-    ) -> Option<Violation> {
+    fn entry_changed(&mut self, node: &Server, known: Entry, options: &Options) -> Option<Violation> {
         let (id, entry) = (node.id(), node.entry());
         let needs = |entry: &Entry| entry.status == Status::Joining || (entry.refilling && entry.owns());
         let mut violation = None;
@@ -318,7 +305,7 @@ impl DynamoMonitor {
                 .filter(|(_, entry)| entry.owns())
                 .map(|(node, _)| node)
                 .collect();
-            let ring = self.ring.pool().ring(&members, options);
+            let ring = self.ring.pool().ring(&members);
             violation = violation.or(self.check_disruption(id, &ring, options));
             self.ring = ring;
         }
@@ -327,7 +314,7 @@ impl DynamoMonitor {
 
     /// The nodes that cannot be asked for all they were given: those that have yet to fetch again what they lost, and those that
     /// an operator had removed, which hand over what they hold when they come back.
-    fn silent<O: StoreOptions>(&self, node: &Store<O>) -> Nodes {
+    fn silent(&self, node: &Server) -> Nodes {
         let mut silent = self.removed;
         let removed = node.membership().nodes_with(|entry| entry.is_removed);
         let is_refilling = |(_, entry): &(NodeId, &Entry)| entry.owns() && entry.refilling;
@@ -338,7 +325,7 @@ impl DynamoMonitor {
 
     /// W disks may be out of reach for a while, and be back before a node that fetches its ranges is done. What was on all of them
     /// is not promised to that node.
-    fn excuse<O: StoreOptions>(&mut self, node: &Store<O>, options: &Options) {
+    fn excuse(&mut self, node: &Server, options: &Options) {
         let silent = self.silent(node);
         for expected in self.expected.values_mut() {
             let is_out = |(place, dot, _): &Expected| {
@@ -356,7 +343,7 @@ impl DynamoMonitor {
         if let Err(at) = members.binary_search(&node) {
             members.insert(at, node);
         }
-        let with_it = self.ring.pool().ring(&members, options);
+        let with_it = self.ring.pool().ring(&members);
         let expected = self.ledger.acknowledged_versions().filter_map(|(place, dot, holders)| {
             let mut owners = Nodes::default();
             let present = self.ring.owners(place, options);
@@ -371,7 +358,7 @@ impl DynamoMonitor {
 
     /// §4.9: a node owns a range only once it has arrived. That one of the W disks of a write is among those that are asked
     /// holds as long as fewer than W of them are out of reach: lost, or those of silent nodes.
-    fn check_arrival<O: StoreOptions>(&self, node: &Store<O>, options: &Options) -> Option<Violation> {
+    fn check_arrival(&self, node: &Server, options: &Options) -> Option<Violation> {
         let expected = self.expected.get(&node.id())?;
         let silent = self.silent(node);
         expected.iter().find_map(|(place, dot, owners)| {
