@@ -79,8 +79,7 @@ fn where_much_is_lost_who_outbids_others_has_to_wait_until_they_have_sent_again(
 fn replicas_that_never_compare_what_they_hold_need_not_agree() {
     for (anti_entropy_interval_us, agreement) in [(0, false), (400_000, true)] {
         let options = Options { anti_entropy_interval_us, ..Options::default() };
-        let mut setup: ClusterSetup<Server> =
-            ClusterSetup { options: options.into(), ..ClusterSetup::default() };
+        let mut setup: ClusterSetup<Server> = ClusterSetup { options, ..ClusterSetup::default() };
         let expected = Expectations::settle(&mut setup, &mut FaultModel::asynchronous(5), 3);
         assert_eq!((expected.agreement, expected.progress), (agreement, true));
     }
