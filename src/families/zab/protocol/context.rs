@@ -12,12 +12,6 @@ pub trait Embedding:
     fn rule(_rule: Rule) -> Option<u8> {
         None
     }
-
-    /// The same for a rule that [`Rule`] does not list, by its position among Zab's rules.
-    #[doc(hidden)]
-    fn later_rule(_index: u8) -> Option<u8> {
-        None
-    }
 }
 
 /// The [`Effects`] of any [`Embedding`], in Zab's types.
@@ -38,8 +32,6 @@ pub trait Host {
     #[track_caller]
     fn note(&mut self, why: Reason);
     fn reached(&mut self, rule: Rule);
-    #[doc(hidden)]
-    fn reached_later_rule(&mut self, _index: u8) {}
 }
 
 impl<P: Embedding> Host for Effects<P> {
@@ -76,12 +68,6 @@ impl<P: Embedding> Host for Effects<P> {
             Effects::reached(self, index);
         }
     }
-
-    fn reached_later_rule(&mut self, index: u8) {
-        if let Some(index) = P::later_rule(index) {
-            Effects::reached(self, index);
-        }
-    }
 }
 
 /// The surroundings of one input.
@@ -108,12 +94,6 @@ impl<'a> Context<'a> {
     pub(super) fn breaks(&mut self, rule: Rule) -> bool {
         self.host.reached(rule);
         self.options.break_rules.breaks(rule)
-    }
-
-    /// [`Context::breaks`] for the rule `forget_accepted_epoch`.
-    pub(super) fn forgets_accepted_epoch(&mut self) -> bool {
-        self.host.reached_later_rule(super::FORGET_ACCEPTED_EPOCH);
-        self.options.forget_accepted_epoch
     }
 
     /// The other servers.

@@ -6,7 +6,6 @@
 
 mod api;
 mod application;
-mod compat;
 mod context;
 mod message;
 mod monitor;
@@ -16,7 +15,6 @@ mod server;
 mod session;
 mod tree;
 mod txn;
-mod wire_options;
 mod workload;
 mod zxid;
 
@@ -44,7 +42,6 @@ pub use self::server::{Log, Phase, Server};
 pub use self::session::{Event, Session, WATCHES_MAX};
 pub use self::tree::{Tree, ZNODES_MAX, Znode};
 pub use self::txn::{Change, Record, Txn};
-pub(crate) use self::wire_options::FORGET_ACCEPTED_EPOCH;
 pub use self::zxid::{SessionId, Xid, Zxid};
 
 /// A node of a ZooKeeper deployment.
@@ -78,10 +75,6 @@ impl Embedding for Zab {
     fn rule(rule: Rule) -> Option<u8> {
         Some(rule.into())
     }
-
-    fn later_rule(index: u8) -> Option<u8> {
-        Some(index)
-    }
 }
 
 impl Participant for Zab {
@@ -99,14 +92,14 @@ impl Participant for Zab {
     const NAME: &'static str = "zab";
     const MESSAGE_KINDS: &'static [&'static str] = Message::KINDS;
     const TIMERS: &'static [&'static str] = Timer::NAMES;
-    const RULES: &'static [RuleName] = &wire_options::RULES;
+    const RULES: &'static [RuleName] = Rule::NAMES;
 
     fn option_errors(options: &Options, nodes: u16) -> Vec<OptionError> {
         options.errors(nodes)
     }
 
     fn break_rule(options: &mut Options, index: u8) {
-        options.break_rule(index);
+        options.break_rules.break_rule(index);
     }
 
     fn format(setup: Setup<'_, Options>) -> Vec<Record> {

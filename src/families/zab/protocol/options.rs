@@ -3,6 +3,7 @@
 use std::sync::Arc;
 
 use lamplight_protocol::{Cause, NodeId, OptionError, Problem, rules};
+use serde::{Deserialize, Serialize};
 
 use super::{Change, Txn, Zxid};
 
@@ -18,9 +19,9 @@ const TXNS_MAX: u32 = 10_000;
 const INITIAL_LOG_MAX: u32 = 26;
 
 /// The options of a ZooKeeper ensemble and its clients.
-#[derive(Clone, PartialEq, Debug)]
+#[derive(Clone, PartialEq, Debug, Serialize, Deserialize)]
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema), schemars(rename = "ZabOptions"))]
-#[cfg_attr(feature = "schema", schemars(default, deny_unknown_fields))]
+#[serde(default, deny_unknown_fields)]
 #[non_exhaustive]
 pub struct Options {
     /// The number of servers, which are the first nodes. The others are applications that hold sessions. It is less than `nodes`.
@@ -51,26 +52,22 @@ pub struct Options {
     #[cfg_attr(feature = "schema", schemars(length(max = SERVERS_MAX), inner(range(max = INITIAL_LOG_MAX))))]
     pub initial_logs: Vec<u32>,
     /// Whether the leader sends SNAP where TRUNC would cross an epoch boundary, as ZooKeeper does.
-    #[cfg_attr(feature = "schema", schemars(skip_serializing_if = "std::ops::Not::not"))]
+    #[serde(skip_serializing_if = "std::ops::Not::not")]
     pub snap_across_epochs: bool,
     /// Whether a server joins an established leader only if a quorum of other servers names it, as in ZooKeeper.
     /// If false, the joining server counts itself toward that quorum.
-    #[cfg_attr(feature = "schema", schemars(skip_serializing_if = "std::ops::Not::not"))]
+    #[serde(skip_serializing_if = "std::ops::Not::not")]
     pub join_by_quorum: bool,
     /// Whether every failed connection attempt fails the queued requests with ConnectionLoss, as in ZooKeeper.
     /// If false, a request fails only after it has waited as long as the session timeout.
-    #[cfg_attr(feature = "schema", schemars(skip_serializing_if = "std::ops::Not::not"))]
+    #[serde(skip_serializing_if = "std::ops::Not::not")]
     pub fail_queued_requests: bool,
     /// Whether a server adds each transaction that it applies to a separate list in memory, and makes DIFF from that list,
     /// like ZooKeeper's committedLog. Otherwise it makes DIFF from its transaction log.
-    #[cfg_attr(feature = "schema", schemars(skip_serializing_if = "std::ops::Not::not"))]
+    #[serde(skip_serializing_if = "std::ops::Not::not")]
     pub separate_committed_log: bool,
     /// Rules to break on purpose.
-    #[cfg_attr(feature = "schema", schemars(schema_with = "super::wire_options::rules_schema"))]
     pub break_rules: BreakRules,
-    /// Whether the rule of this name is broken. JSON lists it under `break_rules`.
-    #[cfg_attr(feature = "schema", schemars(skip))]
-    pub(crate) forget_accepted_epoch: bool,
 }
 
 impl Default for Options {
@@ -89,7 +86,6 @@ impl Default for Options {
             fail_queued_requests: false,
             separate_committed_log: false,
             break_rules: BreakRules::default(),
-            forget_accepted_epoch: false,
         }
     }
 }
@@ -115,6 +111,8 @@ rules! {
     connect_without_zxid_check => ConnectWithoutZxidCheck,
     /// A server restores a reconnecting client's watches without firing those that missed a change.
     skip_missed_watches => SkipMissedWatches,
+    /// A restarted server ignores the acceptedEpoch on its disk, and uses its currentEpoch instead.
+    forget_accepted_epoch => ForgetAcceptedEpoch,
 }
 
 impl Options {

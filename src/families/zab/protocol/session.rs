@@ -88,7 +88,6 @@ impl Session {
     }
 
     /// When it last heard from that server on the current connection, by the node's clock.
-    #[doc(hidden)]
     pub fn heard_us(&self) -> Option<u64> {
         self.link.as_ref().filter(|link| link.is_connected).map(|link| link.heard_us)
     }

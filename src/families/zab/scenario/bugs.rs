@@ -5,7 +5,7 @@ use lamplight_scene::word;
 use lamplight_sim::{Address, DiskOptions, Intervention};
 
 use super::{Act, Setup, absent, at, command, crash, create, ensemble, get, node, preset, restart, set};
-use crate::protocol::{FORGET_ACCEPTED_EPOCH, Request, Rule, Zab};
+use crate::protocol::{Request, Rule, Zab};
 
 pub(super) fn presets() -> [Preset<Zab>; 14] {
     [
@@ -181,13 +181,13 @@ pub(super) fn presets() -> [Preset<Zab>; 14] {
                     "n2 向 n3 承诺纪元 2，却在崩溃后忘记了。随后它自己成为纪元 2 的领导者，于是同一纪元有了两个领导者。"
                 )
             },
-            || broken(accepted_epoch(), FORGET_ACCEPTED_EPOCH),
+            || broken(accepted_epoch(), Rule::ForgetAcceptedEpoch),
         ),
     ]
 }
 
-fn broken(mut setup: Setup, rule: impl Into<u8>) -> Setup {
-    setup.options.break_rule(rule.into());
+fn broken(mut setup: Setup, rule: Rule) -> Setup {
+    setup.options.break_rules.break_rule(rule.into());
     setup
 }
 

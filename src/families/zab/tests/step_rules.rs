@@ -43,10 +43,10 @@ fn each_checker_notices_a_missing_or_altered_effect() {
 }
 
 #[test]
-fn json_lists_the_later_rule_under_break_rules() {
+fn json_lists_broken_rules_only_under_break_rules() {
     let json = r#"{"break_rules":{"elect_by_id":true,"forget_accepted_epoch":true}}"#;
     let options: Options = serde_json::from_str(json).unwrap();
-    assert!(options.break_rules.elect_by_id);
+    assert!(options.break_rules.elect_by_id && options.break_rules.forget_accepted_epoch);
     assert!(serde_json::to_string(&options).unwrap().ends_with(&json[1..]));
     assert!(serde_json::from_str::<Options>(r#"{"forget_accepted_epoch":true}"#).is_err());
 }

@@ -24,8 +24,8 @@ use self::store::Store;
 #[cfg(feature = "scene")]
 pub(crate) use self::tally::Question;
 use super::{
-    ClientPacket, Context, Message, Notification, Options, Packet, Reason, Record, State, Timer, Tree, Vote,
-    Watch, Zxid,
+    ClientPacket, Context, Message, Notification, Options, Packet, Reason, Record, Rule, State, Timer, Tree,
+    Vote, Watch, Zxid,
 };
 
 /// The phase of Zab that a server is in.
@@ -236,7 +236,7 @@ impl Server {
             return Server(None);
         };
         // A promise that has not led to a synchronization is recorded only in acceptedEpoch.
-        if store.accepted_epoch > store.current_epoch && cx.forgets_accepted_epoch() {
+        if store.accepted_epoch > store.current_epoch && cx.breaks(Rule::ForgetAcceptedEpoch) {
             store.accepted_epoch = store.current_epoch;
         }
         let replica = Replica { store, clients: Clients::default() };
