@@ -43,7 +43,6 @@ pub use promtool::PromtoolTest;
 pub use reason::Reason;
 pub use search::Line;
 #[cfg(feature = "count-reads")]
-#[doc(hidden)]
 pub use tsdb::ROUNDS_READ;
 pub use tsdb::Round;
 

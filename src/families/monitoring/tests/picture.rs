@@ -46,7 +46,7 @@ fn a_lost_buffer_is_reported_before_its_server_restarts() {
 }
 
 #[test]
-fn the_pagers_released_name_is_still_accepted() {
+fn the_pagers_name_in_saved_scripts_is_accepted() {
     let bench = open::<Monitoring>("monitoring/watchdog");
     for name in ["pager", "通知器", "寻呼器"] {
         assert!(bench.condition(&format!("{name} is up")).is_ok(), "{name}");

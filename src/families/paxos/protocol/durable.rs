@@ -88,10 +88,6 @@ impl<T> Syncs<T> {
     }
 }
 
-/// The name of [`Syncs`] in release 5588e95.
-#[deprecated(note = "use `Syncs`")]
-pub type AfterSync<T> = Syncs<T>;
-
 #[cfg(test)]
 mod tests {
     use super::*;

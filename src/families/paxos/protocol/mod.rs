@@ -27,13 +27,10 @@ pub mod ballot;
 pub mod durable;
 pub mod invariant;
 pub mod multi;
-pub mod node_set;
 pub mod quorum;
 pub mod synod;
 mod turn;
 
 pub use ballot::Ballot;
 pub use invariant::Invariant;
-#[allow(deprecated, reason = "a path of release 5588e95")]
-pub use node_set::NodeSet;
 pub use quorum::Quorums;

@@ -35,11 +35,3 @@ impl Watched for MultiPaxos {
         )
     }
 }
-
-impl Reason {
-    /// Whether a step with this reason is a milestone.
-    #[deprecated(note = "use `Watched::is_milestone`")]
-    pub fn is_milestone(&self) -> bool {
-        <MultiPaxos as Watched>::is_milestone(self)
-    }
-}

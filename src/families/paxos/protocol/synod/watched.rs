@@ -34,11 +34,3 @@ impl Watched for Synod {
         matches!(why, Reason::Chosen { .. })
     }
 }
-
-impl Reason {
-    /// Whether a step with this reason is a milestone.
-    #[deprecated(note = "use `Watched::is_milestone`")]
-    pub fn is_milestone(&self) -> bool {
-        <Synod as Watched>::is_milestone(self)
-    }
-}

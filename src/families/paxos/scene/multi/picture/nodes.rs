@@ -112,7 +112,7 @@ pub(super) fn lanes(log: &Log) -> Block {
 /// A node with its latest slots.
 pub(super) fn host(log: &Log, id: NodeId) -> Host {
     let Peer { address, name, role, tone, .. } = peer(log, id);
-    // Conditions call it a follower. Scripts of 0.4.0 replace the label that it had then.
+    // Conditions call it a follower, but saved scripts may replace the label "acceptor".
     let acceptor = word!(log.lang, "acceptor", "接受者");
     let status = match tone == Tone::Member && log.acceptors.contains(id) {
         true if log.moment.replaces_label(acceptor) => acceptor.into(),
