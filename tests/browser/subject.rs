@@ -32,7 +32,7 @@ pub(crate) static CORE: &[Subject] = &[
     subject::<lamplight_raft::Server>(),
     subject::<lamplight_paxos::Synod>(),
     subject::<lamplight_paxos::MultiPaxos>(),
-    subject::<lamplight_commit::TwoPhaseServer>(),
+    subject::<lamplight_commit::TwoPhaseCommit>(),
     subject::<lamplight_commit::ThreePhaseCommit>(),
     subject::<lamplight_commit::PaxosCommit>(),
     subject::<lamplight_hashing::Server>(),

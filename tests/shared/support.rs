@@ -7,7 +7,7 @@ pub(crate) static PROTOCOLS: &[Protocol] = &[
     line::<lamplight_raft::Server>(),
     line::<lamplight_paxos::Synod>(),
     line::<lamplight_paxos::MultiPaxos>(),
-    line::<lamplight_commit::TwoPhaseServer>(),
+    line::<lamplight_commit::TwoPhaseCommit>(),
     line::<lamplight_commit::ThreePhaseCommit>(),
     line::<lamplight_hashing::Server>(),
     line::<lamplight_commit::PaxosCommit>(),

@@ -18,7 +18,6 @@ pub mod scene;
 pub use protocol::ThreePhaseCommit;
 pub use protocol::TwoPhaseCommit;
 pub use protocol::paxos_commit::PaxosCommit;
-pub use protocol::server::Server as TwoPhaseServer;
 
 #[cfg(feature = "scene")]
-lamplight_scene::family_protocols!(TwoPhaseServer, ThreePhaseCommit, PaxosCommit);
+lamplight_scene::family_protocols!(TwoPhaseCommit, ThreePhaseCommit, PaxosCommit);

@@ -2,7 +2,7 @@
 
 use std::collections::BTreeMap;
 
-use lamplight_commit::TwoPhaseServer;
+use lamplight_commit::TwoPhaseCommit;
 use lamplight_hashing::Server as Dynamo;
 use lamplight_raft::Server;
 use lamplight_search::Analyzer;
@@ -119,7 +119,7 @@ fn a_stale_read_is_an_allowed_anomaly_only_where_quorums_need_not_intersect() {
 
 #[test]
 fn liveness_is_pending_or_not_guaranteed_but_never_violated() {
-    let mut analyzer = Analyzer::<TwoPhaseServer>::default();
+    let mut analyzer = Analyzer::<TwoPhaseCommit>::default();
     let source =
         r#"{"format": 1, "protocol": "two-phase-commit", "setup": {"workload": {"commands_per_client": 1}}}"#;
     let end = parse(analyzer.properties(&request(source, 1_000)));

@@ -1,3 +1,3 @@
 //! The checker module for two-phase commit.
 
-lamplight_search::checker_module!(lamplight_commit::TwoPhaseServer);
+lamplight_search::checker_module!(lamplight_commit::TwoPhaseCommit);

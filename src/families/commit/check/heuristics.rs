@@ -11,9 +11,11 @@ use lamplight_protocol::{ClientId, EffectBody, Input, NodeId, RequestId};
 use lamplight_sim::{Cluster, ClusterSetup, Step};
 
 use super::{Records, rule_names as rule};
-use crate::protocol::server::{Operation, Server};
 use crate::protocol::two_phase::TwoPhase;
-use crate::protocol::{self, Answer, Command, Key, Message, Outcome, Place, Reading, Record, TransactionId};
+use crate::protocol::{
+    self, Answer, Command, Key, Message, Outcome, Place, Reading, Record, TransactionId, TwoPhaseCommit,
+    TwoPhaseOperation,
+};
 
 /// Stands for the operator in a history.
 pub(super) const OPERATOR: ClientId = ClientId(u16::MAX);
@@ -27,9 +29,10 @@ struct Change {
     after: i64,
 }
 
-/// [`Records`] for a [`Server`]. It forgets no heuristic decision, so the simulator's limit on steps bounds it.
+/// [`Records`] with the heuristic decisions of two-phase commit. It forgets none of them, so the simulator's limit on
+/// steps bounds it.
 #[derive(Clone, PartialEq, Debug)]
-pub struct ServerRecords {
+pub struct TwoPhaseRecords {
     records: Records<TwoPhase>,
     /// The durable writes of undecided transactions.
     changes: BTreeMap<Branch, BTreeMap<Key, Change>>,
@@ -44,7 +47,7 @@ pub struct ServerRecords {
     writes: Vec<Request<Command, Answer>>,
 }
 
-impl ServerRecords {
+impl TwoPhaseRecords {
     /// The history with the values that operators chose. Every other value must still follow from the clients' requests.
     pub(super) fn with_operator(
         &self,
@@ -91,7 +94,7 @@ impl ServerRecords {
         }
     }
 
-    fn check(&mut self, step: &NodeStep<'_, Server>) -> Verdict {
+    fn check(&mut self, step: &NodeStep<'_, TwoPhaseCommit>) -> Verdict {
         let id = step.id;
         let operation = match step.input {
             Some(Input::Operation(operation)) => Some(*operation),
@@ -100,8 +103,8 @@ impl ServerRecords {
         for effect in step.effects {
             match &effect.body {
                 EffectBody::Append { record } => self.check_record(step, record, operation)?,
-                EffectBody::Send { message, .. } if message.reported_heuristic(id).is_some() => {
-                    self.reported.insert((id, message.transaction()));
+                EffectBody::Send { message: Message::HeuristicDamage { transaction, .. }, .. } => {
+                    self.reported.insert((id, *transaction));
                 }
                 EffectBody::Send { to, message: Message::Decision { transaction, .. } } => require!(
                     !self.guesses.contains_key(&(id, *transaction))
@@ -117,20 +120,21 @@ impl ServerRecords {
 
     fn check_record(
         &mut self,
-        step: &NodeStep<'_, Server>,
+        step: &NodeStep<'_, TwoPhaseCommit>,
         record: &Record,
-        operation: Option<Operation>,
+        operation: Option<TwoPhaseOperation>,
     ) -> Verdict {
         let id = step.id;
         let (t, outcome) = match record {
             Record::Commit { transaction, .. } => (*transaction, Outcome::Commit),
             Record::Abort { transaction, .. } => (*transaction, Outcome::Abort),
+            Record::Heuristic { transaction, guessed } => (*transaction, *guessed),
             _ => return Ok(()),
         };
-        if record.heuristic().is_some() {
+        if matches!(record, Record::Heuristic { .. }) {
             let ordered = match operation {
-                Some(Operation::CommitPrepared { .. }) => Some(Outcome::Commit),
-                Some(Operation::RollbackPrepared { .. }) => Some(Outcome::Abort),
+                Some(TwoPhaseOperation::CommitPrepared { .. }) => Some(Outcome::Commit),
+                Some(TwoPhaseOperation::RollbackPrepared { .. }) => Some(Outcome::Abort),
                 _ => None,
             };
             self.ordered_at.insert((id, t), step.index);
@@ -146,7 +150,8 @@ impl ServerRecords {
                 "{id} 接受了 {t} 的决定，却没有报告它的启发式决定与之相反"
             );
             require!(
-                self.resolved.contains(&(id, t)) || matches!(operation, Some(Operation::Forget { .. })),
+                self.resolved.contains(&(id, t))
+                    || matches!(operation, Some(TwoPhaseOperation::Forget { .. })),
                 "{id} forgot its wrong heuristic decision on {t} before an operator told it to",
                 "{id} 在运维人员下令之前就遗忘了对 {t} 的错误启发式决定"
             );
@@ -155,10 +160,10 @@ impl ServerRecords {
     }
 }
 
-impl Judge<Server> for ServerRecords {
-    fn new(setup: &ClusterSetup<Server>) -> Self {
-        ServerRecords {
-            records: Records::of(setup),
+impl Judge<TwoPhaseCommit> for TwoPhaseRecords {
+    fn new(setup: &ClusterSetup<TwoPhaseCommit>) -> Self {
+        TwoPhaseRecords {
+            records: Records::new(setup),
             changes: BTreeMap::new(),
             ordered_at: BTreeMap::new(),
             guesses: BTreeMap::new(),
@@ -169,10 +174,8 @@ impl Judge<Server> for ServerRecords {
     }
 
     fn durable(&mut self, node: NodeId, record: Record) {
-        if let Some((transaction, guessed)) = record.heuristic() {
-            return self.guessed((node, transaction), guessed);
-        }
         match &record {
+            Record::Heuristic { transaction, guessed } => self.guessed((node, *transaction), *guessed),
             Record::Update { transaction, key, before, after } => {
                 let changes = self.changes.entry((node, *transaction)).or_default();
                 changes.entry(key.clone()).or_insert(Change { before: before.value, after: *after }).after =
@@ -193,13 +196,17 @@ impl Judge<Server> for ServerRecords {
         self.records.replaced(node, cause);
     }
 
-    fn step(&mut self, cluster: &Cluster<Server>, step: &Step<'_, Server>) -> Option<String> {
+    fn step(&mut self, cluster: &Cluster<TwoPhaseCommit>, step: &Step<'_, TwoPhaseCommit>) -> Option<String> {
         self.violation(cluster, step).map(|found| found.evidence)
     }
 
-    fn violation(&mut self, cluster: &Cluster<Server>, step: &Step<'_, Server>) -> Option<RuleViolation> {
+    fn violation(
+        &mut self,
+        cluster: &Cluster<TwoPhaseCommit>,
+        step: &Step<'_, TwoPhaseCommit>,
+    ) -> Option<RuleViolation> {
         let evidence = NodeStep::of(cluster, step).and_then(|step| self.check(&step).err());
         let damage = evidence.map(|evidence| rule::HEURISTIC_DAMAGE.violated(evidence));
-        damage.or(self.records.check_step(cluster, step))
+        damage.or(self.records.violation(cluster, step))
     }
 }

@@ -17,17 +17,16 @@ use std::collections::BTreeMap;
 use std::sync::Arc;
 
 use self::commands::{Generator, specified_operations};
-pub use self::heuristics::ServerRecords;
+pub use self::heuristics::TwoPhaseRecords;
 pub use self::records::Records;
 use crate::describe;
-use crate::protocol::monitor::Member;
 use crate::protocol::node::Node;
 use crate::protocol::three_phase::ThreePhase;
 use crate::protocol::transaction::VALUE_MAX;
 use crate::protocol::{
-    AbortCause, Answer, Balance, Command, CommitMonitor, DeadlockHandling, Duty, Key, LockTable, Message,
-    NoVote, Operation, OperatorRequest, Phase, Place, Reading, Refusal, ResourceOptions, ThreePhaseCommit,
-    ThreePhaseOptions, TransactionId, Variant,
+    AbortCause, Answer, Balance, Command, DeadlockHandling, Duty, Key, LockTable, Message, NoVote, Operation,
+    OperatorRequest, Phase, Place, Reading, Refusal, ResourceOptions, ThreePhaseCommit, ThreePhaseOptions,
+    TransactionId, Variant,
 };
 use lamplight_check::annotations::Annotations;
 use lamplight_check::audit::Audit;
@@ -310,11 +309,11 @@ fn patience_us(resources: &ResourceOptions, protocol_us: u64) -> u64 {
 
 /// AC5: everyone decides once all is repaired. A disk that is lost cannot be repaired, and whoever has to ask the
 /// node that it belongs to may wait for ever.
-fn unsettled<P: Member>(cluster: &Cluster<P>) -> Option<String> {
+fn unsettled<V: Variant>(cluster: &Cluster<Node<V>>) -> Option<String> {
     if let Some(node) = (0..).map(NodeId).zip(cluster.nodes()).find(|(_, node)| node.is_none()) {
         return Some(evidence!("{} is down", "{} 已宕机", node.0));
     }
-    let undecided = CommitMonitor::undecided_among(cluster.nodes());
+    let undecided = cluster.monitor().undecided(cluster.nodes());
     let undecided = undecided.iter().find(|entry| !entry.with_a_disk_lost);
     if let Some(entry) = undecided {
         return Some(evidence!(
@@ -338,7 +337,7 @@ fn leaked_lock(site: NodeId, locks: &LockTable) -> Option<String> {
 
 /// A transaction that an operational node has not decided. A node that has crashed since it voted is not operational for
 /// that transaction: it may have to wait for the others, even in three-phase commit.
-fn unfinished<P: Member>(cluster: &Cluster<P>) -> Option<String> {
+fn unfinished<V: Variant>(cluster: &Cluster<Node<V>>) -> Option<String> {
     cluster.nodes().iter().flatten().find_map(|node| {
         let transaction = match (node.coordinator(), node.site()) {
             (Some(coordinator), _) => {
@@ -351,7 +350,7 @@ fn unfinished<P: Member>(cluster: &Cluster<P>) -> Option<String> {
     })
 }
 
-fn is_out<P: Member>(node: &P) -> bool {
+fn is_out<V: Variant>(node: &Node<V>) -> bool {
     matches!(node.duty(), Duty::Out(_))
 }
 

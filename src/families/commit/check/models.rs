@@ -2,17 +2,16 @@
 
 use lamplight_check::explore::{Model, Plan};
 use lamplight_protocol::{ClientId, NodeId, RequestId};
-use serde::Serialize;
 
-use crate::protocol::monitor::Member;
 use crate::protocol::{
-    COORDINATOR, Command, Operation, Place, Presumption, ResourceOptions, Timer, TwoPhaseOptions,
+    COORDINATOR, Command, Operation, Place, Presumption, ResourceOptions, Timer, TwoPhaseCommit,
+    TwoPhaseOptions,
 };
 
 /// The participants are interchangeable, so only this one fails.
 const PARTICIPANT: NodeId = NodeId(1);
 
-fn plan<P: Member<Options: From<TwoPhaseOptions>>>() -> Plan<P> {
+fn plan() -> Plan<TwoPhaseCommit> {
     let add = |site: u16| Operation::Add { at: Place::new(NodeId(site), "account"), amount: 1 };
     let command = Command::Transaction { operations: (1..=3).map(add).collect() };
     Plan {
@@ -21,8 +20,7 @@ fn plan<P: Member<Options: From<TwoPhaseOptions>>>() -> Plan<P> {
             presumption: Presumption::Abort,
             resources: ResourceOptions { checkpoint_records: 0, ..ResourceOptions::default() },
             ..TwoPhaseOptions::default()
-        }
-        .into(),
+        },
         requests: vec![(COORDINATOR, ClientId(0), RequestId(1), command)],
         firings: |_, _| 0,
         crashes: 0,
@@ -32,7 +30,7 @@ fn plan<P: Member<Options: From<TwoPhaseOptions>>>() -> Plan<P> {
     }
 }
 
-pub(super) fn all<P: Member<Options: From<TwoPhaseOptions>> + Serialize>() -> Vec<Model<P>> {
+pub(super) fn all() -> Vec<Model<TwoPhaseCommit>> {
     let firings = |node, timer| u8::from(node == PARTICIPANT && matches!(timer, Timer::Decision(_)));
     let is_participant = |node| node == PARTICIPANT;
     vec![

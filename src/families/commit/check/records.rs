@@ -14,7 +14,6 @@ use lamplight_sim::{Cluster, ClusterSetup, Happening, Step};
 
 use crate::check::rule_names as rule;
 use crate::describe;
-use crate::protocol::monitor::Member;
 use crate::protocol::node::{Node, Variant};
 use crate::protocol::session::{Ending, Session};
 use crate::protocol::{
@@ -145,7 +144,7 @@ impl<V: Variant> Records<V> {
         if self.presumed == Some(outcome) { model } else { rule::WRITE_AHEAD }
     }
 
-    fn sent(&mut self, node: NodeId, to: NodeId, message: &Message, why: Option<&Reason>) {
+    fn sent(&mut self, node: NodeId, to: NodeId, message: &Message, why: Reason) {
         let t = message.transaction();
         let is_durable = |judge: &Self, outcome| judge.decided.get(&(node, t)) == Some(&outcome);
         // What stands behind a prepared record that a crash could leave alone.
@@ -155,7 +154,6 @@ impl<V: Variant> Records<V> {
         let abort_rule =
             if self.announced_aborts.contains(&t) { rule::PARTICIPANT } else { rule::WRITE_AHEAD };
         match message {
-            _ if message.reported_heuristic(node).is_some() => {}
             Message::PreCommit { .. } => {
                 self.pre_committed.insert((node, t));
             }
@@ -194,7 +192,7 @@ impl<V: Variant> Records<V> {
                 });
             }
             Message::Decision { outcome: Outcome::Commit, .. }
-                if !matches!(why, Some(Reason::Presumes { .. })) && !self.is_committed(t) =>
+                if !matches!(why, Reason::Presumes { .. }) && !self.is_committed(t) =>
             {
                 self.found(rule::WRITE_AHEAD, || {
                     evidence!(
@@ -252,12 +250,12 @@ impl<V: Variant> Records<V> {
         }
     }
 
-    fn effect<P: Member>(&mut self, node: NodeId, effect: &Effect<P>) {
+    fn effect(&mut self, node: NodeId, effect: &Effect<Node<V>>) {
         match &effect.body {
             EffectBody::Append { record: Record::Prepared { transaction, .. } } => {
                 self.preparing.insert((node, *transaction));
             }
-            EffectBody::Send { to, message } => self.sent(node, *to, message, P::base_reason(&effect.why)),
+            EffectBody::Send { to, message } => self.sent(node, *to, message, effect.why),
             EffectBody::Reply { client, request, answer } if !self.is_blind => {
                 self.answered((*client, *request), answer);
             }
@@ -267,8 +265,8 @@ impl<V: Variant> Records<V> {
 
     /// Three-phase commit is not blocking because nobody commits while anybody that is up, and was since its vote, is
     /// uncertain (Skeen 1981).
-    fn nobody_is_uncertain<P: Member>(&mut self, cluster: &Cluster<P>) {
-        let is_three_phase = P::settings(&cluster.setup().options).asks_outcomes;
+    fn nobody_is_uncertain(&mut self, cluster: &Cluster<Node<V>>) {
+        let is_three_phase = V::settings(&cluster.setup().options).asks_outcomes;
         for transaction in std::mem::take(&mut self.just_committed) {
             for site in cluster.nodes().iter().flatten().filter(|_| is_three_phase) {
                 let mut branches = site.site().into_iter().flat_map(|site| site.branches());
@@ -288,8 +286,8 @@ impl<V: Variant> Records<V> {
     }
 
     /// Under wait-die nobody waits for an older transaction; with a graph no circle is left once it is seen.
-    fn deadlocks<P: Member>(&mut self, node: &P, options: &P::Options, step: &Step<'_, P>) {
-        let handling = P::settings(options).resources.deadlock;
+    fn deadlocks(&mut self, node: &Node<V>, options: &V::Options, step: &Step<'_, Node<V>>) {
+        let handling = V::settings(options).resources.deadlock;
         if let (DeadlockHandling::WaitDie, Some(site)) = (handling, node.site()) {
             for waiter in site.locks().waiting() {
                 if let Some(holder) =
@@ -324,9 +322,11 @@ impl<V: Variant> Records<V> {
             }
         }
     }
+}
 
-    pub(super) fn of<P: Member>(setup: &ClusterSetup<P>) -> Self {
-        let settings = P::settings(&setup.options);
+impl<V: Variant> Judge<Node<V>> for Records<V> {
+    fn new(setup: &ClusterSetup<Node<V>>) -> Self {
+        let settings = V::settings(&setup.options);
         Records {
             nodes: setup.nodes,
             prepared: BTreeSet::new(),
@@ -345,36 +345,6 @@ impl<V: Variant> Records<V> {
             found: None,
             variant: PhantomData,
         }
-    }
-
-    pub(super) fn check_step<P: Member>(
-        &mut self,
-        cluster: &Cluster<P>,
-        step: &Step<'_, P>,
-    ) -> Option<RuleViolation> {
-        if !self.just_committed.is_empty() {
-            self.nobody_is_uncertain(cluster);
-        }
-        if let Some(id) = step.party.and_then(|party| party.node()) {
-            for effect in step.effects {
-                self.effect(id, effect);
-            }
-            match cluster.node(id) {
-                Some(node) => self.deadlocks(node, &cluster.setup().options, step),
-                // What it had written and was not durable may be gone with it.
-                None => {
-                    self.preparing.retain(|(node, _)| *node != id);
-                    self.pre_committed.retain(|(node, _)| *node != id);
-                }
-            }
-        }
-        self.found.take()
-    }
-}
-
-impl<V: Variant> Judge<Node<V>> for Records<V> {
-    fn new(setup: &ClusterSetup<Node<V>>) -> Self {
-        Records::of(setup)
     }
 
     fn durable(&mut self, node: NodeId, record: Record) {
@@ -418,7 +388,7 @@ impl<V: Variant> Judge<Node<V>> for Records<V> {
                     self.found(self.rule_for_forgetting(transaction, rule::COORDINATOR), || evidence!("{transaction} was forgotten while {site} had a prepared record and no durable decision", "{transaction} 被遗忘时，{site} 有准备记录，却没有持久化的决定"));
                 }
             }
-            Record::Started { .. } | Record::Update { .. } => {}
+            Record::Started { .. } | Record::Update { .. } | Record::Heuristic { .. } => {}
         }
     }
 
@@ -433,7 +403,23 @@ impl<V: Variant> Judge<Node<V>> for Records<V> {
     }
 
     fn violation(&mut self, cluster: &Cluster<Node<V>>, step: &Step<'_, Node<V>>) -> Option<RuleViolation> {
-        self.check_step(cluster, step)
+        if !self.just_committed.is_empty() {
+            self.nobody_is_uncertain(cluster);
+        }
+        if let Some(id) = step.party.and_then(|party| party.node()) {
+            for effect in step.effects {
+                self.effect(id, effect);
+            }
+            match cluster.node(id) {
+                Some(node) => self.deadlocks(node, &cluster.setup().options, step),
+                // What it had written and was not durable may be gone with it.
+                None => {
+                    self.preparing.retain(|(node, _)| *node != id);
+                    self.pre_committed.retain(|(node, _)| *node != id);
+                }
+            }
+        }
+        self.found.take()
     }
 }
 

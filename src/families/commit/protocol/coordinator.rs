@@ -138,7 +138,6 @@ pub struct Coordinator {
     /// Which record has to be durable before these clients may be told how their latest request ended.
     pub(super) unsaid: SortedMap<ClientId, u64>,
     /// The wrong heuristic decisions that participants have reported.
-    #[serde(skip_serializing_if = "SortedMap::is_empty")]
     pub(crate) damage: SortedMap<(TransactionId, NodeId), Outcome>,
 }
 

@@ -11,7 +11,7 @@ use super::coordinator::Coordinator;
 use super::log::{Log, Then};
 use super::message::{MESSAGE_KINDS, Message, Record, TIMERS, Timer};
 use super::monitor::CommitMonitor;
-use super::node::{Context, Duty, Node, Operation, OutBecause, Variant};
+use super::node::{Context, Duty, Node, OutBecause, Variant};
 use super::options::Rule;
 use super::reason::Reason;
 use super::recovery;
@@ -33,7 +33,7 @@ impl<V: Variant> Node<V> {
         }
     }
 
-    pub(super) fn dispatch(&mut self, cx: &mut Context<'_, V>, input: Input<Self>) {
+    fn dispatch(&mut self, cx: &mut Context<'_, V>, input: Input<Self>) {
         match (self.duty, input) {
             (_, Input::Request { client, request, .. }) if self.id != COORDINATOR => {
                 let why = Reason::NotCoordinator { coordinator: COORDINATOR };
@@ -45,22 +45,17 @@ impl<V: Variant> Node<V> {
             (_, Input::Request { client, request, .. }) => {
                 cx.effects.reply(client, request, Answer::NotReady, Reason::NotReady);
             }
+            (_, Input::Operation(operation)) => V::operation(self, cx, operation),
             (Duty::Out(_), _) => {}
             (_, Input::Synced(sync)) => {
                 let then = self.log.synced(sync);
                 self.durable(cx, then);
+                self.release_durable_heuristics(cx);
             }
             (Duty::Starting, _) => {}
             (Duty::TakesPart, Input::Message { from, message }) => self.message(cx, from, message),
             (Duty::TakesPart, Input::Timer(timer)) => self.timer(cx, timer),
-            (Duty::TakesPart, Input::Operation(Operation::Checkpoint)) => self.checkpoint(cx),
         }
-    }
-
-    /// A checkpoint is a step's last effect.
-    pub(super) fn finish_step(&mut self, cx: &mut Context<'_, V>) {
-        self.resume_granted(cx);
-        self.checkpoint_if_long(cx);
     }
 
     fn take_part(&mut self, cx: &mut Context<'_, V>) {
@@ -74,9 +69,15 @@ impl<V: Variant> Node<V> {
         for transaction in in_doubt {
             V::participant_finds_doubt(self, cx, transaction);
         }
+        for transaction in self.site.heuristics.keys() {
+            Self::inquire_after_heuristic(cx, *transaction);
+        }
     }
 
     fn message(&mut self, cx: &mut Context<'_, V>, from: NodeId, message: Message) {
+        if let Some(heuristic) = self.site.heuristics.get(&message.transaction()).copied() {
+            return self.on_message_after_heuristic(cx, from, &message, heuristic);
+        }
         match message {
             Message::Work { transaction, client, request, settled, unacknowledged, operations } => {
                 // A late copy lacks what was decided since, and is no reason to forget that.
@@ -105,7 +106,13 @@ impl<V: Variant> Node<V> {
             Message::Decision { transaction, outcome, acknowledge } => {
                 self.on_decision(cx, from, transaction, outcome, acknowledge);
             }
-            Message::Acknowledge { transaction } => self.on_acknowledge(cx, from, transaction),
+            Message::Acknowledge { transaction } => {
+                self.close_damage_report(cx, from, transaction);
+                self.on_acknowledge(cx, from, transaction);
+            }
+            Message::HeuristicDamage { transaction, guessed } => {
+                self.on_damage_report(cx, from, transaction, guessed);
+            }
             Message::CommitOnePhase { .. }
             | Message::Inquire { .. }
             | Message::InDoubt { .. }
@@ -125,6 +132,9 @@ impl<V: Variant> Node<V> {
             }
             Timer::Retransmit(transaction) => self.retransmit(cx, transaction),
             Timer::Prepare(transaction) => self.nobody_asks_for_vote(cx, transaction),
+            Timer::Decision(transaction) if self.site.heuristics.contains_key(&transaction) => {
+                Self::inquire_after_heuristic(cx, transaction);
+            }
             Timer::Answers(_) | Timer::Decision(_) | Timer::Election(_) | Timer::Backup(_) => {
                 V::timer(self, cx, timer);
             }
@@ -160,7 +170,7 @@ impl<V: Variant> Participant for Node<V> {
     type Record = Record;
     type Command = Command;
     type Answer = Answer;
-    type Operation = Operation;
+    type Operation = V::Operation;
     type Reason = Reason;
     type Monitor = CommitMonitor;
 
@@ -244,7 +254,9 @@ impl<V: Variant> Participant for Node<V> {
     ) {
         let cx = &mut Context::new(setup, surroundings.now_us, effects);
         self.dispatch(cx, input);
-        self.finish_step(cx);
+        self.resume_granted(cx);
+        // A checkpoint is a step's last effect.
+        self.checkpoint_if_long(cx);
     }
 
     fn message_kind(message: &Self::Message) -> u8 {

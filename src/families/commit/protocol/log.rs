@@ -8,7 +8,7 @@
 
 use std::collections::VecDeque;
 
-use lamplight_protocol::{ClientId, Effects, NodeId, Participant, RequestId, SyncId};
+use lamplight_protocol::{ClientId, Effects, NodeId, RequestId, SyncId};
 use serde::Serialize;
 
 use super::message::Record;
@@ -104,12 +104,12 @@ impl Log {
         Log { entries, ..Log::default() }
     }
 
-    /// All records, the oldest first. The first call after a write copies them.
-    pub fn entries(&self) -> &[Entry] {
-        self.entries.as_slice()
+    /// All records, the oldest first.
+    pub fn entries(&self) -> impl Iterator<Item = &Entry> {
+        self.entries_from(0)
     }
 
-    /// The records from this index of [`Log::entries`] on, without a copy.
+    /// The records from this index of [`Log::entries`] on.
     pub(crate) fn entries_from(&self, first: usize) -> impl Iterator<Item = &Entry> {
         self.entries.iter_from(first)
     }
@@ -155,12 +155,12 @@ impl Log {
 
     /// Writes a record and has it made durable; then `then`.
     #[track_caller]
-    pub(super) fn force<P: Participant<Record = Record>>(
+    pub(super) fn force<V: Variant>(
         &mut self,
         record: Record,
         then: Then,
-        why: P::Reason,
-        effects: &mut Effects<P>,
+        why: Reason,
+        effects: &mut Effects<Node<V>>,
     ) {
         self.entries.push(Entry { record: record.clone(), write: Write::Forced });
         effects.append(record, why);
@@ -169,7 +169,7 @@ impl Log {
 
     /// Has all that was written so far made durable; then `then`.
     #[track_caller]
-    pub(super) fn flush<P: Participant>(&mut self, then: Then, why: P::Reason, effects: &mut Effects<P>) {
+    pub(super) fn flush<V: Variant>(&mut self, then: Then, why: Reason, effects: &mut Effects<Node<V>>) {
         self.last_sync += 1;
         let sync = SyncId(self.last_sync);
         effects.sync(sync, why);

@@ -162,6 +162,13 @@ pub enum Message {
         /// The state.
         state: ProcessState,
     },
+    /// Participant to coordinator: its heuristic decision contradicts the real one (XA's `XA_HEURCOM` and `XA_HEURRB`).
+    HeuristicDamage {
+        /// The transaction.
+        transaction: TransactionId,
+        /// The outcome that the operator chose.
+        guessed: Outcome,
+    },
 }
 
 /// The names of the kinds of message, in the order of [`Message::kind`].
@@ -197,7 +204,8 @@ impl Message {
             Message::Prepare { .. } => 5,
             Message::CommitOnePhase { .. } => 6,
             Message::Vote { .. } => 7,
-            Message::Decision { .. } => 8,
+            // The kind is part of a saved run's fingerprint and targets, where a damage report counts as a decision.
+            Message::Decision { .. } | Message::HeuristicDamage { .. } => 8,
             Message::Acknowledge { .. } => 9,
             Message::Inquire { .. } => 10,
             Message::InDoubt { .. } => 11,
@@ -228,7 +236,8 @@ impl Message {
             | Message::PreCommitted { transaction }
             | Message::Elect { transaction }
             | Message::AskState { transaction }
-            | Message::State { transaction, .. } => *transaction,
+            | Message::State { transaction, .. }
+            | Message::HeuristicDamage { transaction, .. } => *transaction,
         }
     }
 
@@ -289,9 +298,9 @@ impl Timer {
     }
 }
 
-/// What stands in the log on disk.
+/// What stands in the log on disk. Saved runs depend on each record's encoded length, as `encoding.rs` explains.
 #[derive(Clone, PartialEq, Eq, Hash, Debug, Serialize, Deserialize)]
-#[serde(rename_all = "snake_case")]
+#[serde(remote = "Self", rename_all = "snake_case")]
 pub enum Record {
     /// The node was started, for the so-manieth time.
     Started {
@@ -354,6 +363,13 @@ pub enum Record {
     },
     /// All that the records before it amount to, so that they could be dropped; or one of several parts of that.
     Checkpoint(Box<Checkpoint>),
+    /// An operator has ended an in-doubt transaction at this participant without knowing the decision.
+    Heuristic {
+        /// The transaction.
+        transaction: TransactionId,
+        /// The outcome that the operator chose.
+        guessed: Outcome,
+    },
 }
 
 /// What a log amounts to, apart from the transactions that are still open.
@@ -395,6 +411,14 @@ impl Checkpoint {
 }
 
 impl Record {
+    /// The commit or abort record of a transaction, without the client's request.
+    pub(super) fn of_decision(transaction: TransactionId, outcome: Outcome, to_tell: &[NodeId]) -> Record {
+        match outcome {
+            Outcome::Commit => Record::Commit { transaction, participants: to_tell.into(), origin: None },
+            Outcome::Abort => Record::Abort { transaction, participants: to_tell.into() },
+        }
+    }
+
     /// The transaction that it is about.
     pub fn transaction(&self) -> Option<TransactionId> {
         match self {
@@ -404,6 +428,7 @@ impl Record {
             | Record::Initiation { transaction, .. }
             | Record::Commit { transaction, .. }
             | Record::Abort { transaction, .. }
+            | Record::Heuristic { transaction, .. }
             | Record::End { transaction } => Some(*transaction),
         }
     }

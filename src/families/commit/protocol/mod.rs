@@ -14,15 +14,16 @@
 //! * `voting` and `participant`: both sides of the vote and of the decision.
 //! * [`two_phase`] and [`three_phase`]: what distinguishes the two, above all what is done in doubt.
 //! * `recovery`: what a log means after a crash. [`node`] and `inputs`: all of it as a participant of a cluster.
-//! * [`server`]: two-phase commit with an operator's heuristic decisions.
+//! * `heuristic`: an operator's decision at a blocked participant of two-phase commit.
 //! * [`monitor`]: the invariants AC1 to AC5, isolation and durability.
 //!
 //! [`paxos_commit`] shares the transactions, the locks and the store, and has its own node.
 
 mod commands;
-mod compat;
 pub mod coordinator;
 pub mod deadlock;
+mod encoding;
+mod heuristic;
 mod inputs;
 pub mod locks;
 pub mod log;
@@ -35,7 +36,6 @@ pub mod paxos_commit;
 pub mod reason;
 mod recovery;
 mod requests;
-pub mod server;
 pub mod session;
 mod shared_list;
 pub mod site;
@@ -57,11 +57,11 @@ pub use options::{
     Balance, BreakRules, DeadlockHandling, Presumption, ResourceOptions, Rule, ThreePhaseOptions,
     TwoPhaseOptions,
 };
-pub use reason::Reason;
+pub use reason::{Reason, Rejection};
 pub use site::{Branch, BranchState, Ended, Site, Stage};
 pub use three_phase::ThreePhaseCommit;
 pub use transaction::{
     AbortCause, Answer, COORDINATOR, Command, GaveUp, Key, NoVote, Operation, Outcome, Place, Reading,
     Refusal, TransactionId,
 };
-pub use two_phase::TwoPhaseCommit;
+pub use two_phase::{TwoPhaseCommit, TwoPhaseOperation};

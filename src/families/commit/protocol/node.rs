@@ -21,6 +21,10 @@ use super::transaction::{COORDINATOR, TransactionId};
 pub trait Variant: Copy + Eq + Debug + Hash + Serialize + 'static {
     /// The options.
     type Options: Clone + PartialEq + Debug + Default + Serialize + DeserializeOwned;
+    /// What an operator can ask of a node.
+    type Operation: Copy + PartialEq + Debug + Serialize + DeserializeOwned;
+    /// The operation that writes a checkpoint.
+    const CHECKPOINT: Self::Operation;
     /// The protocol's name.
     const NAME: &'static str;
     /// The rules that it keeps.
@@ -46,6 +50,9 @@ pub trait Variant: Copy + Eq + Debug + Hash + Serialize + 'static {
 
     /// A timer that the shared part does not know.
     fn timer(node: &mut Node<Self>, cx: &mut Context<'_, Self>, timer: Timer);
+
+    /// An operator's command. It also reaches a node that does not take part.
+    fn operation(node: &mut Node<Self>, cx: &mut Context<'_, Self>, operation: Self::Operation);
 
     /// The coordinator takes part again and finds a transaction for which it had begun to ask for votes, and
     /// no decision.

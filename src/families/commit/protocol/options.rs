@@ -211,23 +211,34 @@ rules! {
     /// A recovering coordinator with no logged decision aborts as in 2PC, although the participants may have
     /// committed (violates Bernstein et al. 1987 §7.5).
     abort_at_recovery => AbortAtRecovery,
+    /// A participant accepts a decision that contradicts its heuristic decision, and does not report the damage (violates X/Open
+    /// XA 1991 §2.3.3).
+    hide_heuristic_damage => HideHeuristicDamage,
 }
 
+#[cfg(feature = "scene")]
 impl BreakRules {
     pub(crate) fn rule_set(&self) -> lamplight_protocol::RuleSet {
         self.broken()
     }
 }
 
-/// How many of the rules at the beginning of [`Rule::NAMES`] only two-phase commit has.
-const TWO_PHASE_ONLY: usize = Rule::VoteBeforePrepareIsDurable as usize;
-/// How many there are before those that only three-phase commit has.
-const TWO_PHASE: usize = Rule::SkipPreCommit as usize;
+/// The position in [`Rule::NAMES`] of the first rule that both protocols have.
+const FIRST_SHARED: usize = Rule::VoteBeforePrepareIsDurable as usize;
+/// The position of the first rule that only three-phase commit has.
+const FIRST_THREE_PHASE: usize = Rule::SkipPreCommit as usize;
+/// The position of the last rule, which only two-phase commit has. The order is part of a link's checksum.
+const HEURISTIC: usize = Rule::HideHeuristicDamage as usize;
 
 /// The rules of two-phase commit.
-pub const TWO_PHASE_RULES: &[RuleName] = Rule::NAMES.split_at(TWO_PHASE).0;
+#[allow(clippy::indexing_slicing, reason = "a wrong index fails the build")]
+pub const TWO_PHASE_RULES: &[RuleName] = &{
+    let mut rules = [Rule::NAMES[HEURISTIC]; FIRST_THREE_PHASE + 1];
+    rules.split_at_mut(FIRST_THREE_PHASE).0.copy_from_slice(Rule::NAMES.split_at(FIRST_THREE_PHASE).0);
+    rules
+};
 /// The rules of three-phase commit.
-pub const THREE_PHASE_RULES: &[RuleName] = Rule::NAMES.split_at(TWO_PHASE_ONLY).1;
+pub const THREE_PHASE_RULES: &[RuleName] = Rule::NAMES.split_at(HEURISTIC).0.split_at(FIRST_SHARED).1;
 
 /// The outcome that 2PC presumes when the coordinator has no record of a transaction (Mohan, Lindsay and Obermarck
 /// 1986).

@@ -253,10 +253,7 @@ impl<V: Variant> Node<V> {
         // forgotten by then must not have been told before that this record is durable.
         let forced = prepared_is_on_record && cx.settings.presumption.acknowledges(outcome);
         let why = Reason::LearnsDecision { transaction, outcome, from, forced };
-        let record = match outcome {
-            Outcome::Commit => Record::Commit { transaction, participants: [].into(), origin: None },
-            Outcome::Abort => Record::Abort { transaction, participants: [].into() },
-        };
+        let record = Record::of_decision(transaction, outcome, &[]);
         self.finish(cx, transaction, outcome, why);
         if leads {
             self.site.to_tell.insert(transaction, participants);

@@ -4,6 +4,7 @@ use lamplight_protocol::{ClientId, NodeId};
 use serde::Serialize;
 
 use super::message::ProcessState;
+use super::node::OutBecause;
 use super::transaction::{AbortCause, GaveUp, NoVote, Outcome, Refusal, TransactionId};
 
 /// Why something is done. The transaction that it is about is [`Reason::transaction`].
@@ -173,6 +174,57 @@ pub enum Reason {
     IgnoresFormerLeader { transaction: TransactionId, from: NodeId },
     /// Everybody crashed and came back, and nobody has a decision on record: abort.
     TotalFailure { transaction: TransactionId, processes: u16 },
+
+    // Heuristic decisions. `guessed` is the outcome that an operator chose.
+    /// The participant logs an operator's decision on an in-doubt transaction.
+    DecidesHeuristically { transaction: TransactionId, guessed: Outcome },
+    /// That record is durable, so the participant releases the locks.
+    ReleasesAfterHeuristic { transaction: TransactionId },
+    /// The participant asks the coordinator for the real decision.
+    AsksAfterHeuristic { transaction: TransactionId },
+    /// The participant does not pass the guess on to one that is in doubt.
+    WithholdsHeuristic { transaction: TransactionId },
+    /// The real decision is the same as the guess.
+    HeuristicMatches { transaction: TransactionId, guessed: Outcome },
+    /// The real decision is the opposite, and the participant reports that.
+    FindsDamage { transaction: TransactionId, guessed: Outcome },
+    /// The participant repeats its report.
+    ReportsDamageAgain { transaction: TransactionId },
+    /// The participant treats a wrong guess like a right one, because a rule is broken on purpose.
+    HidesDamage { transaction: TransactionId, guessed: Outcome },
+    /// The coordinator receives the report of `site`.
+    LearnsOfDamage { transaction: TransactionId, site: NodeId, guessed: Outcome },
+    /// An operator tells the participant to forget a wrong guess.
+    ForgetsHeuristic { transaction: TransactionId },
+    /// The node does not execute an operator's command.
+    Rejects { why: Rejection },
+    /// An operator tells the coordinator to drop the report of `site`.
+    ForgetsReport { transaction: TransactionId, site: NodeId },
+    /// The coordinator drops the report of `site`, which has forgotten its guess and acknowledged the decision.
+    ClosesReport { transaction: TransactionId, site: NodeId },
+}
+
+/// Why a node does not execute an operator's command about a heuristic decision.
+#[expect(missing_docs, reason = "each variant's sentence says what its fields are")]
+#[derive(Clone, Copy, PartialEq, Eq, Hash, Debug, Serialize)]
+#[serde(rename_all = "snake_case")]
+pub enum Rejection {
+    /// It is still starting.
+    Starting,
+    /// It does not take part.
+    Quarantined(OutBecause),
+    /// It is the coordinator, and only a participant can make a heuristic decision.
+    NotParticipant,
+    /// It is not in doubt about such a transaction.
+    NotInDoubt,
+    /// An operator has already ended this transaction with this outcome.
+    AlreadyGuessed { transaction: TransactionId, guessed: Outcome },
+    /// It knows of no such wrong guess.
+    NoDamage,
+    /// It does not know yet whether the guess on this transaction was wrong.
+    DecisionUnknown { transaction: TransactionId },
+    /// It remembers as many heuristic decisions as it can.
+    TooMany,
 }
 
 impl Reason {
@@ -188,6 +240,7 @@ impl Reason {
             | Reason::NotCoordinator { .. }
             | Reason::NotReady
             | Reason::IgnoresOldRequest { .. }
+            | Reason::Rejects { .. }
             | Reason::RefusesCommand { .. } => None,
             Reason::UndoesLoser { transaction }
             | Reason::RecordsAbortForClient { transaction }
@@ -251,7 +304,19 @@ impl Reason {
             | Reason::AllUncertain { transaction, .. }
             | Reason::SomeCommittable { transaction, .. }
             | Reason::IgnoresFormerLeader { transaction, .. }
-            | Reason::TotalFailure { transaction, .. } => Some(transaction),
+            | Reason::TotalFailure { transaction, .. }
+            | Reason::DecidesHeuristically { transaction, .. }
+            | Reason::ReleasesAfterHeuristic { transaction }
+            | Reason::AsksAfterHeuristic { transaction }
+            | Reason::WithholdsHeuristic { transaction }
+            | Reason::HeuristicMatches { transaction, .. }
+            | Reason::FindsDamage { transaction, .. }
+            | Reason::ReportsDamageAgain { transaction }
+            | Reason::HidesDamage { transaction, .. }
+            | Reason::LearnsOfDamage { transaction, .. }
+            | Reason::ForgetsHeuristic { transaction }
+            | Reason::ForgetsReport { transaction, .. }
+            | Reason::ClosesReport { transaction, .. } => Some(transaction),
         }
     }
 
@@ -265,6 +330,7 @@ impl Reason {
     /// * Lampson and Lomet, "A New Presumed Commit Optimization for Two Phase Commit", VLDB 1993.
     /// * Rosenkrantz, Stearns and Lewis, "System Level Concurrency Control for Distributed Database Systems", ACM
     ///   TODS 3(2), 1978 (wait-die).
+    /// * X/Open, "Distributed Transaction Processing: The XA Specification", 1991.
     /// * `Lamplight`: Lamplight's own design, such as request deduplication and quarantine.
     pub fn section(&self) -> &'static str {
         match self {
@@ -320,6 +386,19 @@ impl Reason {
             | Reason::CannotHelp { .. }
             | Reason::Blocked { .. }
             | Reason::AbortsAloneInDoubt { .. } => "Bernstein et al. 1987, §7.4",
+            Reason::DecidesHeuristically { .. }
+            | Reason::ReleasesAfterHeuristic { .. }
+            | Reason::AsksAfterHeuristic { .. }
+            | Reason::WithholdsHeuristic { .. }
+            | Reason::HeuristicMatches { .. }
+            | Reason::FindsDamage { .. }
+            | Reason::ReportsDamageAgain { .. }
+            | Reason::HidesDamage { .. }
+            | Reason::LearnsOfDamage { .. }
+            | Reason::ForgetsHeuristic { .. }
+            | Reason::ForgetsReport { .. }
+            | Reason::ClosesReport { .. }
+            | Reason::Rejects { .. } => "X/Open XA 1991, §2.3.3",
             Reason::DiskLost
             | Reason::DiskDamaged { .. }
             | Reason::Starts { .. }

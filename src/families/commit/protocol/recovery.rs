@@ -120,6 +120,7 @@ impl Coordinator {
             Record::Started { .. }
             | Record::Update { .. }
             | Record::Prepared { .. }
+            | Record::Heuristic { .. }
             | Record::Checkpoint(_) => {}
         }
     }
@@ -198,19 +199,20 @@ impl Site {
                 }
             }
             Record::Commit { transaction, origin, .. } => {
-                self.branches.remove(transaction);
-                self.locks.release(*transaction);
-                self.replay_end(record, *transaction, Outcome::Commit);
+                self.replay_outcome(*transaction, Outcome::Commit);
+                self.end(*transaction, Ended::Committed);
                 if let Some(origin) = origin {
                     self.sessions.remember(Session::committed(*transaction, origin));
                 }
             }
             Record::Abort { transaction, .. } => {
-                if let Some(branch) = self.branches.remove(transaction) {
-                    self.store.undo(&branch.undo);
-                }
-                self.locks.release(*transaction);
-                self.replay_end(record, *transaction, Outcome::Abort);
+                self.replay_outcome(*transaction, Outcome::Abort);
+                self.end(*transaction, Ended::Aborted);
+            }
+            Record::Heuristic { transaction, guessed } => {
+                self.replay_outcome(*transaction, *guessed);
+                let heuristic = Heuristic { guessed: *guessed, state: HeuristicState::Applied };
+                self.heuristics.insert(*transaction, heuristic);
             }
             Record::Started { .. }
             | Record::Initiation { .. }
@@ -220,14 +222,15 @@ impl Site {
         }
     }
 
-    fn replay_end(&mut self, record: &Record, transaction: TransactionId, outcome: Outcome) {
-        if record.heuristic().is_some() {
-            self.heuristics
-                .insert(transaction, Heuristic { guessed: outcome, state: HeuristicState::Applied });
-        } else {
-            self.heuristics.remove(&transaction);
-            self.end(transaction, outcome.into());
+    /// Closes the transaction's branch. A decision that follows a guess finds none, so it changes no value.
+    fn replay_outcome(&mut self, transaction: TransactionId, outcome: Outcome) {
+        if let Some(branch) = self.branches.remove(&transaction)
+            && outcome == Outcome::Abort
+        {
+            self.store.undo(&branch.undo);
         }
+        self.locks.release(transaction);
+        self.heuristics.remove(&transaction);
     }
 
     /// Undoes whoever has not voted, and gives the others the locks on what they changed.
@@ -306,7 +309,7 @@ impl<V: Variant> Node<V> {
         // A checkpoint says what the log said. That a site has let go of work by which nothing was changed is only
         // remembered: for a late copy of work that was read for long ago it would be no outcome of the transaction.
         let mut on_record = SortedSet::new();
-        for entry in self.log.entries_from(0) {
+        for entry in self.log.entries() {
             match &entry.record {
                 Record::Checkpoint(earlier) => on_record.extend(earlier.outcomes.iter().map(|(t, _)| *t)),
                 other => on_record.extend(other.transaction()),
@@ -347,12 +350,10 @@ impl<V: Variant> Node<V> {
         let presumes_nothing = cx.settings.presumption == Presumption::Nothing;
         let stays = |entry: &&Entry| match &entry.record {
             Record::Refused(session) => presumes_nothing && is_open(session.transaction),
-            record => match record.heuristic() {
-                Some((transaction, _)) => self.site.heuristics.contains_key(&transaction),
-                None => record.transaction().is_some_and(is_open),
-            },
+            Record::Heuristic { transaction, .. } => self.site.heuristics.contains_key(transaction),
+            record => record.transaction().is_some_and(is_open),
         };
-        let open: Vec<Entry> = self.log.entries_from(0).filter(stays).cloned().collect();
+        let open: Vec<Entry> = self.log.entries().filter(stays).cloned().collect();
         if open.is_empty() || !cx.breaks(Rule::DropOpenTransactionsAtCheckpoint) {
             entries.extend(open);
         }

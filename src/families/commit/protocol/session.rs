@@ -13,10 +13,6 @@ use serde::{Deserialize, Serialize};
 
 use super::transaction::{AbortCause, Answer, Origin, Reading, TransactionId};
 
-/// How many answers are remembered for each client.
-#[deprecated(note = "only the latest answer is kept")]
-pub const ANSWERS_KEPT: usize = 1;
-
 /// How a request ended.
 #[derive(Clone, PartialEq, Eq, Hash, Debug, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
@@ -90,24 +86,6 @@ impl Sessions {
         if known.is_none_or(|known| known.request < session.request) {
             self.latest.insert(session.client, Arc::new(session));
         }
-    }
-
-    /// Remembers that a request was committed.
-    #[deprecated(note = "use `remember` with `Session::committed`")]
-    pub fn remember_commit(&mut self, transaction: TransactionId, origin: &Origin) {
-        self.remember(Session::committed(transaction, origin));
-    }
-
-    /// The latest request of each client, if it was committed.
-    #[deprecated(note = "use `all`")]
-    pub fn committed(&self) -> Vec<(TransactionId, Arc<Origin>)> {
-        let committed = self.latest.values().filter_map(|session| {
-            let Ending::Committed(readings) = &session.ending else { return None };
-            let origin =
-                Origin { client: session.client, request: session.request, readings: Arc::clone(readings) };
-            Some((session.transaction, Arc::new(origin)))
-        });
-        committed.collect()
     }
 
     /// The session that this transaction ended, if no later one of the same client has.

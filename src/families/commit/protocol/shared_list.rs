@@ -2,7 +2,7 @@
 
 use std::fmt::{self, Debug};
 use std::hash::{Hash, Hasher};
-use std::sync::{Arc, OnceLock};
+use std::sync::Arc;
 
 use lamplight_protocol::chunked::Chunked;
 use serde::{Serialize, Serializer};
@@ -10,8 +10,6 @@ use serde::{Serialize, Serializer};
 /// An append-only list. Appending after a clone copies no element, which matters because a checkpoint holds every key.
 pub(super) struct SharedList<T> {
     elements: Chunked<Arc<T>>,
-    /// A contiguous copy, made on demand. An append drops it, and a clone does not inherit it.
-    slice: OnceLock<Vec<T>>,
 }
 
 impl<T> SharedList<T> {
@@ -20,32 +18,23 @@ impl<T> SharedList<T> {
     }
 
     pub(super) fn push(&mut self, element: T) {
-        self.slice.take();
         self.elements.push(Arc::new(element));
     }
 
     pub(super) fn iter_from(&self, first: usize) -> impl Iterator<Item = &T> {
         self.elements.iter_from(first as u64).map(|element| &**element)
     }
-
-    /// All elements. The first call after a change copies them.
-    pub(super) fn as_slice(&self) -> &[T]
-    where
-        T: Clone,
-    {
-        self.slice.get_or_init(|| self.iter_from(0).cloned().collect())
-    }
 }
 
 impl<T> Default for SharedList<T> {
     fn default() -> Self {
-        SharedList { elements: Chunked::starting_at(0), slice: OnceLock::new() }
+        SharedList { elements: Chunked::starting_at(0) }
     }
 }
 
 impl<T> Clone for SharedList<T> {
     fn clone(&self) -> Self {
-        SharedList { elements: self.elements.clone(), slice: OnceLock::new() }
+        SharedList { elements: self.elements.clone() }
     }
 }
 
@@ -90,12 +79,12 @@ mod tests {
     use super::SharedList;
 
     #[test]
-    fn an_append_shows_in_the_slice_and_copies_no_element_of_a_clone() {
+    fn an_append_neither_changes_a_clone_nor_copies_its_elements() {
         let mut list: SharedList<u32> = (0..100).collect();
-        assert_eq!(list.as_slice().len(), 100);
+        assert_eq!(list.len(), 100);
         let before = list.clone();
         list.push(100);
-        assert_eq!((list.as_slice().last(), before.as_slice().last()), (Some(&100), Some(&99)));
+        assert_eq!((list.iter_from(0).last(), before.iter_from(0).last()), (Some(&100), Some(&99)));
         assert!(before.iter_from(0).zip(list.iter_from(0)).all(|(old, new)| std::ptr::eq(old, new)));
     }
 }

@@ -221,7 +221,6 @@ pub struct Site {
     /// Transactions that have just got a lock and can go on.
     pub(super) granted: VecDeque<TransactionId>,
     /// The transactions that an operator decided here. They are neither open nor ended.
-    #[serde(skip_serializing_if = "SortedMap::is_empty")]
     pub(crate) heuristics: SortedMap<TransactionId, Heuristic>,
 }
 

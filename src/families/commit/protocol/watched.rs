@@ -40,6 +40,14 @@ impl<V: Variant> Watched for Node<V> {
                 | Reason::TakesPart { incarnation: 2.., .. }
                 | Reason::DiskLost
                 | Reason::DiskDamaged { .. }
+                | Reason::DecidesHeuristically { .. }
+                | Reason::ReleasesAfterHeuristic { .. }
+                | Reason::HeuristicMatches { .. }
+                | Reason::FindsDamage { .. }
+                | Reason::HidesDamage { .. }
+                | Reason::LearnsOfDamage { .. }
+                | Reason::ForgetsReport { .. }
+                | Reason::ForgetsHeuristic { .. }
         )
     }
 
@@ -50,13 +58,5 @@ impl<V: Variant> Watched for Node<V> {
             Reason::LearnsDecision { from, .. } => *from == COORDINATOR,
             _ => false,
         }
-    }
-}
-
-impl Reason {
-    /// Whether a step with this reason is a milestone.
-    #[deprecated(note = "use `Watched::is_milestone`")]
-    pub fn is_milestone(&self) -> bool {
-        <super::TwoPhaseCommit as Watched>::is_milestone(self)
     }
 }

@@ -28,16 +28,12 @@ use lamplight_sim::{
 };
 
 use crate::protocol::node::{Node, Variant};
-use crate::protocol::{Balance, Command, Operation, Place, ResourceOptions};
+use crate::protocol::{Balance, Command, Operation, OperatorRequest, Place, ResourceOptions};
 
 /// What distinguishes the two protocols here: their scenarios.
 pub trait Staged: Variant {
     /// See [`Presets::POINTS`].
     const POINTS: &'static [(&'static str, &'static str)] = &[];
-
-    /// See `Portray::CHECKER`.
-    #[doc(hidden)]
-    const CHECKER: Option<lamplight_check::replay::RunChecker<Node<Self>>> = None;
 
     /// The scenarios, the calmest first.
     fn presets() -> Vec<Preset<Node<Self>>>;
@@ -64,8 +60,8 @@ impl<V: Staged> Presets for Node<V> {
     }
 }
 
-/// What is done in a scenario, whichever of the two protocols it is about.
-type Act = Intervention<Command, crate::protocol::OperatorRequest>;
+/// What is done in a scenario of a protocol whose operator's commands are `O`.
+type Act<O = OperatorRequest> = Intervention<Command, O>;
 
 /// How long a message takes.
 const LATENCY_US: u64 = 4_000;
@@ -92,7 +88,11 @@ fn resources(nodes: u16) -> ResourceOptions {
 }
 
 /// A cluster of fixed times and patient clients.
-fn steady<V: Variant>(nodes: u16, options: V::Options, script: Vec<Scripted<Act>>) -> ClusterSetup<Node<V>> {
+fn steady<V: Variant>(
+    nodes: u16,
+    options: V::Options,
+    script: Vec<Scripted<Act<V::Operation>>>,
+) -> ClusterSetup<Node<V>> {
     ClusterSetup {
         nodes,
         clients: 2,
@@ -105,17 +105,17 @@ fn steady<V: Variant>(nodes: u16, options: V::Options, script: Vec<Scripted<Act>
     }
 }
 
-fn at(at_us: u64, act: Act) -> Scripted<Act> {
+fn at<O>(at_us: u64, act: Act<O>) -> Scripted<Act<O>> {
     Scripted { at_us, from_leader: false, act }
 }
 
 /// The first client asks for a transaction; `c1` asks the coordinator first.
-fn ask(at_us: u64, command: Command) -> Scripted<Act> {
+fn ask<O>(at_us: u64, command: Command) -> Scripted<Act<O>> {
     at(at_us, Act::Command { client: ClientId(0), command })
 }
 
 /// The second client asks. It asks `n2` first, which sends it on to the coordinator: that takes 8 ms more.
-fn second_asks(at_us: u64, command: Command) -> Scripted<Act> {
+fn second_asks<O>(at_us: u64, command: Command) -> Scripted<Act<O>> {
     at(at_us, Act::Command { client: ClientId(1), command })
 }
 
@@ -133,21 +133,21 @@ fn read(name: &str) -> Operation {
     Operation::Read { at: account(name) }
 }
 
-fn crash(at_us: u64, node: u16, unsynced: Unsynced) -> Scripted<Act> {
+fn crash<O>(at_us: u64, node: u16, unsynced: Unsynced) -> Scripted<Act<O>> {
     at(at_us, Act::Crash { node: NodeId(node), unsynced, unsent: 0 })
 }
 
-fn restart(at_us: u64, node: u16) -> Scripted<Act> {
+fn restart<O>(at_us: u64, node: u16) -> Scripted<Act<O>> {
     at(at_us, Act::Restart { node: NodeId(node) })
 }
 
-fn cut(at_us: u64, from: u16, to: u16) -> Scripted<Act> {
+fn cut<O>(at_us: u64, from: u16, to: u16) -> Scripted<Act<O>> {
     let (from, to) = (Address::Node(NodeId(from)), Address::Node(NodeId(to)));
     at(at_us, Act::Cut { from, to, both_ways: true })
 }
 
 /// Messages from one node to another take so long from now on.
-fn slow(at_us: u64, from: u16, to: u16, latency_us_min: u64) -> Scripted<Act> {
+fn slow<O>(at_us: u64, from: u16, to: u16, latency_us_min: u64) -> Scripted<Act<O>> {
     let (from, to) = (Address::Node(NodeId(from)), Address::Node(NodeId(to)));
     let options = LinkOptions { latency_us_min, jitter_us_mean: 0, ..LinkOptions::default() };
     at(at_us, Act::Link { from, to, options: Some(options) })

@@ -1,6 +1,5 @@
 //! The built-in scenarios of three-phase commit.
 
-use lamplight_check::replay::{RunChecker, findings};
 use lamplight_protocol::NodeId;
 use lamplight_scene::lang::{Caption, Lang};
 use lamplight_scene::scenario::Preset;
@@ -14,7 +13,6 @@ use crate::protocol::{ThreePhaseCommit, ThreePhaseOptions};
 type Setup = ClusterSetup<ThreePhaseCommit>;
 
 impl Staged for ThreePhase {
-    const CHECKER: Option<RunChecker<ThreePhaseCommit>> = Some(findings);
     const POINTS: &'static [(&'static str, &'static str)] = &[
         ("three-phase-commit/commit", "3 nodes committed"),
         ("three-phase-commit/where-two-phase-blocks", "n1 is down and 3 nodes aborted"),

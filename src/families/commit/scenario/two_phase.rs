@@ -2,182 +2,121 @@
 
 mod heuristic;
 
-use std::convert::Infallible;
-
-use lamplight_check::replay::{RunChecker, findings};
 use lamplight_protocol::NodeId;
 use lamplight_scene::lang::{Caption, Lang};
-use lamplight_scene::names::Noun;
-use lamplight_scene::scenario::{FieldKind, Preset, Presets};
+use lamplight_scene::scenario::Preset;
 use lamplight_scene::word;
-use lamplight_sim::{Address, ClusterSetup, DiskOptions, Intervention, LinkOptions, Scripted, Unsynced};
+use lamplight_sim::{Address, ClusterSetup, DiskOptions, Intervention, LinkOptions, Unsynced};
 
 use super::{
     FIRST_US, LATENCY_US, Staged, ask, at, collection, crash, cut, read, resources, restart, second_asks,
     slow, steady, transfer,
 };
-use crate::protocol::monitor::Member;
-use crate::protocol::server::Server;
 use crate::protocol::two_phase::TwoPhase;
 use crate::protocol::{
-    BreakRules, Command, DeadlockHandling, Operation, OperatorRequest, Presumption, ResourceOptions,
-    TwoPhaseCommit, TwoPhaseOptions,
+    BreakRules, Command, DeadlockHandling, Operation, Presumption, ResourceOptions, TwoPhaseCommit,
+    TwoPhaseOptions,
 };
 
 type Setup = ClusterSetup<TwoPhaseCommit>;
 
 impl Staged for TwoPhase {
-    const CHECKER: Option<RunChecker<TwoPhaseCommit>> = Some(findings);
-    const POINTS: &'static [(&'static str, &'static str)] =
-        POINTS.split_at(POINTS.len() - heuristic::COUNT).0;
+    const POINTS: &'static [(&'static str, &'static str)] = &[
+        ("two-phase-commit/commit", "n2 committed and n3 committed"),
+        ("two-phase-commit/no-vote", "n2 aborted and n3 aborted and c1 was answered"),
+        ("two-phase-commit/vote-timeout", "n2 aborted"),
+        ("two-phase-commit/crash-before-decision", "n2 aborted and n3 aborted"),
+        ("two-phase-commit/crash-after-decision", "n2 committed and n3 committed and c1 was answered"),
+        // By step 47, the votes are lost and the banks have asked each other.
+        ("two-phase-commit/everyone-in-doubt", "n1 is down and 3 nodes are in doubt and step >= 47"),
+        ("two-phase-commit/cooperation", "n1 is down and 3 nodes committed"),
+        ("two-phase-commit/abort-waits-for-disk", "any node committed"),
+        ("two-phase-commit/abort-told-early", "violated"),
+        ("two-phase-commit/presumed-abort", "n2 aborted"),
+        ("two-phase-commit/presumed-commit", "n2 aborted"),
+        ("two-phase-commit/read-only", "2 nodes committed"),
+        ("two-phase-commit/deadlock", "any node aborted"),
+        ("two-phase-commit/heuristic-decision", "n2 aborted and n3 aborted"),
+        ("two-phase-commit/heuristic-damage", "coordinator.damaged >= 1"),
+    ];
 
     fn presets() -> Vec<Preset<TwoPhaseCommit>> {
-        presets()
+        let mut presets = vec![
+            preset("commit", |l| word!(l, "A successful commit", "成功提交"), commit_text, commit),
+            preset(
+                "no-vote",
+                |l| word!(l, "A participant votes no", "参与者投反对票"),
+                no_vote_text,
+                no_vote,
+            ),
+            preset("vote-timeout", |l| word!(l, "Vote timeout", "投票超时"), vote_timeout_text, vote_timeout),
+            preset(
+                "crash-before-decision",
+                |l| word!(l, "Crash before the decision is logged", "决定写入日志前崩溃"),
+                crash_before_text,
+                crash_before,
+            ),
+            preset(
+                "crash-after-decision",
+                |l| word!(l, "Crash after the decision is logged", "决定写入日志后崩溃"),
+                crash_after_text,
+                crash_after,
+            ),
+            preset(
+                "everyone-in-doubt",
+                |l| word!(l, "Blocking: all participants in doubt", "阻塞：参与者全部存疑"),
+                everyone_in_doubt_text,
+                everyone_in_doubt,
+            ),
+            preset(
+                "cooperation",
+                |l| word!(l, "Cooperative termination", "协作终止"),
+                cooperation_text,
+                cooperation,
+            ),
+            preset(
+                "abort-waits-for-disk",
+                |l| word!(l, "Abort announced after fsync", "fsync 之后才宣布中止"),
+                abort_waits_text,
+                abort_waits,
+            ),
+            preset(
+                "abort-told-early",
+                |l| word!(l, "Abort announced before fsync", "fsync 之前就宣布中止"),
+                abort_told_early_text,
+                abort_told_early,
+            ),
+            preset(
+                "presumed-abort",
+                |l| word!(l, "The cost of presumed abort", "推定中止的开销"),
+                presumed_abort_text,
+                presumed_abort,
+            ),
+            preset(
+                "presumed-commit",
+                |l| word!(l, "The cost of presumed commit", "推定提交的开销"),
+                presumed_commit_text,
+                presumed_commit,
+            ),
+            preset(
+                "read-only",
+                |l| word!(l, "A read-only participant", "只读参与者"),
+                read_only_text,
+                read_only,
+            ),
+            preset("deadlock", |l| word!(l, "Distributed deadlock", "分布式死锁"), deadlock_text, deadlock),
+        ];
+        presets.extend(heuristic::presets());
+        presets
     }
 }
 
-impl Presets for Server {
-    const FIELD_KINDS: &'static [(&'static str, FieldKind)] = TwoPhaseCommit::FIELD_KINDS;
-    const NOUNS: &'static [Noun] = TwoPhaseCommit::NOUNS;
-    const POINTS: &'static [(&'static str, &'static str)] = POINTS;
-
-    fn is_as_in_first_release(why: &Self::Reason) -> bool {
-        Server::base_reason(why).is_some_and(TwoPhaseCommit::is_as_in_first_release)
-    }
-
-    fn presets() -> Vec<Preset<Server>> {
-        presets().into_iter().chain(heuristic::presets()).collect()
-    }
-}
-
-const POINTS: &[(&str, &str)] = &[
-    ("two-phase-commit/commit", "n2 committed and n3 committed"),
-    ("two-phase-commit/no-vote", "n2 aborted and n3 aborted and c1 was answered"),
-    ("two-phase-commit/vote-timeout", "n2 aborted"),
-    ("two-phase-commit/crash-before-decision", "n2 aborted and n3 aborted"),
-    ("two-phase-commit/crash-after-decision", "n2 committed and n3 committed and c1 was answered"),
-    // By step 47, the votes are lost and the banks have asked each other.
-    ("two-phase-commit/everyone-in-doubt", "n1 is down and 3 nodes are in doubt and step >= 47"),
-    ("two-phase-commit/cooperation", "n1 is down and 3 nodes committed"),
-    ("two-phase-commit/abort-waits-for-disk", "any node committed"),
-    ("two-phase-commit/abort-told-early", "violated"),
-    ("two-phase-commit/presumed-abort", "n2 aborted"),
-    ("two-phase-commit/presumed-commit", "n2 aborted"),
-    ("two-phase-commit/read-only", "2 nodes committed"),
-    ("two-phase-commit/deadlock", "any node aborted"),
-    ("two-phase-commit/heuristic-decision", "n2 aborted and n3 aborted"),
-    ("two-phase-commit/heuristic-damage", "coordinator.damaged >= 1"),
-];
-
-/// The scenarios without a heuristic decision.
-fn presets<P: TwoPhaseMember>() -> Vec<Preset<P>> {
-    vec![
-        preset("commit", |l| word!(l, "A successful commit", "成功提交"), commit_text, || convert(commit())),
-        preset(
-            "no-vote",
-            |l| word!(l, "A participant votes no", "参与者投反对票"),
-            no_vote_text,
-            || convert(no_vote()),
-        ),
-        preset(
-            "vote-timeout",
-            |l| word!(l, "Vote timeout", "投票超时"),
-            vote_timeout_text,
-            || convert(vote_timeout()),
-        ),
-        preset(
-            "crash-before-decision",
-            |l| word!(l, "Crash before the decision is logged", "决定写入日志前崩溃"),
-            crash_before_text,
-            || convert(crash_before()),
-        ),
-        preset(
-            "crash-after-decision",
-            |l| word!(l, "Crash after the decision is logged", "决定写入日志后崩溃"),
-            crash_after_text,
-            || convert(crash_after()),
-        ),
-        preset(
-            "everyone-in-doubt",
-            |l| word!(l, "Blocking: all participants in doubt", "阻塞：参与者全部存疑"),
-            everyone_in_doubt_text,
-            || convert(everyone_in_doubt()),
-        ),
-        preset(
-            "cooperation",
-            |l| word!(l, "Cooperative termination", "协作终止"),
-            cooperation_text,
-            || convert(cooperation()),
-        ),
-        preset(
-            "abort-waits-for-disk",
-            |l| word!(l, "Abort announced after fsync", "fsync 之后才宣布中止"),
-            abort_waits_text,
-            || convert(abort_waits()),
-        ),
-        preset(
-            "abort-told-early",
-            |l| word!(l, "Abort announced before fsync", "fsync 之前就宣布中止"),
-            abort_told_early_text,
-            || convert(abort_told_early()),
-        ),
-        preset(
-            "presumed-abort",
-            |l| word!(l, "The cost of presumed abort", "推定中止的开销"),
-            presumed_abort_text,
-            || convert(presumed_abort()),
-        ),
-        preset(
-            "presumed-commit",
-            |l| word!(l, "The cost of presumed commit", "推定提交的开销"),
-            presumed_commit_text,
-            || convert(presumed_commit()),
-        ),
-        preset(
-            "read-only",
-            |l| word!(l, "A read-only participant", "只读参与者"),
-            read_only_text,
-            || convert(read_only()),
-        ),
-        preset(
-            "deadlock",
-            |l| word!(l, "Distributed deadlock", "分布式死锁"),
-            deadlock_text,
-            || convert(deadlock()),
-        ),
-    ]
-}
-
-trait TwoPhaseMember: Member<Options: From<TwoPhaseOptions>, Operation: From<OperatorRequest>> {}
-
-impl TwoPhaseMember for TwoPhaseCommit {}
-
-impl TwoPhaseMember for Server {}
-
-fn convert<P: TwoPhaseMember>(setup: Setup) -> ClusterSetup<P> {
-    let scripted = |Scripted { at_us, from_leader, act }: Scripted<super::Act>| {
-        let Ok(act) = act.try_map(Ok::<_, Infallible>, |operation| Ok(operation.into()));
-        Scripted { at_us, from_leader, act }
-    };
-    ClusterSetup {
-        nodes: setup.nodes,
-        clients: setup.clients,
-        options: setup.options.into(),
-        network: setup.network,
-        disk: setup.disk,
-        client: setup.client,
-        workload: setup.workload,
-        chaos: setup.chaos,
-        script: setup.script.into_iter().map(scripted).collect(),
-    }
-}
-
-fn preset<P: Member>(
+fn preset(
     name: &'static str,
     title: fn(Lang) -> &'static str,
     look_for: fn(Lang) -> &'static str,
-    setup: fn() -> ClusterSetup<P>,
-) -> Preset<P> {
+    setup: fn() -> Setup,
+) -> Preset<TwoPhaseCommit> {
     Preset { name, title: Caption::new(title), look_for, seed: 7, setup }
 }
 

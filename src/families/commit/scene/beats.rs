@@ -156,13 +156,6 @@ pub(super) fn cue(message: &Message, from: &Parties, to: &Parties, lang: Lang) -
 
 fn unqualified_cue(message: &Message, from: &Parties, to: &Parties, lang: Lang) -> Cue {
     let (s, t) = (from.s(), transaction_name(message.transaction(), lang));
-    let sender = from.first().and_then(|party| party.node());
-    if sender.and_then(|sender| message.reported_heuristic(sender)).is_some() {
-        return Cue::new(say!(lang, "{from} report{s} a wrong guess.", "{from} 报告猜错了结果。"))
-            .name(word!(lang, "heuristic damage", "启发式损坏"))
-            .face("")
-            .tone(Tone::Bad);
-    }
     match message {
         Message::Work { .. } => {
             Cue::new(say!(lang, "{from} hand{s} out the work.", "{from} 分发操作。")).face(t)
@@ -207,6 +200,12 @@ fn unqualified_cue(message: &Message, from: &Parties, to: &Parties, lang: Lang) 
             Cue::new(say!(lang, "{from} announce{s} the abort.", "{from} 通知中止。"))
                 .face(word!(lang, "abort", "中止"))
                 .tone(Tone::Plain)
+        }
+        Message::HeuristicDamage { .. } => {
+            Cue::new(say!(lang, "{from} report{s} a wrong guess.", "{from} 报告猜错了结果。"))
+                .name(word!(lang, "heuristic damage", "启发式损坏"))
+                .face("")
+                .tone(Tone::Bad)
         }
         Message::Acknowledge { .. } => {
             Cue::new(say!(lang, "{from} acknowledge{s} the decision.", "{from} 确认收到决定。")).face("")
@@ -308,6 +307,31 @@ pub(super) fn outcome(why: &Reason, who: &Parties, lang: Lang) -> Option<String>
         R::TakesOver { .. } => {
             say!(lang, "{who} become{s} backup coordinator of {t}.", "{who} 作为备份协调者接管 {t}。")
         }
+        R::DecidesHeuristically { guessed: Outcome::Commit, .. } => {
+            say!(lang, "{who} commit{s} {t} on a guess.", "{who} 凭猜测提交 {t}。")
+        }
+        R::DecidesHeuristically { guessed: Outcome::Abort, .. } => {
+            say!(lang, "{who} roll{s} back {t} on a guess.", "{who} 凭猜测回滚 {t}。")
+        }
+        R::ReleasesAfterHeuristic { .. } => {
+            say!(lang, "{who} release{s} the locks of {t}.", "{who} 释放 {t} 的锁。")
+        }
+        R::HeuristicMatches { .. } => {
+            say!(lang, "{who} log{s} the outcome of {t}.", "{who} 记录 {t} 的结果。")
+        }
+        R::FindsDamage { .. } => {
+            say!(lang, "{who} must report damage to {t}.", "{who} 必须报告 {t} 的数据不一致。")
+        }
+        R::HidesDamage { .. } => {
+            say!(lang, "{who} hide{s} the wrong guess on {t}.", "{who} 隐瞒了对 {t} 的错误猜测。")
+        }
+        R::LearnsOfDamage { .. } => {
+            say!(lang, "{who} learn{s} that {t} is damaged.", "{who} 得知 {t} 的数据不一致。")
+        }
+        R::ForgetsReport { .. } => {
+            say!(lang, "{who} drop{s} the report on {t}.", "{who} 删除关于 {t} 的报告。")
+        }
+        R::ForgetsHeuristic { .. } => say!(lang, "{who} stop{s} reporting {t}.", "{who} 停止报告 {t}。"),
         _ => return None,
     })
 }

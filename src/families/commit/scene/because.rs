@@ -10,7 +10,8 @@ use super::broken_reasons;
 use crate::protocol::{AbortCause, COORDINATOR, NoVote, Reason as R};
 use crate::scenario::{ACCOUNT, BANK};
 
-pub(super) fn of<P: Portray>(why: &R, decision: &Decision<'_, P>) -> Option<Because> {
+pub(super) fn of<P: Portray<Reason = R>>(decision: &Decision<'_, P>) -> Option<Because> {
+    let why = decision.why;
     let (who, lang) = (decision.who, decision.lang);
     let (s, is, has) = (who.s(), who.either("is", "are"), who.either("has", "have"));
     let (bank, banks) = (BANK.one(decision.names), BANK.many(decision.names));
@@ -85,6 +86,18 @@ pub(super) fn of<P: Portray>(why: &R, decision: &Decision<'_, P>) -> Option<Beca
         }
         R::TotalFailure { .. } => {
             Fact(say!(lang, "All nodes are back without a decision", "所有节点均已恢复且无决定记录"))
+        }
+        R::HidesDamage { .. } | R::Rejects { .. } => Narration,
+        R::DecidesHeuristically { .. } => Fact(say!(lang, "An operator will not wait", "运维人员不愿再等")),
+        R::ReleasesAfterHeuristic { .. } => Fact(say!(lang, "The guess is on disk", "猜测已落盘")),
+        R::AsksAfterHeuristic { .. } => Fact(say!(lang, "A guess is not the decision", "猜测不等于决定")),
+        R::HeuristicMatches { .. } => Fact(say!(lang, "The guess was right", "猜测是对的")),
+        R::FindsDamage { .. } => Fact(say!(lang, "The guess was wrong", "猜测是错的")),
+        R::LearnsOfDamage { site, .. } => {
+            Fact(say!(lang, "{} guessed wrong", "{} 猜错了", decision.name(site)))
+        }
+        R::ForgetsHeuristic { .. } | R::ForgetsReport { .. } => {
+            Fact(say!(lang, "An operator has seen the damage", "运维人员已知晓问题"))
         }
         _ => return None,
     })

@@ -6,10 +6,11 @@ use lamplight_protocol::NodeId;
 use lamplight_scene::facts::{FactKind, FactOf, FactValue, Verb, VerbTest};
 use lamplight_scene::{Lang, word};
 
+use super::Drawn;
 use super::picture::account::Account;
 use super::picture::participant;
-use super::view::{Drawn, View};
-use crate::protocol::{BranchState, COORDINATOR, Coordinator, Duty, Outcome, Phase, Site, Vote};
+use super::view::View;
+use crate::protocol::{BranchState, COORDINATOR, Coordinator, Duty, Node, Outcome, Phase, Site, Vote};
 
 /// The coordinator goes by its duty, too.
 pub(super) const NAMED_NODES: &[(&str, NodeId)] = &[("coordinator", COORDINATOR)];
@@ -60,20 +61,21 @@ fn first_book<'a>(node: &View<'a>) -> Option<&'a crate::protocol::Coordination> 
     node.coordinator.into_iter().flat_map(Coordinator::transactions).next().map(|(_, book)| book)
 }
 
-fn who_voted<P: Drawn>(node: &P, is: fn(&Vote) -> bool) -> FactValue {
+fn who_voted<V: Drawn>(node: &Node<V>, is: fn(&Vote) -> bool) -> FactValue {
     let votes = first_book(&node.into()).map(|book| &book.votes);
     let found = votes.into_iter().flatten().filter(|(_, vote)| is(vote)).map(|(site, _)| *site);
     FactValue::Nodes(found.collect())
 }
 
 /// The list, for each of the two protocols.
-pub(super) struct FactsOf<P>(PhantomData<P>);
+pub(super) struct FactsOf<V>(PhantomData<V>);
 
-impl<P: Drawn> FactsOf<P> {
+impl<V: Drawn> FactsOf<V> {
     /// All but the last two, which are about heuristic decisions.
-    pub(super) const BASE_FACTS: &'static [FactOf<P>] = Self::FACTS.split_at(Self::FACTS.len() - 2).0;
+    pub(super) const WITHOUT_HEURISTICS: &'static [FactOf<Node<V>>] =
+        Self::FACTS.split_at(Self::FACTS.len() - 2).0;
 
-    pub(super) const FACTS: &'static [FactOf<P>] = &[
+    pub(super) const FACTS: &'static [FactOf<Node<V>>] = &[
         FactOf::new(
             "role",
             FactKind::Word(&["coordinator", "participant"]),

@@ -88,6 +88,10 @@ pub(super) fn text(message: &Message, names: &dyn Names) -> String {
             let outcome = causes::outcome_text(*outcome, lang);
             say!(lang, "decision on {t}: {outcome}", "{t} 的决定：{outcome}")
         }
+        Message::HeuristicDamage { guessed, .. } => {
+            let guess = causes::guess_text(*guessed, lang);
+            say!(lang, "damage to {t}: {guess}", "{t} 的数据不一致：{guess}")
+        }
         Message::Acknowledge { .. } => say!(lang, "acknowledge the decision on {t}", "确认 {t} 的决定"),
         Message::Inquire { .. } => say!(lang, "inquire about the outcome of {t}", "查询 {t} 的结果"),
         Message::InDoubt { .. } => say!(lang, "also in doubt about {t}", "同样对 {t} 存疑"),
@@ -117,6 +121,9 @@ pub(super) fn gist(message: &Message, lang: Lang) -> String {
         Message::Elect { .. } => say!(lang, "as backup", "为备份协调者"),
         Message::Decision { outcome, .. } => {
             format!("{} {}", causes::outcome_text(*outcome, lang), message.transaction())
+        }
+        Message::HeuristicDamage { transaction, .. } => {
+            say!(lang, "damage to {transaction}", "{transaction} 不一致")
         }
         Message::State { state, .. } => causes::state_text(*state, lang).to_owned(),
         _ => message.transaction().to_string(),
@@ -166,6 +173,12 @@ pub(super) fn fields(message: &Message, lang: Lang) -> Vec<Field> {
         }
         Message::State { state, .. } => {
             put(word!(lang, "state", "状态"), causes::state_text(*state, lang).to_owned());
+        }
+        Message::HeuristicDamage { guessed, .. } => {
+            put(
+                word!(lang, "heuristic decision", "启发式决定"),
+                causes::outcome_text(*guessed, lang).to_owned(),
+            );
         }
         Message::Acknowledge { .. }
         | Message::Inquire { .. }

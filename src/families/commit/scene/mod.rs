@@ -9,6 +9,7 @@ mod broken_reasons;
 mod causes;
 mod commands;
 mod conclusion;
+mod drawn;
 mod facts;
 pub mod headline;
 mod heuristic;
@@ -36,6 +37,7 @@ use lamplight_scene::portray::Portrait;
 use lamplight_scene::{meaning, say, word};
 use lamplight_sim::Address;
 
+pub use self::drawn::Drawn;
 pub use self::paxos_commit::PaxosCommitHeadline;
 use self::view::View;
 use crate::describe::branch_text;

@@ -1,6 +1,6 @@
-//! [`Portray`] for a [`Node`] of either protocol, and for a [`Server`].
+//! [`Portray`] for a [`Node`] of either protocol.
 
-use lamplight_check::replay::{RunChecker, findings};
+use lamplight_check::replay::RunChecker;
 use lamplight_protocol::{NodeId, Participant, RuleSet, Watched};
 use lamplight_scene::conclusion::{Conclusion, Move};
 use lamplight_scene::detail::Detail;
@@ -19,21 +19,16 @@ use lamplight_sim::step::Body;
 use lamplight_sim::{Cluster, ClusterSetup, Intervention, InterventionOf};
 use serde_json::Value;
 
-use super::facts::{self, FactsOf};
+use super::facts;
 use super::headline::{self, Headline};
 use super::view::{View, views};
 use super::{
-    TAIL_CELLS, badge, beats, because, broken_reasons, commands, conclusion, fields, heuristic, messages,
-    option_labels, picture, portrait, properties, quorums, reasons, records, refusals, roles, story, tables,
-    trace, violations,
+    Drawn, TAIL_CELLS, badge, beats, because, broken_reasons, commands, conclusion, fields, heuristic,
+    messages, option_labels, picture, portrait, properties, quorums, reasons, records, refusals, roles,
+    story, tables, trace, violations,
 };
 use crate::describe;
-use crate::protocol::monitor::Member;
-use crate::protocol::server::{self, Server};
-use crate::protocol::{
-    Answer, Command, Duty, Message, Node, Operation, OperatorRequest, Reason, Record, Timer, TwoPhaseCommit,
-};
-use crate::scenario::Staged;
+use crate::protocol::{Answer, Command, Duty, Message, Node, Operation, Reason, Record, Timer, Write};
 
 /// A command in one or two words.
 pub(super) fn command_label(command: &Command, lang: Lang) -> String {
@@ -48,298 +43,289 @@ pub(super) fn command_label(command: &Command, lang: Lang) -> String {
     }
 }
 
-/// The items that depend neither on reasons nor on operations.
-macro_rules! shared_items {
-    () => {
-        type Headline = Headline;
+impl<V: Drawn> Portray for Node<V> {
+    type Headline = Headline;
 
-        const VIEWPOINT: lamplight_scene::viewpoint::Hints<Self> = lamplight_scene::viewpoint::Hints {
-            state: |node, _, _, names| picture::own::state(node.into(), names),
-            record: Some(picture::own::record),
-            content: |_, _| None,
-        };
-        const VERBS: &'static [Verb] = facts::VERBS;
-        const NAMED_NODES: &'static [(&'static str, NodeId)] = facts::NAMED_NODES;
-
-        fn title(lang: Lang) -> &'static str {
-            match Self::NAME {
-                "three-phase-commit" => word!(lang, "Three-phase commit", "三阶段提交"),
-                _ => word!(lang, "Two-phase commit", "两阶段提交"),
-            }
-        }
-
-        fn topic() -> Topic {
-            match Self::NAME {
-                "three-phase-commit" => Topic::Consensus,
-                _ => Topic::StartHere,
-            }
-        }
-
-        fn primer(lang: Lang) -> &'static str {
-            word!(
-                lang,
-                "Participants lock and update their keys; k1@n2 is the key k1 on n2. The coordinator commits a transaction only if none of them votes no. Each node recovers from its log after a crash.",
-                "参与者锁定并更新各自的键；k1@n2 表示 n2 上的键 k1。只有没有参与者投反对票，协调者才提交事务。崩溃后，各节点从自己的日志恢复。"
-            )
-        }
-
-        fn summary(lang: Lang) -> &'static str {
-            match Self::NAME {
-                "three-phase-commit" => word!(
-                    lang,
-                    "Survives a coordinator crash, but not a partition.",
-                    "能应对协调者崩溃，但不能应对网络分区。"
-                ),
-                _ => word!(
-                    lang,
-                    "Commits a transaction everywhere or nowhere.",
-                    "事务要么全部提交，要么全部中止。"
-                ),
-            }
-        }
-
-        fn picture(moment: &Moment<'_, Self>) -> Option<Picture> {
-            Some(picture::picture(moment))
-        }
-
-        fn move_label(action: &InterventionOf<Self>, names: &dyn Names) -> Option<String> {
-            let Intervention::Command { command, .. } = action else { return None };
-            Some(command_label(command, names.lang()))
-        }
-
-        fn conclusion(made: &Move<'_, Self>, now: &Moment<'_, Self>) -> Option<Conclusion> {
-            Some(conclusion::of(made, now))
-        }
-
-        fn cue(message: &Message, from: &Parties, to: &Parties, lang: Lang) -> Option<Cue> {
-            Some(beats::cue(message, from, to, lang))
-        }
-
-        fn client_cue(body: &Body<Self>, from: &Parties, to: &Parties, lang: Lang) -> Option<String> {
-            beats::client_cue(body, from, to, lang)
-        }
-
-        fn pill(body: &Body<Self>, _: &ClusterSetup<Self>, names: &dyn Names) -> Option<TokenLabel> {
-            beats::client_pill(body, names)
-        }
-
-        fn message_gist(message: &Message, lang: Lang) -> String {
-            messages::gist(message, lang)
-        }
-
-        fn layout(_: &Self::Options) -> Layout {
-            Layout::CoordinatorAbove
-        }
-
-        fn outline() -> Outline {
-            Outline::Card
-        }
-
-        fn option_label(field: &str, lang: Lang) -> Option<&'static str> {
-            option_labels::label(field, lang)
-        }
-
-        fn role(node: NodeId, _: Option<u16>, _: &Self::Options, lang: Lang) -> Option<Role> {
-            Some(roles::role(node, lang))
-        }
-
-        fn face(kind: u8) -> Face {
-            messages::face(kind)
-        }
-
-        fn portrait(&self, _: NodeId, _: &Self::Options, lang: Lang) -> Portrait {
-            portrait(self.into(), lang)
-        }
-
-        fn durable_portrait(&self, _: NodeId, _: &Self::Options, lang: Lang) -> Portrait {
-            // Recovery appends abort records that are not on the disk yet.
-            let node: View<'_> = self.into();
-            let recovered =
-                node.log.entries().iter().rev().filter(|entry| entry.write == crate::protocol::Write::Recovered);
-            let cells = recovered.take(TAIL_CELLS).map(|entry| {
-                let text = records::text(&entry.record, lang);
-                Cell {
-                    hint: text.clone(),
-                    text,
-                    tone: records::tone(&entry.record),
-                    settled: true,
-                    changed: false,
-                }
-            });
-            let mut tail: Vec<Cell> = cells.filter(|cell| cell.tone != Tone::Plain).collect();
-            tail.reverse();
-            Portrait { tail, ..portrait(node, lang) }
-        }
-
-        fn stands_since_us(&self) -> Option<u64> {
-            self.site()?.in_doubt().next()?.1.in_doubt_since_us
-        }
-
-        fn badge(&self, lang: Lang) -> Option<Cell> {
-            badge(self.into(), lang)
-        }
-
-        fn is_locked(&self) -> bool {
-            self.site().is_some_and(|site| site.locks().iter().any(|(_, lock)| !lock.holders.is_empty()))
-        }
-
-        fn quorums(nodes: &[Option<Self>], _: &Self::Options) -> Vec<Quorum> {
-            quorums(&views(nodes))
-        }
-
-        fn headline(cluster: &Cluster<Self>) -> Headline {
-            headline::of(&views(cluster.nodes()))
-        }
-
-        fn headline_text(headline: &Headline, lang: Lang) -> String {
-            let naming = Naming::new(1, &|node, lang| Some(roles::role(node, lang)));
-            sentence(&naming.names(lang), &|names| headline::text(headline, names))
-        }
-
-        fn named_headline(headline: &Headline, names: &dyn Names) -> String {
-            headline::text(headline, names)
-        }
-
-        fn timer_rank(timer: Timer) -> Option<u8> {
-            match timer {
-                Timer::Decision(_) => Some(0),
-                Timer::Answers(_) => Some(1),
-                Timer::Backup(_) | Timer::Election(_) => Some(2),
-                Timer::Work(_) => Some(3),
-                Timer::Prepare(_) => Some(4),
-                Timer::Retransmit(_) => None,
-            }
-        }
-
-        fn timer_name(timer: Timer, lang: Lang) -> String {
-            describe::timer_name(timer, lang)
-        }
-
-        fn message_text(message: &Message, lang: Lang) -> String {
-            Self::named_message(message, &lang)
-        }
-
-        fn named_message(message: &Message, names: &dyn Names) -> String {
-            messages::text(message, names)
-        }
-
-        fn message_fields(message: &Message, lang: Lang) -> Vec<Field> {
-            messages::fields(message, lang)
-        }
-
-        fn reason_text(why: &Self::Reason, node: NodeId, lang: Lang) -> String {
-            Self::named_reason(why, node, &lang)
-        }
-
-        fn fields(&self, options: &Self::Options, lang: Lang) -> Vec<Field> {
-            fields(self.into(), &Roles::<Self>::new(options, lang))
-        }
-
-        fn named_fields(&self, _: &Self::Options, names: &dyn Names) -> Vec<Field> {
-            fields(self.into(), names)
-        }
-
-        fn omit_recovery(tables: &mut [Table], crashed: NodeId) {
-            tables::omit_recovery(tables, crashed);
-        }
-
-        fn tables(nodes: &[Option<Self>], _: &Self::Options, lang: Lang) -> Vec<Table> {
-            let nodes = views(nodes);
-            vec![
-                tables::transactions(&nodes, lang),
-                tables::locks(&nodes, lang),
-                tables::logs(&nodes, lang),
-                tables::writes(&nodes, lang),
-            ]
-        }
-
-        fn record_text(record: &Record, lang: Lang) -> String {
-            records::text(record, lang)
-        }
-
-        fn command_text(command: &Command) -> String {
-            command.to_string()
-        }
-
-        fn named_command(command: &Command, names: &dyn Names) -> String {
-            beats::named_command(command, names)
-        }
-
-        fn parse_command(text: &str, lang: Lang) -> Result<Command, String> {
-            commands::parse(text, lang)
-        }
-
-        fn commands(lang: Lang) -> Vec<Prompt> {
-            commands::prompts(lang)
-        }
-
-        fn answer_text(answer: &Answer, lang: Lang) -> String {
-            Self::named_answer(answer, &lang)
-        }
-
-        fn result_text(answer: &Answer) -> String {
-            commands::values_read(answer).unwrap_or_else(|| Self::answer_text(answer, Lang::En))
-        }
-
-        fn former_result_text(answer: &Answer) -> Option<String> {
-            Some(Self::answer_text(answer, Lang::En))
-        }
-
-        fn is_success(answer: &Answer) -> bool {
-            matches!(answer, Answer::Committed { .. })
-        }
-
-        fn named_answer(answer: &Answer, names: &dyn Names) -> String {
-            commands::answer_text(answer, &WithArticles(names))
-        }
-
-        fn answer_outcome(answer: &Answer, names: &dyn Names) -> Option<String> {
-            commands::outcome_text(answer, names)
-        }
-
-        fn properties(setup: &ClusterSetup<Self>, lang: Lang) -> Vec<Property> {
-            properties::list(setup, lang)
-        }
-
-        fn rule_text(name: &str, lang: Lang) -> Option<&'static str> {
-            properties::rule_text(name, lang)
-        }
-
-        fn example_conditions(lang: Lang) -> Vec<Prompt> {
-            properties::examples(lang)
-        }
-
-        fn violation_text(violation: &ViolationOf<Self>, lang: Lang) -> (String, String) {
-            Self::named_violation(violation, &lang)
-        }
-
-        fn named_violation(violation: &ViolationOf<Self>, names: &dyn Names) -> (String, String) {
-            violations::text(violation, &WithArticles(names))
-        }
-
-        fn trace_state(&self, before: Option<&Self>) -> Value {
-            trace::state(self.into(), before.map(View::from))
-        }
-
-        fn era_text(era: u64, lang: Lang) -> String {
-            say!(lang, "start {era}", "第 {era} 次启动")
-        }
-    };
-}
-
-impl<V: Staged> Portray for Node<V> {
-    const FACTS: &'static [FactOf<Self>] = FactsOf::BASE_FACTS;
-    const CHECKER: Option<RunChecker<Self>> = V::CHECKER;
+    const FACTS: &'static [FactOf<Self>] = V::FACTS;
+    const CLUSTER_FACTS: &'static [ClusterFactOf<Self>] = V::CLUSTER_FACTS;
+    const CHECKER: Option<RunChecker<Self>> = Some(V::CHECKER);
     const STORY: Hints<Self> = Hints { topics: story::topics, harm: story::harm };
+    const VIEWPOINT: lamplight_scene::viewpoint::Hints<Self> = lamplight_scene::viewpoint::Hints {
+        state: |node, _, _, names| picture::own::state(node.into(), names),
+        record: Some(picture::own::record),
+        content: |_, _| None,
+    };
+    const VERBS: &'static [Verb] = facts::VERBS;
+    const NAMED_NODES: &'static [(&'static str, NodeId)] = facts::NAMED_NODES;
 
-    shared_items!();
+    fn title(lang: Lang) -> &'static str {
+        match Self::NAME {
+            "three-phase-commit" => word!(lang, "Three-phase commit", "三阶段提交"),
+            _ => word!(lang, "Two-phase commit", "两阶段提交"),
+        }
+    }
+
+    fn topic() -> Topic {
+        match Self::NAME {
+            "three-phase-commit" => Topic::Consensus,
+            _ => Topic::StartHere,
+        }
+    }
+
+    fn primer(lang: Lang) -> &'static str {
+        word!(
+            lang,
+            "Participants lock and update their keys; k1@n2 is the key k1 on n2. The coordinator commits a transaction only if none of them votes no. Each node recovers from its log after a crash.",
+            "参与者锁定并更新各自的键；k1@n2 表示 n2 上的键 k1。只有没有参与者投反对票，协调者才提交事务。崩溃后，各节点从自己的日志恢复。"
+        )
+    }
+
+    fn summary(lang: Lang) -> &'static str {
+        match Self::NAME {
+            "three-phase-commit" => word!(
+                lang,
+                "Survives a coordinator crash, but not a partition.",
+                "能应对协调者崩溃，但不能应对网络分区。"
+            ),
+            _ => word!(
+                lang,
+                "Commits a transaction everywhere or nowhere.",
+                "事务要么全部提交，要么全部中止。"
+            ),
+        }
+    }
+
+    fn picture(moment: &Moment<'_, Self>) -> Option<Picture> {
+        Some(picture::picture(moment))
+    }
+
+    fn move_label(action: &InterventionOf<Self>, names: &dyn Names) -> Option<String> {
+        let Intervention::Command { command, .. } = action else { return None };
+        Some(command_label(command, names.lang()))
+    }
+
+    fn conclusion(made: &Move<'_, Self>, now: &Moment<'_, Self>) -> Option<Conclusion> {
+        Some(conclusion::of(made, now))
+    }
+
+    fn cue(message: &Message, from: &Parties, to: &Parties, lang: Lang) -> Option<Cue> {
+        Some(beats::cue(message, from, to, lang))
+    }
+
+    fn client_cue(body: &Body<Self>, from: &Parties, to: &Parties, lang: Lang) -> Option<String> {
+        beats::client_cue(body, from, to, lang)
+    }
+
+    fn pill(body: &Body<Self>, _: &ClusterSetup<Self>, names: &dyn Names) -> Option<TokenLabel> {
+        beats::client_pill(body, names)
+    }
+
+    fn message_gist(message: &Message, lang: Lang) -> String {
+        messages::gist(message, lang)
+    }
+
+    fn layout(_: &Self::Options) -> Layout {
+        Layout::CoordinatorAbove
+    }
+
+    fn outline() -> Outline {
+        Outline::Card
+    }
+
+    fn option_label(field: &str, lang: Lang) -> Option<&'static str> {
+        option_labels::label(field, lang)
+    }
+
+    fn role(node: NodeId, _: Option<u16>, _: &Self::Options, lang: Lang) -> Option<Role> {
+        Some(roles::role(node, lang))
+    }
+
+    fn face(kind: u8) -> Face {
+        messages::face(kind)
+    }
+
+    fn portrait(&self, _: NodeId, _: &Self::Options, lang: Lang) -> Portrait {
+        portrait(self.into(), lang)
+    }
+
+    fn durable_portrait(&self, _: NodeId, _: &Self::Options, lang: Lang) -> Portrait {
+        // Recovery appends abort records that are not on the disk yet.
+        let node: View<'_> = self.into();
+        let recovered = Vec::from_iter(node.log.entries().filter(|entry| entry.write == Write::Recovered));
+        let cells = recovered.iter().skip(recovered.len().saturating_sub(TAIL_CELLS)).map(|entry| {
+            let text = records::text(&entry.record, lang);
+            Cell {
+                hint: text.clone(),
+                text,
+                tone: records::tone(&entry.record),
+                settled: true,
+                changed: false,
+            }
+        });
+        let tail = cells.filter(|cell| cell.tone != Tone::Plain).collect();
+        Portrait { tail, ..portrait(node, lang) }
+    }
+
+    fn stands_since_us(&self) -> Option<u64> {
+        self.site()?.in_doubt().next()?.1.in_doubt_since_us
+    }
+
+    fn badge(&self, lang: Lang) -> Option<Cell> {
+        badge(self.into(), lang)
+    }
+
+    fn is_locked(&self) -> bool {
+        self.site().is_some_and(|site| site.locks().iter().any(|(_, lock)| !lock.holders.is_empty()))
+    }
+
+    fn quorums(nodes: &[Option<Self>], _: &Self::Options) -> Vec<Quorum> {
+        quorums(&views(nodes))
+    }
+
+    fn headline(cluster: &Cluster<Self>) -> Headline {
+        headline::of(&views(cluster.nodes()))
+    }
+
+    fn headline_text(headline: &Headline, lang: Lang) -> String {
+        let naming = Naming::new(1, &|node, lang| Some(roles::role(node, lang)));
+        sentence(&naming.names(lang), &|names| headline::text(headline, names))
+    }
+
+    fn named_headline(headline: &Headline, names: &dyn Names) -> String {
+        headline::text(headline, names)
+    }
+
+    fn timer_rank(timer: Timer) -> Option<u8> {
+        match timer {
+            Timer::Decision(_) => Some(0),
+            Timer::Answers(_) => Some(1),
+            Timer::Backup(_) | Timer::Election(_) => Some(2),
+            Timer::Work(_) => Some(3),
+            Timer::Prepare(_) => Some(4),
+            Timer::Retransmit(_) => None,
+        }
+    }
+
+    fn timer_name(timer: Timer, lang: Lang) -> String {
+        describe::timer_name(timer, lang)
+    }
+
+    fn message_text(message: &Message, lang: Lang) -> String {
+        Self::named_message(message, &lang)
+    }
+
+    fn named_message(message: &Message, names: &dyn Names) -> String {
+        messages::text(message, names)
+    }
+
+    fn message_fields(message: &Message, lang: Lang) -> Vec<Field> {
+        messages::fields(message, lang)
+    }
+
+    fn reason_text(why: &Self::Reason, node: NodeId, lang: Lang) -> String {
+        Self::named_reason(why, node, &lang)
+    }
+
+    fn fields(&self, options: &Self::Options, lang: Lang) -> Vec<Field> {
+        fields(self.into(), &Roles::<Self>::new(options, lang))
+    }
+
+    fn named_fields(&self, _: &Self::Options, names: &dyn Names) -> Vec<Field> {
+        fields(self.into(), names)
+    }
+
+    fn omit_recovery(tables: &mut [Table], crashed: NodeId) {
+        tables::omit_recovery(tables, crashed);
+    }
+
+    fn tables(nodes: &[Option<Self>], _: &Self::Options, lang: Lang) -> Vec<Table> {
+        let nodes = views(nodes);
+        vec![
+            tables::transactions(&nodes, lang),
+            tables::locks(&nodes, lang),
+            tables::logs(&nodes, lang),
+            tables::writes(&nodes, lang),
+        ]
+    }
+
+    fn record_text(record: &Record, lang: Lang) -> String {
+        records::text(record, lang)
+    }
+
+    fn command_text(command: &Command) -> String {
+        command.to_string()
+    }
+
+    fn named_command(command: &Command, names: &dyn Names) -> String {
+        beats::named_command(command, names)
+    }
+
+    fn parse_command(text: &str, lang: Lang) -> Result<Command, String> {
+        commands::parse(text, lang)
+    }
+
+    fn commands(lang: Lang) -> Vec<Prompt> {
+        commands::prompts(lang)
+    }
+
+    fn answer_text(answer: &Answer, lang: Lang) -> String {
+        Self::named_answer(answer, &lang)
+    }
+
+    fn result_text(answer: &Answer) -> String {
+        commands::values_read(answer).unwrap_or_else(|| Self::answer_text(answer, Lang::En))
+    }
+
+    fn former_result_text(answer: &Answer) -> Option<String> {
+        Some(Self::answer_text(answer, Lang::En))
+    }
+
+    fn is_success(answer: &Answer) -> bool {
+        matches!(answer, Answer::Committed { .. })
+    }
+
+    fn named_answer(answer: &Answer, names: &dyn Names) -> String {
+        commands::answer_text(answer, &WithArticles(names))
+    }
+
+    fn answer_outcome(answer: &Answer, names: &dyn Names) -> Option<String> {
+        commands::outcome_text(answer, names)
+    }
+
+    fn properties(setup: &ClusterSetup<Self>, lang: Lang) -> Vec<Property> {
+        properties::list(setup, lang)
+    }
+
+    fn rule_text(name: &str, lang: Lang) -> Option<&'static str> {
+        properties::rule_text(name, lang)
+    }
+
+    fn example_conditions(lang: Lang) -> Vec<Prompt> {
+        properties::examples(lang)
+    }
+
+    fn violation_text(violation: &ViolationOf<Self>, lang: Lang) -> (String, String) {
+        Self::named_violation(violation, &lang)
+    }
+
+    fn named_violation(violation: &ViolationOf<Self>, names: &dyn Names) -> (String, String) {
+        violations::text(violation, &WithArticles(names))
+    }
+
+    fn trace_state(&self, before: Option<&Self>) -> Value {
+        trace::state(self.into(), before.map(View::from))
+    }
+
+    fn era_text(era: u64, lang: Lang) -> String {
+        say!(lang, "start {era}", "第 {era} 次启动")
+    }
 
     fn outcome(why: &Reason, who: &Parties, lang: Lang) -> Option<String> {
         beats::outcome(why, who, lang)
     }
 
     fn because(decision: &Decision<'_, Self>) -> Option<Because> {
-        because::of(decision.why, decision)
+        because::of(decision)
     }
 
     fn named_reason(why: &Reason, node: NodeId, names: &dyn Names) -> String {
@@ -365,98 +351,32 @@ impl<V: Staged> Portray for Node<V> {
         if Self::is_milestone(why) { 9 } else { reasons::weight(why) }
     }
 
-    fn operation_text(operation: &OperatorRequest) -> String {
-        match operation {
-            OperatorRequest::Checkpoint => "checkpoint".to_owned(),
-        }
-    }
-
-    fn parse_operation(text: &str, lang: Lang) -> Result<OperatorRequest, String> {
-        match text.trim() {
-            "checkpoint" => Ok(OperatorRequest::Checkpoint),
-            _ => Err(word!(lang, "Unknown command. Enter “checkpoint”.", "未知命令，请输入 checkpoint。")
-                .to_owned()),
-        }
-    }
-
-    fn operations(&self, _: NodeId, _: u16, lang: Lang) -> Vec<Prompt> {
-        match self.duty() {
-            Duty::TakesPart => vec![Prompt {
-                label: word!(lang, "write a checkpoint", "写入检查点").to_owned(),
-                example: "checkpoint".to_owned(),
-            }],
-            Duty::Starting | Duty::Out(_) => Vec::new(),
-        }
-    }
-}
-
-impl Portray for Server {
-    const FACTS: &'static [FactOf<Self>] = FactsOf::FACTS;
-    const CLUSTER_FACTS: &'static [ClusterFactOf<Self>] = heuristic::CLUSTER_FACTS;
-    const CHECKER: Option<RunChecker<Self>> = Some(findings);
-    const STORY: Hints<Self> = Hints { topics: heuristic::topics, harm: story::harm };
-
-    shared_items!();
-
-    fn outcome(why: &server::Reason, who: &Parties, lang: Lang) -> Option<String> {
-        heuristic::outcome(why, who, lang)
-    }
-
-    fn because(decision: &Decision<'_, Self>) -> Option<Because> {
-        heuristic::because(decision)
-    }
-
-    fn named_reason(why: &server::Reason, node: NodeId, names: &dyn Names) -> String {
-        match why {
-            server::Reason::Base(why) => TwoPhaseCommit::named_reason(why, node, names),
-            _ => heuristic::text(why, node, &WithArticles(names)),
-        }
-    }
-
-    fn step_text(detail: &Detail<Self>, names: &dyn Names) -> Option<String> {
-        let names = &WithArticles(names);
-        reasons::released_no_vote(detail, names)
-            .or_else(|| refusals::of_checkpoint(detail, Self::duty, names))
-            .or_else(|| refusals::of_heuristic(detail, names))
-            .or_else(|| heuristic::closed_report(detail, names))
-    }
-
-    fn broken_rules(options: &Self::Options) -> RuleSet {
-        options.broken_rules()
-    }
-
-    fn reason_source(why: &server::Reason) -> &'static str {
-        Server::base_reason(why).map_or("X/Open XA 1991, §2.3.3", Reason::section)
-    }
-
-    fn reason_weight(why: &server::Reason) -> u8 {
-        let own = if Self::is_milestone(why) { 9 } else { 7 };
-        Server::base_reason(why).map_or(own, TwoPhaseCommit::reason_weight)
-    }
-
     fn hazard(cluster: &Cluster<Self>, lang: Lang) -> Option<String> {
         let is_damaged = heuristic::is_damaged(cluster.monitor());
         is_damaged.then(|| say!(lang, "A heuristic decision was wrong", "启发式决定是错的"))
     }
 
-    fn refuses_operation(why: &server::Reason) -> bool {
-        matches!(why, server::Reason::Rejects { .. })
+    fn refuses_operation(why: &Reason) -> bool {
+        matches!(why, Reason::Rejects { .. })
     }
 
-    fn operation_text(operation: &server::Operation) -> String {
-        heuristic::operation_text(operation)
+    fn operation_text(operation: &V::Operation) -> String {
+        V::operation_text(operation)
     }
 
-    fn parse_operation(text: &str, lang: Lang) -> Result<server::Operation, String> {
-        heuristic::parse_operation(text, lang)
+    fn parse_operation(text: &str, lang: Lang) -> Result<V::Operation, String> {
+        V::parse_operation(text, lang)
     }
 
-    fn operations(&self, node: NodeId, nodes: u16, lang: Lang) -> Vec<Prompt> {
-        [self.node().operations(node, nodes, lang), heuristic::prompts(self, lang)].concat()
+    fn operations(&self, _: NodeId, _: u16, lang: Lang) -> Vec<Prompt> {
+        let label = word!(lang, "write a checkpoint", "写入检查点").to_owned();
+        let checkpoint = Prompt { label, example: V::operation_text(&V::CHECKPOINT) };
+        let checkpoint = (self.duty() == Duty::TakesPart).then_some(checkpoint);
+        checkpoint.into_iter().chain(V::prompts(self, lang)).collect()
     }
 
     fn operations_on(cluster: &Cluster<Self>, node: NodeId, lang: Lang) -> Vec<(NodeId, Prompt)> {
-        let prompts = cluster.node(node).into_iter().flat_map(|server| heuristic::prompts(server, lang));
+        let prompts = cluster.node(node).into_iter().flat_map(|it| V::prompts(it, lang));
         let for_menu = |mut prompt: Prompt| {
             prompt.label.get_mut(..1).into_iter().for_each(str::make_ascii_uppercase);
             (node, prompt)

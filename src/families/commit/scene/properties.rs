@@ -1,6 +1,7 @@
 //! The properties, breakable rules and example conditions, in words.
 
-use crate::scene::view::Drawn;
+use crate::protocol::Node;
+use crate::scene::Drawn;
 use lamplight_scene::lang::Language;
 use lamplight_scene::model::Prompt;
 use lamplight_scene::property::Property;
@@ -8,7 +9,7 @@ use lamplight_scene::{Lang, word};
 use lamplight_sim::{ClusterSetup, Intervention};
 
 /// Whether the setup loses, delays or cuts off messages, or pauses nodes.
-fn is_asynchronous<P: Drawn>(setup: &ClusterSetup<P>) -> bool {
+fn is_asynchronous<V: Drawn>(setup: &ClusterSetup<Node<V>>) -> bool {
     use Intervention as I;
     let mut script = setup.script.iter().map(|scripted| &scripted.act);
     setup.network.loss_ppm > 0
@@ -21,8 +22,8 @@ fn is_asynchronous<P: Drawn>(setup: &ClusterSetup<P>) -> bool {
         })
 }
 
-pub(super) fn list<P: Drawn>(setup: &ClusterSetup<P>, lang: Lang) -> Vec<Property> {
-    let is_three_phase = P::NAME == "three-phase-commit";
+pub(super) fn list<V: Drawn>(setup: &ClusterSetup<Node<V>>, lang: Lang) -> Vec<Property> {
+    let is_three_phase = V::NAME == "three-phase-commit";
     let is_unsafe = is_three_phase && is_asynchronous(setup);
     let asynchronous = word!(
         lang,
@@ -50,7 +51,7 @@ Property::invariant(word!(lang, "Durability", "持久性"), word!(lang, "Announc
 Property::invariant(word!(lang, "One outcome for one request", "请求结果唯一"), word!(lang, "A request commits at most once, and never after its client was told that it aborted.", "一个请求最多提交一次，且不会在客户端得知其中止之后提交。")).client_visible().unless(is_unsafe, asynchronous),
 Property::invariant(word!(lang, "Locks held in doubt", "存疑期间持有锁"), word!(lang, "A participant keeps a transaction's locks while it is in doubt.", "参与者在事务存疑期间一直持有它的锁。")),
 Property::client_history(word!(lang, "Strict serializability", "严格可串行化"), word!(lang, "Every committed transaction appears to take effect at one moment between its request and its response.", "每个已提交的事务都像是在其请求与响应之间的某一时刻生效。")).unless(is_unsafe, asynchronous),
-Property::non_blocking(word!(lang, "Non-blocking", "非阻塞"), word!(lang, "Operational nodes decide every transaction without waiting for crashed nodes to recover.", "正常运行的节点无需等待崩溃的节点恢复，就能决定每个事务。")).unless(P::NAME == "two-phase-commit", word!(lang, "If the coordinator crashes, participants in doubt may have to wait until it recovers.", "如果协调者崩溃，存疑的参与者可能必须等到它恢复。"))]
+Property::non_blocking(word!(lang, "Non-blocking", "非阻塞"), word!(lang, "Operational nodes decide every transaction without waiting for crashed nodes to recover.", "正常运行的节点无需等待崩溃的节点恢复，就能决定每个事务。")).unless(V::NAME == "two-phase-commit", word!(lang, "If the coordinator crashes, participants in doubt may have to wait until it recovers.", "如果协调者崩溃，存疑的参与者可能必须等到它恢复。"))]
 }
 
 /// A rule without an English text here is shown with its doc comment.

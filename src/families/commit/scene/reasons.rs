@@ -8,11 +8,13 @@ use lamplight_scene::say;
 use lamplight_scene::telling::leading_effect;
 use lamplight_sim::{Happening, InputKind};
 
+use super::Drawn;
 use super::beats::transaction_text;
-use super::causes::{abort_text, gave_up_text, no_vote_text, outcome_text, refusal_text, state_text};
-use super::roles;
-use super::view::Drawn;
-use crate::protocol::{COORDINATOR, Outcome, Reason};
+use super::causes::{
+    abort_text, ended_text, gave_up_text, guess_text, no_vote_text, outcome_text, refusal_text, state_text,
+};
+use super::{refusals, roles};
+use crate::protocol::{COORDINATOR, Node, Outcome, Reason};
 
 /// How much a reader wants to hear this reason, of all those of a step that are no milestones.
 pub(super) fn weight(why: &Reason) -> u8 {
@@ -38,7 +40,15 @@ pub(super) fn weight(why: &Reason) -> u8 {
         | R::TakesOver { .. }
         | R::AllUncertain { .. }
         | R::SomeCommittable { .. }
-        | R::TotalFailure { .. } => 9,
+        | R::TotalFailure { .. }
+        | R::DecidesHeuristically { .. }
+        | R::ReleasesAfterHeuristic { .. }
+        | R::HeuristicMatches { .. }
+        | R::FindsDamage { .. }
+        | R::HidesDamage { .. }
+        | R::LearnsOfDamage { .. }
+        | R::ForgetsReport { .. }
+        | R::ForgetsHeuristic { .. } => 9,
         R::VotesYes { .. }
         | R::VotesTooEarly { .. }
         | R::VotesReadOnly { .. }
@@ -61,7 +71,12 @@ pub(super) fn weight(why: &Reason) -> u8 {
         | R::TellsState { .. }
         | R::AcknowledgesPreCommit { .. }
         | R::RefusesCommand { .. }
-        | R::RefusesLateWork { .. } => 7,
+        | R::RefusesLateWork { .. }
+        | R::AsksAfterHeuristic { .. }
+        | R::WithholdsHeuristic { .. }
+        | R::ReportsDamageAgain { .. }
+        | R::ClosesReport { .. }
+        | R::Rejects { .. } => 7,
         R::TellsDecision { .. }
         | R::TellsDecisionAgain { .. }
         | R::SendsWork { .. }
@@ -602,16 +617,97 @@ pub(super) fn text(why: &Reason, id: NodeId, names: &dyn Names) -> String {
             "{node} aborts {t} after a total failure: all {processes} nodes have recovered, and none logged a decision.",
             "{node} 中止 {t}：{processes} 个节点全部崩溃后均已恢复，且日志中都没有决定。"
         ),
+        R::DecidesHeuristically { guessed: Outcome::Commit, .. } => say!(
+            lang,
+            "An operator commits {t} at {node} without knowing the decision. {node} logs this heuristic decision before it releases the locks.",
+            "运维人员在不知道决定的情况下，在 {node} 上提交 {t}。{node} 先把这个启发式决定写入日志，再释放锁。"
+        ),
+        R::DecidesHeuristically { guessed: Outcome::Abort, .. } => say!(
+            lang,
+            "An operator rolls back {t} at {node} without knowing the decision. {node} logs this heuristic decision before it releases the locks.",
+            "运维人员在不知道决定的情况下，在 {node} 上回滚 {t}。{node} 先把这个启发式决定写入日志，再释放锁。"
+        ),
+        R::ReleasesAfterHeuristic { .. } => say!(
+            lang,
+            "{node} releases the locks of {t}, because its heuristic decision is now durable.",
+            "启发式决定已持久化，{node} 于是释放 {t} 的锁。"
+        ),
+        R::AsksAfterHeuristic { .. } => {
+            let coordinator = roles::coordinator(names);
+            say!(
+                lang,
+                "{node} asks {coordinator} for the decision on {t}, to compare it with the operator's guess.",
+                "{node} 向{coordinator}询问 {t} 的决定，以便与运维人员的猜测比较。"
+            )
+        }
+        R::WithholdsHeuristic { .. } => say!(
+            lang,
+            "{node} does not answer the inquiry about {t}, because it knows only the operator's guess, which may be wrong.",
+            "{node} 不回答关于 {t} 的询问，因为它只知道运维人员的猜测，而猜测可能是错的。"
+        ),
+        R::HeuristicMatches { guessed, .. } => say!(
+            lang,
+            "{node} learns that {t} {}, as the operator guessed, and logs the decision.",
+            "{node} 得知 {t} {}，与运维人员的猜测一致，于是记录该决定。",
+            ended_text(guessed, lang)
+        ),
+        R::FindsDamage { guessed, .. } => {
+            let coordinator = roles::coordinator(names);
+            say!(
+                lang,
+                "{node} learns that {t} {}, but its own part was {}. It cannot reverse that, so it reports the damage to {coordinator}.",
+                "{node} 得知 {t} {}，而它自己的部分{}。这无法撤销，因此它向{coordinator}报告数据不一致。",
+                ended_text(guessed.opposite(), lang),
+                guess_text(guessed, lang)
+            )
+        }
+        R::ReportsDamageAgain { .. } => say!(
+            lang,
+            "{node} reports the damage to {t} again, because no operator has told it to forget.",
+            "运维人员尚未下令遗忘，{node} 于是再次报告 {t} 的数据不一致。"
+        ),
+        R::HidesDamage { guessed, .. } => say!(
+            lang,
+            "{node} logs that {t} {}, and does not report that its own part was {}.",
+            "{node} 记录 {t} {}，却不报告它自己的部分{}。",
+            ended_text(guessed.opposite(), lang),
+            guess_text(guessed, lang)
+        ),
+        R::LearnsOfDamage { site, guessed, .. } => say!(
+            lang,
+            "{node} learns that {t} was {} at {}, against the decision. Only an operator can repair the data.",
+            "{node} 得知 {t} {}（在 {} 上），与决定相反。只有运维人员才能修复数据。",
+            guess_text(guessed, lang),
+            names.of(site)
+        ),
+        R::ForgetsHeuristic { .. } => say!(
+            lang,
+            "An operator tells {node} to forget the wrong guess on {t}. {node} logs the real decision and stops reporting, but its data stays as it is.",
+            "运维人员让 {node} 遗忘对 {t} 的错误猜测。{node} 记录真正的决定并停止报告，但它的数据保持不变。"
+        ),
+        R::ForgetsReport { site, .. } => say!(
+            lang,
+            "An operator tells {node} to drop the damage report on {t}. It returns unless {} is also told to forget.",
+            "运维人员让 {node} 删除关于 {t} 的不一致报告。除非也向 {} 发送 forget，否则报告会再次出现。",
+            names.of(site)
+        ),
+        R::ClosesReport { site, .. } => {
+            let site = names.of(site);
+            say!(
+                lang,
+                "{site} acknowledges the decision on {t} after forgetting its guess, so {node} drops the damage report.",
+                "{site} 遗忘猜测后确认了 {t} 的决定，{node} 于是删除不一致报告。"
+            )
+        }
+        R::Rejects { why } => refusals::text(why, id, names),
     }
 }
 
 /// The sentence of a no vote that has waited for fsync. The participant aborted in an earlier step.
-pub(super) fn released_no_vote<P: Drawn>(detail: &Detail<P>, names: &dyn Names) -> Option<String> {
+pub(super) fn released_no_vote<V: Drawn>(detail: &Detail<Node<V>>, names: &dyn Names) -> Option<String> {
     let is_synced = matches!(detail.happening, Happening::Input { kind: InputKind::Synced, .. });
     let leading = leading_effect(&detail.effects).filter(|_| is_synced)?;
-    let (EffectBody::Send { .. }, Reason::VotesNo { transaction, why }) =
-        (&leading.body, *P::base_reason(&leading.why)?)
-    else {
+    let (EffectBody::Send { .. }, Reason::VotesNo { transaction, why }) = (&leading.body, leading.why) else {
         return None;
     };
     let node = names.of(detail.party?.node()?);

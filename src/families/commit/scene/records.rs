@@ -8,9 +8,6 @@ use crate::protocol::{Outcome, Record, Write};
 
 /// A record in short.
 pub(super) fn text(record: &Record, lang: Lang) -> String {
-    if let Some((transaction, guessed)) = record.heuristic() {
-        return format!("{} {transaction}", heuristic_kind(guessed, lang));
-    }
     match record {
         Record::Started { incarnation } => say!(lang, "start {incarnation}", "第 {incarnation} 次启动"),
         Record::Update { transaction, key, before, after } => {
@@ -21,6 +18,9 @@ pub(super) fn text(record: &Record, lang: Lang) -> String {
         Record::Initiation { transaction, .. } => say!(lang, "begin {transaction}", "开始 {transaction}"),
         Record::Commit { transaction, .. } => say!(lang, "commit {transaction}", "提交 {transaction}"),
         Record::Abort { transaction, .. } => say!(lang, "abort {transaction}", "中止 {transaction}"),
+        Record::Heuristic { transaction, guessed } => {
+            format!("{} {transaction}", heuristic_kind(*guessed, lang))
+        }
         Record::Refused(session) => {
             let (client, transaction) = (session.client, session.transaction);
             say!(lang, "{client}: {transaction} aborted", "{client}：{transaction} 已中止")
@@ -41,8 +41,8 @@ pub(super) fn heuristic_kind(guessed: Outcome, lang: Lang) -> &'static str {
 pub(super) fn tone(record: &Record) -> Tone {
     match record {
         Record::Prepared { .. } => Tone::Contender,
-        Record::Commit { .. } => Tone::Good,
-        Record::Abort { .. } => Tone::Bad,
+        Record::Commit { .. } | Record::Heuristic { guessed: Outcome::Commit, .. } => Tone::Good,
+        Record::Abort { .. } | Record::Heuristic { guessed: Outcome::Abort, .. } => Tone::Bad,
         Record::Initiation { .. } => Tone::Leader,
         Record::Update { .. } => Tone::Member,
         Record::Started { .. } | Record::End { .. } | Record::Refused(_) | Record::Checkpoint(_) => {

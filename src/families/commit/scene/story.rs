@@ -16,7 +16,7 @@ pub(super) fn topics<T: Variant>(clue: Clue<'_, Node<T>>) -> Vec<Topic> {
     }
 }
 
-pub(super) fn reason_topics(why: R) -> Vec<Topic> {
+fn reason_topics(why: R) -> Vec<Topic> {
     match why {
         R::VotesYes { transaction, .. }
         | R::VotesTooEarly { transaction, .. }
@@ -37,12 +37,23 @@ pub(super) fn reason_topics(why: R) -> Vec<Topic> {
         | R::CommitsAfterPreCommit { transaction, .. }
         | R::TakesOver { transaction, .. }
         | R::AllUncertain { transaction, .. }
-        | R::SomeCommittable { transaction, .. } => vec![Kind::Transaction.of(&transaction)],
+        | R::SomeCommittable { transaction, .. }
+        | R::DecidesHeuristically { transaction, .. }
+        | R::ReleasesAfterHeuristic { transaction, .. }
+        | R::HeuristicMatches { transaction, .. }
+        | R::FindsDamage { transaction, .. }
+        | R::HidesDamage { transaction, .. }
+        | R::LearnsOfDamage { transaction, .. }
+        | R::ForgetsReport { transaction, .. }
+        | R::ForgetsHeuristic { transaction, .. }
+        | R::AsksAfterHeuristic { transaction, .. }
+        | R::WithholdsHeuristic { transaction, .. }
+        | R::ReportsDamageAgain { transaction, .. } => vec![Kind::Transaction.of(&transaction)],
         _ => Vec::new(),
     }
 }
 
-pub(super) fn violation_topics(violation: &V) -> Vec<Topic> {
+fn violation_topics(violation: &V) -> Vec<Topic> {
     match violation {
         V::SplitDecision { transaction, .. }
         | V::ReversedDecision { transaction, .. }

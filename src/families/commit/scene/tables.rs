@@ -265,9 +265,9 @@ pub(super) fn logs(nodes: &[Option<View<'_>>], lang: Lang) -> Table {
 
 /// The last records of a log.
 pub(super) fn log_cells(node: &View<'_>, most: usize, lang: Lang) -> Vec<Option<Cell>> {
-    let (entries, durable) = (node.log.entries(), node.log.durable());
-    let skipped = entries.len().saturating_sub(most);
-    let cells = entries.iter().enumerate().skip(skipped).map(|(at, entry)| {
+    let durable = node.log.durable();
+    let skipped = node.log.len().saturating_sub(most);
+    let cells = (skipped..).zip(node.log.entries_from(skipped)).map(|(at, entry)| {
         let is_durable = at < durable;
         let text = format!("{}{}", records::write_mark(entry.write), records::text(&entry.record, lang));
         let hint = records::hint(&records::text(&entry.record, lang), entry.write, is_durable, lang);

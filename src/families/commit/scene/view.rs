@@ -1,15 +1,10 @@
 //! A node as the scene sees it, whichever of the two protocols it follows.
 
 use lamplight_protocol::NodeId;
-use lamplight_scene::Portray;
 
-use crate::protocol::monitor::Member;
-use crate::protocol::{Branch, BranchState, Coordinator, Duty, Log, Outcome, Site, TransactionId};
-
-/// A node of 2PC or 3PC that can be drawn.
-pub(crate) trait Drawn: Portray + Member {}
-
-impl<P: Portray + Member> Drawn for P {}
+use crate::protocol::{
+    Branch, BranchState, Coordinator, Duty, Log, Node, Outcome, Site, TransactionId, Variant,
+};
 
 /// A node's books.
 #[derive(Clone, Copy)]
@@ -24,8 +19,8 @@ pub(super) struct View<'a> {
     pub site: Option<&'a Site>,
 }
 
-impl<'a, P: Member> From<&'a P> for View<'a> {
-    fn from(node: &'a P) -> View<'a> {
+impl<'a, V: Variant> From<&'a Node<V>> for View<'a> {
+    fn from(node: &'a Node<V>) -> View<'a> {
         View {
             id: node.id(),
             duty: node.duty(),
@@ -38,7 +33,7 @@ impl<'a, P: Member> From<&'a P> for View<'a> {
 }
 
 /// All nodes of a cluster; `None` where one is down.
-pub(super) fn views<P: Member>(nodes: &[Option<P>]) -> Vec<Option<View<'_>>> {
+pub(super) fn views<V: Variant>(nodes: &[Option<Node<V>>]) -> Vec<Option<View<'_>>> {
     nodes.iter().map(|node| node.as_ref().map(View::from)).collect()
 }
 

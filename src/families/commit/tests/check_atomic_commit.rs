@@ -3,7 +3,7 @@
 use lamplight_check::range::{Report, check, check_audited};
 use lamplight_check::run::{Finding, Plan, Scope, Subject};
 use lamplight_check::{Checkable, audit};
-use lamplight_commit::TwoPhaseServer;
+use lamplight_commit::TwoPhaseCommit;
 use lamplight_commit::protocol::{CommitViolation, ThreePhaseCommit};
 use lamplight_protocol::Monitor;
 use lamplight_sim::ClusterSetup;
@@ -37,16 +37,16 @@ where
 
 #[test]
 fn two_phase_commit_survives_every_kind_of_fault() {
-    expect_all_well::<TwoPhaseServer>(5, soak::count(40, 150));
-    expect_all_well::<TwoPhaseServer>(3, soak::count(40, 150));
+    expect_all_well::<TwoPhaseCommit>(5, soak::count(40, 150));
+    expect_all_well::<TwoPhaseCommit>(3, soak::count(40, 150));
 }
 
 /// A record of an abort survives one crash in the page cache, and not the next one. The site is in doubt again, and commits: what it
 /// wrote counts.
 #[test]
 fn an_abort_that_a_second_crash_takes_back_may_become_a_commit() {
-    let subject = Subject::<TwoPhaseServer>::Protocol { nodes: 4, adjust: |_| {}, broken: None };
-    let plan = Plan { steps: 2_000, ..Plan::of::<TwoPhaseServer>() };
+    let subject = Subject::<TwoPhaseCommit>::Protocol { nodes: 4, adjust: |_| {}, broken: None };
+    let plan = Plan { steps: 2_000, ..Plan::of::<TwoPhaseCommit>() };
     assert_eq!(rerun(&subject, 4_910_983, plan).map(|failure| failure.finding), None);
 }
 
@@ -77,7 +77,7 @@ fn three_phase_commit_decides_while_nodes_stay_down() {
 /// The non-blocking phase can fail: a prepared 2PC participant has to wait for its coordinator.
 #[test]
 fn two_phase_commit_blocks_while_its_coordinator_stays_down() {
-    let (findings, _) = with_nodes_kept_down::<TwoPhaseServer>(Scope::default().require_non_blocking());
+    let (findings, _) = with_nodes_kept_down::<TwoPhaseCommit>(Scope::default().require_non_blocking());
     assert!(findings.len() >= 5, "{findings:?}");
     for finding in findings {
         assert!(
@@ -108,7 +108,7 @@ where
 /// Systems", 1978).
 #[test]
 fn a_vote_before_the_prepare_record_is_durable_is_found() {
-    let two = report::<TwoPhaseServer>(4, 200, 5, |setup| {
+    let two = report::<TwoPhaseCommit>(4, 200, 5, |setup| {
         setup.options.break_rules.vote_before_prepare_is_durable = true;
     });
     expect_found(two, &["AC1", "AC2", "durability"]);
@@ -122,7 +122,7 @@ fn a_vote_before_the_prepare_record_is_durable_is_found() {
 #[test]
 fn a_commit_on_a_majority_is_found() {
     let two =
-        report::<TwoPhaseServer>(4, 200, 5, |setup| setup.options.break_rules.commit_on_majority = true);
+        report::<TwoPhaseCommit>(4, 200, 5, |setup| setup.options.break_rules.commit_on_majority = true);
     expect_found(two, &["AC3"]);
     let three =
         report::<ThreePhaseCommit>(4, 200, 5, |setup| setup.options.break_rules.commit_on_majority = true);
@@ -132,7 +132,7 @@ fn a_commit_on_a_majority_is_found() {
 /// AC1 (Bernstein, Hadzilacos and Goodman §7.3): whoever is in doubt must wait.
 #[test]
 fn an_abort_alone_while_in_doubt_is_found() {
-    let two = report::<TwoPhaseServer>(4, 200, 5, |setup| {
+    let two = report::<TwoPhaseCommit>(4, 200, 5, |setup| {
         setup.options.break_rules.abort_alone_while_in_doubt = true;
     });
     expect_found(two, &["AC1"]);

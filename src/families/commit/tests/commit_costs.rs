@@ -122,12 +122,12 @@ fn spent(run: &Run<TwoPhase>, node: NodeId) -> Cost {
         let of_protocol = |record: &lamplight_commit::protocol::Record| {
             record.is_commit_protocol() && record.transaction() == Some(FIRST)
         };
-        log.entries().iter().filter(move |entry| of_protocol(&entry.record))
+        log.entries().filter(move |entry| of_protocol(&entry.record))
     };
     let forced = records().filter(|entry| entry.write == Write::Forced).count();
     // That a client's request was aborted is put on record for the client's sake, which the table does not count. It
     // costs a sync of its own where the abort itself costs none.
-    let for_client = log.entries().iter().any(|entry| matches!(entry.record, Record::Refused(_)));
+    let for_client = log.entries().any(|entry| matches!(entry.record, Record::Refused(_)));
     let abort_is_forced =
         records().any(|entry| entry.write == Write::Forced && matches!(entry.record, Record::Abort { .. }));
     let more = usize::from(for_client && !abort_is_forced);

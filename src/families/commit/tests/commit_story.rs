@@ -105,7 +105,7 @@ fn a_coordinator_that_crashes_before_its_decision_is_durable_aborts() {
         // The client asks again in the meantime, and that is a new transaction unless this one is on record.
         let aborted = |site: u16| {
             let log = run.cluster.node(NodeId(site)).unwrap().log();
-            log.entries().iter().any(|e| matches!(e.record, Record::Abort { transaction: FIRST, .. }))
+            log.entries().any(|e| matches!(e.record, Record::Abort { transaction: FIRST, .. }))
         };
         assert!(aborted(1) && aborted(2), "{presumption:?}");
         run.for_us(2_000_000);
@@ -373,7 +373,7 @@ fn a_log_that_was_compacted_means_the_same_after_a_restart() {
     run.until("all are done", |run| run.seen.answers.len() == 12);
     run.for_us(200_000);
     for node in 0..3 {
-        let length = run.cluster.node(NodeId(node)).unwrap().log().entries().len();
+        let length = run.cluster.node(NodeId(node)).unwrap().log().entries().count();
         assert!(length < 30, "the log of n{} has {length} records", node + 1);
         run.crash(node);
         run.restart(node);

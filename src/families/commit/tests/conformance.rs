@@ -1,11 +1,11 @@
 //! The conformance suite.
 
-use lamplight_commit::{ThreePhaseCommit, TwoPhaseServer};
+use lamplight_commit::{ThreePhaseCommit, TwoPhaseCommit};
 use lamplight_testkit::conformance;
 
 conformance!(
     two_phase_commit,
-    TwoPhaseServer,
+    TwoPhaseCommit,
     headlines: crate::headlines::CommitHeard,
 );
 
@@ -17,7 +17,7 @@ conformance!(
 
 #[test]
 fn stills_have_no_ids() {
-    lamplight_testkit::playback::stills_have_no_ids::<TwoPhaseServer>();
+    lamplight_testkit::playback::stills_have_no_ids::<TwoPhaseCommit>();
     lamplight_testkit::playback::stills_have_no_ids::<ThreePhaseCommit>();
     lamplight_testkit::playback::stills_have_no_ids::<lamplight_commit::PaxosCommit>();
 }

@@ -138,7 +138,7 @@ fn a_log_is_compacted_although_the_disk_is_never_idle() {
     let mut longest = 0;
     for until_us in (0..2_000_000).step_by(10_000) {
         run.until_us(until_us);
-        let lengths = run.cluster.nodes().iter().flatten().map(|node| node.log().entries().len());
+        let lengths = run.cluster.nodes().iter().flatten().map(|node| node.log().entries().count());
         longest = lengths.fold(longest, usize::max);
     }
     assert!((limit..3 * limit).contains(&longest), "{longest} records, and {limit} are the limit");
@@ -231,7 +231,7 @@ fn a_large_checkpoint_is_several_records_and_all_of_it_is_recovered() {
     }
     run.for_us(100_000);
     let before = run.cluster.node(NodeId(1)).unwrap().clone();
-    let parts = before.log().entries().iter().filter_map(|entry| match &entry.record {
+    let parts = before.log().entries().filter_map(|entry| match &entry.record {
         Record::Checkpoint(part) => Some(part.versions.len()),
         _ => None,
     });

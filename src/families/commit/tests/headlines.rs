@@ -2,11 +2,10 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use lamplight_commit::TwoPhaseServer;
 use lamplight_commit::protocol::node::{Node, Variant};
 use lamplight_commit::protocol::{self as commit, BranchState, Duty, Outcome, Phase, TransactionId};
-use lamplight_commit::scenario::Staged;
 use lamplight_commit::scene as atomic_commit;
+use lamplight_commit::scene::Drawn;
 use lamplight_commit::scene::headline::Headline;
 use lamplight_protocol::NodeId;
 use lamplight_scene::Portray;
@@ -20,7 +19,7 @@ pub(crate) struct CommitHeard {
     decided: BTreeMap<TransactionId, Outcome>,
 }
 
-impl<V: Staged> Reading<Node<V>> for CommitHeard {
+impl<V: Drawn> Reading<Node<V>> for CommitHeard {
     const SHOWN_FACTS: &'static [&'static str] = &["starts"];
 
     fn hear(heard: &mut CommitHeard, from: NodeId, _: NodeId, message: &commit::Message) {
@@ -48,24 +47,6 @@ impl<V: Staged> Reading<Node<V>> for CommitHeard {
             heard,
             V::settings(&cluster.setup().options).break_rules != Default::default(),
         )
-    }
-}
-
-impl Reading<TwoPhaseServer> for CommitHeard {
-    const SHOWN_FACTS: &'static [&'static str] = &["starts"];
-
-    fn hear(heard: &mut CommitHeard, from: NodeId, to: NodeId, message: &commit::Message) {
-        <CommitHeard as Reading<commit::TwoPhaseCommit>>::hear(heard, from, to, message);
-    }
-
-    fn fault(
-        headline: &Headline,
-        cluster: &Cluster<TwoPhaseServer>,
-        heard: &CommitHeard,
-    ) -> Option<&'static str> {
-        let nodes =
-            Vec::from_iter(cluster.nodes().iter().map(|server| server.as_ref().map(TwoPhaseServer::node)));
-        fault(headline, &nodes, heard, cluster.setup().options.break_rules != Default::default())
     }
 }
 

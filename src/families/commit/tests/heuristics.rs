@@ -1,12 +1,11 @@
 //! An operator's heuristic decisions in two-phase commit.
 
 use lamplight_check::run::{Plan, Scope, Subject, run_audited};
-use lamplight_commit::{PROTOCOLS, TwoPhaseCommit, TwoPhaseServer};
+use lamplight_commit::{PROTOCOLS, TwoPhaseCommit};
 use lamplight_protocol::Participant;
 use lamplight_scene::Lang;
-use lamplight_scene::scenario::Presets;
 use lamplight_testkit::field::passes;
-use lamplight_testkit::{open, picture_when};
+use lamplight_testkit::picture_when;
 
 /// The coordinator crashes with both banks in doubt. Its commit record is durable only if `is_committed`.
 fn blocked(presumption: &str, is_committed: bool) -> String {
@@ -31,7 +30,7 @@ fn blocked(presumption: &str, is_committed: bool) -> String {
 #[test]
 fn a_guess_frees_the_locks_and_a_right_one_leaves_no_trace() {
     for presumption in ["nothing", "abort", "commit"] {
-        passes::<TwoPhaseServer>(&format!(
+        passes::<TwoPhaseCommit>(&format!(
             "{}
             n2 rollback prepared
             wait 500ms
@@ -47,7 +46,7 @@ fn a_guess_frees_the_locks_and_a_right_one_leaves_no_trace() {
 #[test]
 fn a_wrong_commit_is_reported_under_every_presumption() {
     for presumption in ["nothing", "abort", "commit"] {
-        passes::<TwoPhaseServer>(&format!(
+        passes::<TwoPhaseCommit>(&format!(
             "{}
             n2 commit prepared
             wait 50ms
@@ -83,7 +82,7 @@ fn a_wrong_guess_survives_checkpoints_and_restarts_until_it_is_forgotten() {
         expect now cluster.hazard and not violated",
         blocked("abort", true)
     );
-    passes::<TwoPhaseServer>(&script);
+    passes::<TwoPhaseCommit>(&script);
     let picture = picture_when(PROTOCOLS, &script, "coordinator.damaged >= 1");
     for part in ["but bank A rolled it back by hand", "has received the report", "manual abort"] {
         assert!(picture.contains(part), "{part}: {picture}");
@@ -92,7 +91,7 @@ fn a_wrong_guess_survives_checkpoints_and_restarts_until_it_is_forgotten() {
 
 #[test]
 fn the_coordinator_takes_forget_for_the_damage_that_it_lists() {
-    let run = passes::<TwoPhaseServer>(include_str!("field/forget.lamp"));
+    let run = passes::<TwoPhaseCommit>(include_str!("field/forget.lamp"));
     let narration = format!("{:?}", run.sentences(1, run.cursor(), Lang::En));
     assert!(
         narration.contains("unless bank B is also told to forget") && !narration.contains("rejects"),
@@ -114,10 +113,10 @@ fn the_coordinator_lists_damage_until_the_participant_forgets_it() {
                 blocked(presumption, is_committed)
             );
             let cleared = "wait 2s\nexpect now n1.damaged = none and n1.open = 0 and not violated";
-            let run = passes::<TwoPhaseServer>(&format!("{reported}\nn2 forget\n{cleared}"));
+            let run = passes::<TwoPhaseCommit>(&format!("{reported}\nn2 forget\n{cleared}"));
             let sentences = run.sentences(1, run.cursor(), Lang::En);
             assert!(sentences.iter().any(|it| it.text.ends_with("the coordinator drops the damage report.")));
-            passes::<TwoPhaseServer>(&format!(
+            passes::<TwoPhaseCommit>(&format!(
                 "{reported}
                 n1 forget
                 expect now n1.damaged = none
@@ -136,24 +135,11 @@ fn the_coordinator_lists_damage_until_the_participant_forgets_it() {
 
 #[test]
 fn the_guarantees_alone_find_hidden_damage() {
-    let rule = TwoPhaseServer::RULES.iter().find(|rule| rule.name == "hide_heuristic_damage").unwrap();
-    let subject = Subject::<TwoPhaseServer>::Protocol { nodes: 5, adjust: |_| {}, broken: Some(rule.index) };
+    let rule = TwoPhaseCommit::RULES.iter().find(|rule| rule.name == "hide_heuristic_damage").unwrap();
+    let subject = Subject::<TwoPhaseCommit>::Protocol { nodes: 5, adjust: |_| {}, broken: Some(rule.index) };
     assert!((0..200).any(|seed| {
-        let plan = Plan::of::<TwoPhaseServer>();
+        let plan = Plan::of::<TwoPhaseCommit>();
         let (_, audit) = run_audited(&subject, seed, plan, Scope::default().guarantees_only());
         audit.violated_rule(seed).is_some_and(|rule| rule.name == "two-phase-commit/heuristic-damage")
     }));
-}
-
-#[test]
-fn without_a_guess_the_server_takes_the_steps_of_the_released_node() {
-    for preset in TwoPhaseCommit::presets() {
-        let name = format!("two-phase-commit/{}", preset.name);
-        let [released, server] =
-            [open::<TwoPhaseCommit>(&name), open::<TwoPhaseServer>(&name)].map(|mut bench| {
-                bench.seek(300);
-                format!("{:?}", bench.sentences(1, 300, Lang::En))
-            });
-        assert_eq!(released, server, "{name}");
-    }
 }

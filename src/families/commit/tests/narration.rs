@@ -2,7 +2,7 @@
 
 use std::sync::Arc;
 
-use lamplight_commit::TwoPhaseServer;
+use lamplight_commit::TwoPhaseCommit;
 use lamplight_commit::protocol::paxos_commit::PaxosCommit;
 use lamplight_scene::detail::Detail;
 use lamplight_scene::{Lang, Portray, telling};
@@ -28,7 +28,7 @@ fn narrate<P: Portray>(scenario: &str, adjust: fn(&mut P::Options)) -> Vec<Strin
 
 #[test]
 fn a_forced_no_vote_aborts_once() {
-    let told = narrate::<TwoPhaseServer>("presumed-commit", |_| {});
+    let told = narrate::<TwoPhaseCommit>("presumed-commit", |_| {});
     let count = |part| told.iter().filter(|text| text.contains(part)).count();
     assert_eq!(["aborts immediately", "sends its no vote"].map(count), [1, 1]);
 }

@@ -1,6 +1,6 @@
 //! The picture at a scenario's point states what the scenario is about.
 
-use lamplight_commit::{PROTOCOLS, PaxosCommit, ThreePhaseCommit, TwoPhaseServer};
+use lamplight_commit::{PROTOCOLS, PaxosCommit, ThreePhaseCommit, TwoPhaseCommit};
 use lamplight_scene::{Lang, Portray};
 use lamplight_testkit::field::passes;
 use lamplight_testkit::{open, picture_when};
@@ -25,15 +25,15 @@ fn assert_states<P: Portray>(id: &str, facts: &[&str]) {
 
 #[test]
 fn two_phase_commit_shows_why_it_blocks_or_aborts() {
-    assert_states::<TwoPhaseServer>(
+    assert_states::<TwoPhaseCommit>(
         "two-phase-commit/everyone-in-doubt",
         &["Transaction 1 is blocked", "transaction 2 waits for transaction 1", "Lock(Bad"],
     );
-    assert_states::<TwoPhaseServer>(
+    assert_states::<TwoPhaseCommit>(
         "two-phase-commit/no-vote",
         &["Transaction 1 aborts", "bank A voted no because", "text: \"no\""],
     );
-    assert_states::<TwoPhaseServer>(
+    assert_states::<TwoPhaseCommit>(
         "two-phase-commit/abort-told-early",
         &["both committed and aborted", "forgot its abort", "Deliberate bug"],
     );
@@ -87,7 +87,7 @@ fn blocked_paxos_commit_keeps_its_locks_and_pending_changes() {
 
 #[test]
 fn a_recovering_coordinator_does_not_seem_to_have_finished() {
-    let mut bench = open::<TwoPhaseServer>(include_str!("field/recovery.lamp"));
+    let mut bench = open::<TwoPhaseCommit>(include_str!("field/recovery.lamp"));
     bench.seek(81);
     let sentences = format!("{:?}", bench.sentences(1, 81, Lang::En));
     assert!(sentences.contains("resumes any unfinished") && !sentences.contains("no transactions in doubt"));
@@ -95,7 +95,7 @@ fn a_recovering_coordinator_does_not_seem_to_have_finished() {
 
 #[test]
 fn a_received_vote_stays_after_the_timeout() {
-    let mut bench = open::<TwoPhaseServer>("two-phase-commit/vote-timeout");
+    let mut bench = open::<TwoPhaseCommit>("two-phase-commit/vote-timeout");
     let condition = bench.condition("n2 aborted").unwrap();
     let step = bench.until(&condition, 1, 2_000).unwrap();
     bench.seek(step);
@@ -106,7 +106,7 @@ fn a_received_vote_stays_after_the_timeout() {
 /// Under presumed abort, the participant never forces the record of its abort.
 #[test]
 fn an_unforced_abort_contradicts_a_commit() {
-    let bench = passes::<TwoPhaseServer>(
+    let bench = passes::<TwoPhaseCommit>(
         "protocol two-phase-commit
         nodes 3
         set options.presumption = abort

@@ -1,21 +1,21 @@
 //! The step checkers fire when a rule that they guard is broken, and only then.
 
 use lamplight_check::run::{Plan, Subject, run};
-use lamplight_commit::{PaxosCommit, ThreePhaseCommit, TwoPhaseServer};
+use lamplight_commit::{PaxosCommit, ThreePhaseCommit, TwoPhaseCommit};
 use lamplight_testkit::step_checkers::{expect_finding, expect_no_false_alarm};
 
 #[test]
 fn the_coordinator_sends_and_logs_what_its_inputs_call_for() {
-    expect_finding::<TwoPhaseServer>("presume_the_opposite", "but should send Decision (outcome ");
-    expect_finding::<TwoPhaseServer>("drop_sessions_at_checkpoint", "in a checkpoint");
-    expect_finding::<TwoPhaseServer>("reuse_incarnation", "a record of its incarnation");
+    expect_finding::<TwoPhaseCommit>("presume_the_opposite", "but should send Decision (outcome ");
+    expect_finding::<TwoPhaseCommit>("drop_sessions_at_checkpoint", "in a checkpoint");
+    expect_finding::<TwoPhaseCommit>("reuse_incarnation", "a record of its incarnation");
 }
 
 #[test]
 fn a_participant_matches_its_log_and_its_locks() {
-    expect_finding::<TwoPhaseServer>("skip_undo_of_abort", "but its log says");
-    expect_finding::<TwoPhaseServer>("read_without_lock", "lock");
-    expect_finding::<TwoPhaseServer>("vote_yes_when_overdrawn", "abort record that");
+    expect_finding::<TwoPhaseCommit>("skip_undo_of_abort", "but its log says");
+    expect_finding::<TwoPhaseCommit>("read_without_lock", "lock");
+    expect_finding::<TwoPhaseCommit>("vote_yes_when_overdrawn", "abort record that");
 }
 
 #[test]
@@ -36,7 +36,7 @@ fn the_roles_of_paxos_commit_are_checked_in_each_step() {
 
 #[test]
 fn manual_delivery_raises_no_false_alarm() {
-    expect_no_false_alarm::<TwoPhaseServer>();
+    expect_no_false_alarm::<TwoPhaseCommit>();
     expect_no_false_alarm::<ThreePhaseCommit>();
     expect_no_false_alarm::<PaxosCommit>();
 }

@@ -14,11 +14,10 @@ use super::coordinator_log::{self, Request, Sessions};
 use super::{Config, Step, appended, set_of, subject};
 use crate::check::commands::specified_operations;
 use crate::check::records::request_text;
-use crate::protocol::monitor::Member;
 use crate::protocol::node::Node;
 use crate::protocol::{
     Answer, Command, GaveUp, Message, NoVote, Operation, Outcome, Phase, Presumption, ProcessState, Record,
-    Timer, TransactionId, Vote,
+    Timer, TransactionId, Variant, Vote,
 };
 
 /// The coordinator accepts this many open transactions.
@@ -303,9 +302,9 @@ impl Coordinator {
         }
     }
 
-    pub(super) fn step<P: Member>(
+    pub(super) fn step<V: Variant>(
         &mut self,
-        step: &Step<'_, P>,
+        step: &Step<'_, V>,
         config: Config<'_>,
         resumes: bool,
     ) -> Verdict {
@@ -367,9 +366,9 @@ impl Coordinator {
         step.new_logs().last().map_or(Ok(()), |records| self.check_checkpoint(records, config))
     }
 
-    fn on_request<P: Member>(
+    fn on_request<V: Variant>(
         &mut self,
-        step: &Step<'_, P>,
+        step: &Step<'_, V>,
         due: &mut Due<'_>,
         request: Request,
         command: &Command,
@@ -408,7 +407,7 @@ impl Coordinator {
     }
 
     /// A request may be reported as aborted only if no earlier incarnation can have left it to its only participant.
-    fn check_early_abort<P: Member>(&self, step: &Step<'_, P>, due: &Due<'_>) -> Verdict {
+    fn check_early_abort<V: Variant>(&self, step: &Step<'_, V>, due: &Due<'_>) -> Verdict {
         let Some(transaction) = self.open.get(&due.t).filter(|it| it.phase.is_none()) else { return Ok(()) };
         let is_unsure = due.config.one_phase
             && transaction.sites.len() == 1
@@ -426,7 +425,12 @@ impl Coordinator {
         Ok(())
     }
 
-    fn check_work<P: Member>(&self, step: &Step<'_, P>, due: &Due<'_>, transaction: &Transaction) -> Verdict {
+    fn check_work<V: Variant>(
+        &self,
+        step: &Step<'_, V>,
+        due: &Due<'_>,
+        transaction: &Transaction,
+    ) -> Verdict {
         for (site, message) in step.sends() {
             let Message::Work { transaction: t, client, request, settled, unacknowledged, operations } =
                 message
@@ -473,7 +477,7 @@ impl Coordinator {
         seen.contains(&t)
     }
 
-    fn break_deadlocks<P: Member>(&mut self, step: &Step<'_, P>, due: &mut Due<'_>) -> Verdict {
+    fn break_deadlocks<V: Variant>(&mut self, step: &Step<'_, V>, due: &mut Due<'_>) -> Verdict {
         let waiter = due.t;
         for (_, message) in step.sends() {
             due.t = message.transaction();
@@ -499,7 +503,7 @@ impl Coordinator {
         Ok(())
     }
 
-    fn compare<P: Member>(&mut self, step: &Step<'_, P>, due: &Due<'_>) -> Verdict {
+    fn compare<V: Variant>(&mut self, step: &Step<'_, V>, due: &Due<'_>) -> Verdict {
         let is_work = |message: &Message| matches!(message, Message::Work { .. });
         let sent = || step.sends().filter(|(_, message)| !is_work(message));
         if sent().count() != due.sends.len()
@@ -508,7 +512,7 @@ impl Coordinator {
             in_any_order(
                 &Vec::from_iter(sent()),
                 &Vec::from_iter(due.sends.iter().map(|(to, message)| (*to, message))),
-                |it| Node::<P::Variant>::sending(*it),
+                |it| Node::<V>::sending(*it),
             )?;
         }
 
@@ -550,18 +554,17 @@ impl Coordinator {
             ));
             self.forced.extend(sync.filter(|_| !is_lazy).map(|sync| (sync, *t)));
         }
-        in_order(&entries, &due.entries, |(t, entry)| Node::<P::Variant>::action(Verb::Append, &(entry, t)))?;
+        in_order(&entries, &due.entries, |(t, entry)| Node::<V>::action(Verb::Append, &(entry, t)))?;
         let books = step.node.coordinator().into_iter().flat_map(|it| it.transactions());
         let held = books.map(|(t, book)| (t, Some(book.phase)));
 
         let expected = self.open.iter().map(|(t, transaction)| (*t, transaction.phase));
-        let holding = |open| {
-            Node::<P::Variant>::action(Verb::Hold(evidence!("an open transaction", "未结束的事务")), &open)
-        };
+        let holding =
+            |open| Node::<V>::action(Verb::Hold(evidence!("an open transaction", "未结束的事务")), &open);
         Ok(in_order(held, expected, holding)?)
     }
 
-    fn check_replies<P: Member>(&mut self, step: &Step<'_, P>, due: &Due<'_>) -> Verdict {
+    fn check_replies<V: Variant>(&mut self, step: &Step<'_, V>, due: &Due<'_>) -> Verdict {
         due.committed.iter().for_each(|request| self.sessions.end(*request));
         due.replies.iter().for_each(|request| self.replies.owe(*request));
         for (client, request, answer) in step.replies() {

@@ -66,7 +66,10 @@ pub(super) fn read(records: &[Record], config: Config<'_>) -> (BTreeMap<Transact
             Record::Checkpoint(checkpoint) => {
                 checkpoint.sessions.iter().for_each(|it| sessions.end((it.client, it.request)))
             }
-            Record::Started { .. } | Record::Update { .. } | Record::Prepared { .. } => {}
+            Record::Started { .. }
+            | Record::Update { .. }
+            | Record::Prepared { .. }
+            | Record::Heuristic { .. } => {}
         }
     }
     open.retain(|_, logged| {

@@ -17,15 +17,14 @@ use self::coordinator::Coordinator;
 use self::participant::Participant;
 use crate::check::rule_names as rule;
 use crate::describe::timer_name;
-use crate::protocol::monitor::Member;
 use crate::protocol::three_phase::ThreePhase;
 use crate::protocol::two_phase::TwoPhase;
 use crate::protocol::{
-    COORDINATOR, Duty, Outcome, Presumption, Record, ResourceOptions, ThreePhaseOptions, Timer,
+    COORDINATOR, Duty, Node, Outcome, Presumption, Record, ResourceOptions, ThreePhaseOptions, Timer,
     TransactionId, TwoPhaseOptions, Variant,
 };
 
-type Step<'a, P> = NodeStep<'a, P>;
+type Step<'a, V> = NodeStep<'a, Node<V>>;
 
 /// The options, as the rules read them. The protocol derives its own settings, which could be wrong.
 #[derive(Clone, Copy)]
@@ -89,9 +88,9 @@ impl Configured for ThreePhase {
 }
 
 /// The records that a step appends, each with the sync that forces it.
-fn appended<'a, P: Member>(
-    step: &Step<'a, P>,
-) -> impl Iterator<Item = (&'a Record, Option<u64>)> + use<'a, P> {
+fn appended<'a, V: Variant>(
+    step: &Step<'a, V>,
+) -> impl Iterator<Item = (&'a Record, Option<u64>)> + use<'a, V> {
     let effects = step.effects;
     effects.iter().enumerate().filter_map(|(at, effect)| {
         match (&effect.body, effects.get(at + 1).map(|next| &next.body)) {
@@ -103,7 +102,7 @@ fn appended<'a, P: Member>(
 }
 
 /// The transaction that the step's message or timer is about.
-fn subject<P: Member>(step: &Step<'_, P>) -> Option<TransactionId> {
+fn subject<V: Variant>(step: &Step<'_, V>) -> Option<TransactionId> {
     match step.input? {
         Input::Message { message, .. } => Some(message.transaction()),
         Input::Timer(timer) => Some(timer.transaction()),
@@ -140,12 +139,12 @@ pub(super) struct Rules {
     records: usize,
 }
 
-impl<P: Member<Variant: Configured>> NodeModel<P> for Rules {
+impl<V: Configured> NodeModel<Node<V>> for Rules {
     type Shared = ();
     const RULE: CheckedRule = rule::NODE;
 
-    fn start(step: &mut Step<'_, P>, _: Option<Self>, _: &mut ()) -> Result<Option<Self>, Stop> {
-        let (disk, config) = (step.disk(), P::Variant::config(P::base_options(step.options)));
+    fn start(step: &mut Step<'_, V>, _: Option<Self>, _: &mut ()) -> Result<Option<Self>, Stop> {
+        let (disk, config) = (step.disk(), V::config(step.options));
         let incarnation = last_incarnation(&disk.records).saturating_add(1);
         let role = match step.id {
             _ if disk.records.is_empty() || matches!(disk.tail, Tail::Damaged { .. }) => Role::Quarantined,
@@ -163,8 +162,8 @@ impl<P: Member<Variant: Configured>> NodeModel<P> for Rules {
         }))
     }
 
-    fn step(&mut self, step: &mut Step<'_, P>, (): &mut ()) -> Result<(), Stop> {
-        let (config, duty) = (P::Variant::config(P::base_options(step.options)), step.node.duty());
+    fn step(&mut self, step: &mut Step<'_, V>, (): &mut ()) -> Result<(), Stop> {
+        let (config, duty) = (V::config(step.options), step.node.duty());
         if matches!(self.role, Role::Quarantined) {
             require!(
                 matches!(duty, Duty::Out(_)) && step.sends().next().is_none(),
@@ -224,12 +223,12 @@ impl<P: Member<Variant: Configured>> NodeModel<P> for Rules {
 }
 
 impl Rules {
-    fn check_checkpoint<P: Member>(&mut self, step: &Step<'_, P>, config: Config<'_>) -> Verdict {
+    fn check_checkpoint<V: Variant>(&mut self, step: &Step<'_, V>, config: Config<'_>) -> Verdict {
         let was_rewriting = self.syncs.is_rewriting();
         self.syncs.follow(step);
         self.records += appended(step).count();
         let limit = config.resources.checkpoint_records as usize;
-        let is_asked = matches!(step.input, Some(Input::Operation(operation)) if P::is_checkpoint(operation));
+        let is_asked = matches!(step.input, Some(Input::Operation(operation)) if *operation == V::CHECKPOINT);
         let is_due = step.input.is_some() && (is_asked || (limit > 0 && self.records >= limit));
         let Some(records) = step.new_logs().last() else {
             require!(

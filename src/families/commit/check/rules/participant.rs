@@ -16,11 +16,10 @@ use crate::check::locks::{Queues, must_hold};
 use crate::check::rule_names as rule;
 use crate::check::{objection, opening_balance};
 use crate::describe;
-use crate::protocol::monitor::Member;
 use crate::protocol::node::Node;
 use crate::protocol::{
     BranchState, COORDINATOR, DeadlockHandling, Ended, GaveUp, Key, Message, NoVote, Operation, Outcome,
-    Record, Site, Timer, TransactionId, Vote,
+    Record, Site, Timer, TransactionId, Variant, Vote,
 };
 
 /// With this many syncs in flight, or this many transactions open, a participant may ignore requests.
@@ -54,7 +53,7 @@ fn is_unvoted(state: BranchState) -> bool {
 }
 
 /// The outcome that the step logs for a transaction, and whether it is forced.
-fn logged_outcome<P: Member>(step: &Step<'_, P>, t: TransactionId) -> Option<(Outcome, bool)> {
+fn logged_outcome<V: Variant>(step: &Step<'_, V>, t: TransactionId) -> Option<(Outcome, bool)> {
     appended(step).find_map(|(record, sync)| match record {
         Record::Commit { transaction, .. } if *transaction == t => Some((Outcome::Commit, sync.is_some())),
         Record::Abort { transaction, .. } if *transaction == t => Some((Outcome::Abort, sync.is_some())),
@@ -62,7 +61,7 @@ fn logged_outcome<P: Member>(step: &Step<'_, P>, t: TransactionId) -> Option<(Ou
     })
 }
 
-fn must_log<P: Member>(step: &Step<'_, P>, t: TransactionId, outcome: Outcome, is_forced: bool) -> Verdict {
+fn must_log<V: Variant>(step: &Step<'_, V>, t: TransactionId, outcome: Outcome, is_forced: bool) -> Verdict {
     require!(
         logged_outcome(step, t) == Some((outcome, is_forced)),
         "did not write the {} {} record that {t} calls for",
@@ -97,9 +96,9 @@ impl Participant {
         }
     }
 
-    pub(super) fn step<P: Member>(
+    pub(super) fn step<V: Variant>(
         &mut self,
-        step: &Step<'_, P>,
+        step: &Step<'_, V>,
         config: Config<'_>,
         resumes: bool,
     ) -> Result<(), Stop> {
@@ -113,8 +112,10 @@ impl Participant {
                 .for_each(|doubt| doubt.inquire(config, &mut due));
         }
         // `two-phase-commit/heuristic-damage` covers a transaction from an operator's decision on.
-        for (t, _) in appended(step).filter_map(|(record, _)| record.heuristic()) {
-            self.branches.remove(&t);
+        for (record, _) in appended(step) {
+            if let Record::Heuristic { transaction, .. } = record {
+                self.branches.remove(transaction);
+            }
         }
         let by_hand: BTreeSet<TransactionId> = self.log.heuristics.keys().copied().collect();
         if let Some(t) = subject(step).filter(|t| !by_hand.contains(t)) {
@@ -145,9 +146,9 @@ impl Participant {
         });
     }
 
-    fn terminate<P: Member>(
+    fn terminate<V: Variant>(
         &mut self,
-        step: &Step<'_, P>,
+        step: &Step<'_, V>,
         config: Config<'_>,
         t: TransactionId,
         due: &mut Due,
@@ -183,9 +184,9 @@ impl Participant {
         Ok(())
     }
 
-    fn on_message<P: Member>(
+    fn on_message<V: Variant>(
         &mut self,
-        step: &Step<'_, P>,
+        step: &Step<'_, V>,
         config: Config<'_>,
         site: &Site,
         from: NodeId,
@@ -253,9 +254,9 @@ impl Participant {
         Ok(())
     }
 
-    fn on_work<P: Member>(
+    fn on_work<V: Variant>(
         &mut self,
-        step: &Step<'_, P>,
+        step: &Step<'_, V>,
         config: Config<'_>,
         site: &Site,
         t: TransactionId,
@@ -325,9 +326,9 @@ impl Participant {
     }
 
     /// `participants` is `None` for a one-phase commit.
-    fn on_prepare<P: Member>(
+    fn on_prepare<V: Variant>(
         &mut self,
-        step: &Step<'_, P>,
+        step: &Step<'_, V>,
         config: Config<'_>,
         site: &Site,
         t: TransactionId,
@@ -405,7 +406,7 @@ impl Participant {
         Ok(())
     }
 
-    fn follow_log<P: Member>(&mut self, step: &Step<'_, P>, config: Config<'_>, site: &Site) -> Verdict {
+    fn follow_log<V: Variant>(&mut self, step: &Step<'_, V>, config: Config<'_>, site: &Site) -> Verdict {
         let mut touched: Vec<Key> = Vec::new();
         for (record, _) in appended(step) {
             if let Record::Update { key, before, .. } = record {
@@ -442,7 +443,7 @@ impl Participant {
         Ok(())
     }
 
-    fn check_recovery<P: Member>(&mut self, step: &Step<'_, P>, site: &Site) -> Verdict {
+    fn check_recovery<V: Variant>(&mut self, step: &Step<'_, V>, site: &Site) -> Verdict {
         let log = &self.log;
         for t in log.writes.keys() {
             require!(
@@ -479,9 +480,9 @@ impl Participant {
         Ok(())
     }
 
-    fn follow_branches<P: Member>(
+    fn follow_branches<V: Variant>(
         &mut self,
-        step: &Step<'_, P>,
+        step: &Step<'_, V>,
         config: Config<'_>,
         site: &Site,
         due: &Due,
@@ -566,9 +567,9 @@ impl Participant {
         Ok(())
     }
 
-    fn check_branch<P: Member>(
+    fn check_branch<V: Variant>(
         &self,
-        step: &Step<'_, P>,
+        step: &Step<'_, V>,
         site: &Site,
         t: TransactionId,
         branch: &Branch,
@@ -606,9 +607,9 @@ impl Participant {
         }
     }
 
-    fn check_sends<P: Member>(
+    fn check_sends<V: Variant>(
         &mut self,
-        step: &Step<'_, P>,
+        step: &Step<'_, V>,
         site: &Site,
         due: &Due,
         by_hand: &BTreeSet<TransactionId>,
@@ -644,14 +645,14 @@ impl Participant {
                 is_justified,
                 "sent {} to {to}, which the protocol does not call for",
                 "向 {to} 发送了协议没有要求的 {}",
-                Node::<P::Variant>::quote(sent)
+                Node::<V>::quote(sent)
             );
         }
         require!(
             termination == due.sends.len(),
             "did not send exactly these messages: {}",
             "没有恰好发送这些消息：{}",
-            Node::<P::Variant>::quote(&due.sends)
+            Node::<V>::quote(&due.sends)
         );
         // A yes vote lapses if the transaction aborts first, and a response if the outcome is forgotten first.
         let is_overloaded = self.responses.in_flight() >= BACKLOG;

@@ -34,11 +34,6 @@ impl SiteLog {
     }
 
     pub(super) fn read(&mut self, record: &Record) {
-        if let Some((t, guessed)) = record.heuristic() {
-            self.close(t, guessed);
-            self.heuristics.insert(t, guessed);
-            return;
-        }
         match record {
             Record::Update { transaction, key, before, after } => {
                 self.writes.entry(*transaction).or_default().entry(key.clone()).or_insert(before.value);
@@ -52,6 +47,10 @@ impl SiteLog {
                 origin.iter().for_each(|origin| self.remember(origin.client, origin.request, *transaction));
             }
             Record::Abort { transaction, .. } => self.end(*transaction, Outcome::Abort),
+            Record::Heuristic { transaction, guessed } => {
+                self.close(*transaction, *guessed);
+                self.heuristics.insert(*transaction, *guessed);
+            }
             Record::Checkpoint(checkpoint) => {
                 self.values
                     .extend(checkpoint.versions.iter().map(|(key, version)| (key.clone(), version.value)));

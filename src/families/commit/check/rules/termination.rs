@@ -6,8 +6,7 @@ use std::collections::BTreeMap;
 use lamplight_protocol::{Input, NodeId, NodeSet};
 
 use super::{Config, Step};
-use crate::protocol::monitor::Member;
-use crate::protocol::{COORDINATOR, Message, Outcome, ProcessState, Timer, TransactionId};
+use crate::protocol::{COORDINATOR, Message, Outcome, ProcessState, Timer, TransactionId, Variant};
 
 #[derive(Clone, Copy, PartialEq)]
 enum Stage {
@@ -80,7 +79,7 @@ impl Doubt {
     }
 
     /// Handles a message or timer of this transaction.
-    pub(super) fn step<P: Member>(&mut self, step: &Step<'_, P>, config: Config<'_>, due: &mut Due) {
+    pub(super) fn step<V: Variant>(&mut self, step: &Step<'_, V>, config: Config<'_>, due: &mut Due) {
         let transaction = self.t;
         match step.input {
             Some(Input::Timer(Timer::Decision(_))) if !config.is_three_phase || self.has_crashed => {

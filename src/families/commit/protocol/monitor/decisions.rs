@@ -57,7 +57,6 @@ pub(super) struct Decisions {
     pub(super) accounts: SortedMap<TransactionId, Account>,
     /// The outcomes of older transactions, by incarnation: committed, aborted.
     settled: SortedMap<u32, (Bits, Bits)>,
-    #[serde(skip_serializing_if = "Guesses::is_empty")]
     pub(super) guesses: Guesses,
 }
 

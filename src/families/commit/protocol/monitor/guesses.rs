@@ -23,10 +23,6 @@ pub(crate) struct Guess {
 pub(super) struct Guesses(SortedMap<(TransactionId, NodeId), Guess>);
 
 impl Guesses {
-    pub(super) fn is_empty(&self) -> bool {
-        self.0.is_empty()
-    }
-
     #[cfg(feature = "check")]
     pub(super) fn iter(&self) -> impl Iterator<Item = &Guess> {
         self.0.values()

@@ -15,7 +15,6 @@
 mod decisions;
 mod guesses;
 mod isolation;
-mod member;
 mod requests;
 mod violation;
 
@@ -28,7 +27,6 @@ pub(crate) use self::decisions::Account;
 use self::decisions::Decisions;
 pub(crate) use self::guesses::Guess;
 use self::isolation::History;
-pub(crate) use self::member::Member;
 use self::requests::Requests;
 pub use self::violation::CommitViolation;
 use super::coordinator::{Coordinator, Phase};
@@ -89,10 +87,6 @@ impl CommitMonitor {
     /// AC5: who has not decided. In a run whose failures have all been repaired for long enough nobody is
     /// left, but for those who depend on a disk that was lost.
     pub fn undecided<V: Variant>(&self, nodes: &[Option<Node<V>>]) -> Vec<Undecided> {
-        CommitMonitor::undecided_among(nodes)
-    }
-
-    pub(crate) fn undecided_among<P: Member>(nodes: &[Option<P>]) -> Vec<Undecided> {
         let is_out = |id: &NodeId| {
             let node = nodes.get(id.index()).and_then(Option::as_ref);
             node.is_some_and(|node| matches!(node.duty(), Duty::Out(_)))
@@ -129,7 +123,7 @@ impl CommitMonitor {
     }
 
     /// Notes the heuristic decisions that are durable at a participant, or have been reported to the coordinator.
-    fn follow_guesses<P: Member>(&mut self, node: &P) {
+    fn follow_guesses<V: Variant>(&mut self, node: &Node<V>) {
         let site = node.id();
         for (transaction, heuristic) in node.site().into_iter().flat_map(|it| &it.heuristics) {
             let is_durable =
@@ -182,10 +176,10 @@ impl CommitMonitor {
         }
     }
 
-    fn effect<P: Member>(
+    fn effect<V: Variant>(
         &mut self,
-        step: &Observation<'_, P>,
-        body: &EffectBody<P>,
+        step: &Observation<'_, Node<V>>,
+        body: &EffectBody<Node<V>>,
         number: &mut u64,
     ) -> Option<CommitViolation> {
         let node = step.node;
@@ -224,7 +218,6 @@ impl CommitMonitor {
 
     fn record(&mut self, node: NodeId, number: u64, record: &Record) {
         let (transaction, outcome) = match record {
-            _ if record.heuristic().is_some() => return,
             Record::Commit { transaction, .. } => (*transaction, Outcome::Commit),
             Record::Abort { transaction, .. } => (*transaction, Outcome::Abort),
             Record::Update { transaction, key, .. } => {
@@ -284,7 +277,7 @@ impl CommitMonitor {
         self.decided(node, transaction, Outcome::Abort)
     }
 
-    fn locks_in_doubt<P: Member>(&mut self, node: &P) -> Option<CommitViolation> {
+    fn locks_in_doubt<V: Variant>(&mut self, node: &Node<V>) -> Option<CommitViolation> {
         let site = node.site()?;
         let id = node.id();
         let mut violation = None;
@@ -314,13 +307,11 @@ impl CommitMonitor {
 
     /// Decisions that were on their way to the disk when the node crashed: some of them arrived, and are durable
     /// once a sync after the restart says so.
-    fn found_on_disk<P: Member>(&mut self, node: &P) {
+    fn found_on_disk<V: Variant>(&mut self, node: &Node<V>) {
         let Some(on_their_way) = self.on_their_way.get_mut(&node.id()) else { return };
         on_their_way.retain_mut(|OnItsWay { number, transaction, outcome }| {
-            let mut recovered =
-                node.log().entries_from(0).take_while(|entry| entry.write == Write::Recovered);
+            let mut recovered = node.log().entries().take_while(|entry| entry.write == Write::Recovered);
             let found = recovered.position(|entry| match entry.record {
-                _ if entry.record.heuristic().is_some() => false,
                 Record::Commit { transaction: t, .. } => t == *transaction && *outcome == Outcome::Commit,
                 Record::Abort { transaction: t, .. } => t == *transaction && *outcome == Outcome::Abort,
                 _ => false,
@@ -332,7 +323,7 @@ impl CommitMonitor {
 
     /// What open transactions did at a site is gone after a crash, unless it is in doubt about them or has
     /// found that they were committed. An abort counts once it is durable: another crash may take it back.
-    fn lost_by_crash<P: Member>(&mut self, node: &P) {
+    fn lost_by_crash<V: Variant>(&mut self, node: &Node<V>) {
         let (id, Some(site)) = (node.id(), node.site()) else { return };
         if self.history.has_open(id) {
             let on_their_way = self.on_their_way.get(&id);
@@ -347,7 +338,7 @@ impl CommitMonitor {
     }
 
     /// What a node knows after a restart against what it had said before.
-    fn after_restart<P: Member>(&self, node: &P, options: &P::Options) -> Option<CommitViolation> {
+    fn after_restart<V: Variant>(&self, node: &Node<V>, options: &V::Options) -> Option<CommitViolation> {
         match (node.coordinator(), node.site()) {
             (Some(coordinator), _) => {
                 self.decisions.told_by(COORDINATOR).find_map(|(transaction, decided)| {
@@ -355,7 +346,7 @@ impl CommitMonitor {
                     let says = match coordinator.phase(transaction) {
                         Some(Phase::Completing(outcome)) => Some(outcome),
                         Some(_) => None,
-                        None => Some(P::settings(options).presumption.outcome()),
+                        None => Some(V::settings(options).presumption.outcome()),
                     };
                     let lost = CommitViolation::LostDecision { transaction, node: COORDINATOR, decided };
                     (in_doubt && says != Some(decided)).then_some(lost)
@@ -393,10 +384,10 @@ impl CommitMonitor {
     }
 }
 
-impl<P: Member> Monitor<P> for CommitMonitor {
+impl<V: Variant> Monitor<Node<V>> for CommitMonitor {
     type Violation = CommitViolation;
 
-    fn new(nodes: u16, _options: &P::Options) -> Self {
+    fn new(nodes: u16, _options: &V::Options) -> Self {
         CommitMonitor {
             decisions: Arc::default(),
             history: Arc::default(),
@@ -408,7 +399,7 @@ impl<P: Member> Monitor<P> for CommitMonitor {
         }
     }
 
-    fn observe(&mut self, step: &Observation<'_, P>) -> Option<CommitViolation> {
+    fn observe(&mut self, step: &Observation<'_, Node<V>>) -> Option<CommitViolation> {
         let id = step.node;
         let Some(node) = step.subject() else {
             // A start that never became durable is counted again by the next one, so numbers do not tell them apart.
@@ -441,7 +432,7 @@ impl<P: Member> Monitor<P> for CommitMonitor {
             violation = violation.or(self.effect(step, &effect.body, &mut number));
         }
         violation = violation.or(self.became_durable(id, node.log().durable_written()));
-        let settings = P::settings(step.options);
+        let settings = V::settings(step.options);
         if !settings.asks_outcomes && settings.presumption == Presumption::Abort {
             violation = violation.or(self.unforced_abort());
         }

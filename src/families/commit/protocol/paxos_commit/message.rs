@@ -12,7 +12,6 @@ use crate::protocol::transaction::{AbortCause, Key, Operation, Outcome, Reading,
 
 /// A transaction and its participants, each of which has one instance of Paxos.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize, Deserialize)]
-#[non_exhaustive]
 pub struct Txn {
     /// The client's number, counted from 1, takes the place of the incarnation, and `number` is the client's request.
     /// A retried request is therefore the same transaction at every leader.
@@ -33,7 +32,6 @@ pub(crate) fn session_of(id: TransactionId) -> RangeInclusive<TransactionId> {
 
 /// A ballot number. Round 0 of an instance belongs to its participant, and higher rounds to leaders.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug, Serialize, Deserialize)]
-#[non_exhaustive]
 pub struct Ballot {
     /// Compared first.
     pub round: u32,
@@ -55,7 +53,6 @@ impl fmt::Display for Ballot {
 /// The value that an instance chooses.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
-#[non_exhaustive]
 pub enum Vote {
     /// The participant can commit. The vote carries its results, so that any leader can reply to the client.
     Prepared(Arc<[Reading]>),
@@ -72,7 +69,6 @@ impl Vote {
 
 /// A vote in one ballot of one instance.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
-#[non_exhaustive]
 pub struct Accepted {
     /// The participant whose instance this is.
     pub site: NodeId,
@@ -85,7 +81,6 @@ pub struct Accepted {
 /// A message between nodes. Phase 1 and phase 2 messages bundle the instances of one transaction.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize)]
 #[serde(rename_all = "snake_case")]
-#[non_exhaustive]
 #[allow(missing_docs, reason = "each variant describes its fields")]
 pub enum Message {
     /// Execute your share of the operations, then pass them to the next participant.
@@ -173,7 +168,6 @@ impl Message {
 /// A log record. A leader writes none.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
-#[non_exhaustive]
 #[allow(missing_docs, reason = "each variant describes its fields")]
 pub enum Record {
     /// The first record of every log. A log without it was lost.
@@ -195,7 +189,6 @@ pub enum Record {
 /// A timer.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
-#[non_exhaustive]
 pub enum Timer {
     /// An in-doubt participant waits for the outcome.
     Decision(TransactionId),

@@ -17,7 +17,6 @@ const WATCHED_PER_CLIENT: usize = 32;
 
 /// What committing a transaction costs, counted as Gray and Lamport do.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Default)]
-#[non_exhaustive]
 pub struct Cost {
     /// Messages between nodes. Execution, cleanup and the client's messages are not counted.
     pub messages: u32,
@@ -36,7 +35,6 @@ impl Cost {
 /// A violated invariant, with the facts that contradict each other. `t` is the transaction.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize)]
 #[serde(rename_all = "snake_case")]
-#[non_exhaustive]
 #[allow(missing_docs, reason = "each variant describes its fields")]
 pub enum Violation {
     /// Consistency: `first` decided `outcome`, and `second`, which may be the same node, decided the opposite.

@@ -43,7 +43,6 @@ rules! {
 #[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 #[serde(default, deny_unknown_fields)]
-#[non_exhaustive]
 pub struct PaxosCommitOptions {
     /// F, the number of acceptor failures to tolerate. The 2F + 1 acceptors are n1 and the last 2F nodes. The cluster needs at
     /// least that many nodes, and at least two.

@@ -10,7 +10,6 @@ use crate::protocol::transaction::{AbortCause, Outcome, Refusal, TransactionId};
 /// The reason for an effect. Each becomes one sentence of the narration.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize)]
 #[serde(rename_all = "snake_case")]
-#[non_exhaustive]
 #[allow(missing_docs, reason = "the narration has a sentence for each variant")]
 pub enum Reason {
     // Any node.

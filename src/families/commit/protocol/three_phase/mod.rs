@@ -16,7 +16,7 @@ use serde::Serialize;
 
 use super::coordinator::{Phase, count};
 use super::message::{Message, Timer};
-use super::node::{Context, Node, Settings, Variant};
+use super::node::{Context, Node, Operation, Settings, Variant};
 use super::options::{BreakRules, Presumption, Rule, THREE_PHASE_RULES, ThreePhaseOptions};
 use super::reason::Reason;
 use super::transaction::{COORDINATOR, TransactionId};
@@ -30,6 +30,8 @@ pub struct ThreePhase;
 
 impl Variant for ThreePhase {
     type Options = ThreePhaseOptions;
+    type Operation = Operation;
+    const CHECKPOINT: Operation = Operation::Checkpoint;
     const NAME: &'static str = "three-phase-commit";
     const RULES: &'static [RuleName] = THREE_PHASE_RULES;
 
@@ -101,6 +103,10 @@ impl Variant for ThreePhase {
             Timer::Backup(transaction) => node.backup_has_waited(cx, transaction),
             _ => {}
         }
+    }
+
+    fn operation(node: &mut Node<Self>, cx: &mut Context<'_, Self>, Operation::Checkpoint: Operation) {
+        node.checkpoint(cx);
     }
 
     fn coordinator_finds_undecided(

@@ -2,20 +2,23 @@
 //!
 //! The two phases themselves are what both protocols share (`voting`, `participant`); here is what only
 //! two-phase commit has: all votes are yes, so the coordinator commits at once; a participant in doubt asks
-//! whoever may know (`termination`); the only participant decides by itself (`one_phase`).
+//! whoever may know (`termination`); the only participant decides by itself (`one_phase`); an operator can
+//! end a blocked transaction by hand ([`TwoPhaseOperation`]).
 
 mod one_phase;
+mod operation;
 mod termination;
 
 use lamplight_protocol::{Invalid, NodeId, RuleName};
 use serde::Serialize;
 
+pub use self::operation::TwoPhaseOperation;
 use super::coordinator::count;
 use super::message::{Message, Timer};
 use super::node::{Context, Node, Settings, Variant};
 use super::options::{BreakRules, Presumption, TWO_PHASE_RULES, TwoPhaseOptions};
 use super::reason::Reason;
-use super::transaction::TransactionId;
+use super::transaction::{Outcome, TransactionId};
 
 /// A node of two-phase commit.
 pub type TwoPhaseCommit = Node<TwoPhase>;
@@ -26,6 +29,8 @@ pub struct TwoPhase;
 
 impl Variant for TwoPhase {
     type Options = TwoPhaseOptions;
+    type Operation = TwoPhaseOperation;
+    const CHECKPOINT: TwoPhaseOperation = TwoPhaseOperation::Checkpoint;
     const NAME: &'static str = "two-phase-commit";
     const RULES: &'static [RuleName] = TWO_PHASE_RULES;
 
@@ -73,6 +78,22 @@ impl Variant for TwoPhase {
     fn timer(node: &mut Node<Self>, cx: &mut Context<'_, Self>, timer: Timer) {
         if let Timer::Decision(transaction) = timer {
             node.nobody_tells_decision(cx, transaction);
+        }
+    }
+
+    fn operation(node: &mut Node<Self>, cx: &mut Context<'_, Self>, operation: TwoPhaseOperation) {
+        let result = match operation {
+            TwoPhaseOperation::Checkpoint => return node.checkpoint(cx),
+            TwoPhaseOperation::CommitPrepared { transaction } => {
+                node.decide_heuristically(cx, transaction, Outcome::Commit)
+            }
+            TwoPhaseOperation::RollbackPrepared { transaction } => {
+                node.decide_heuristically(cx, transaction, Outcome::Abort)
+            }
+            TwoPhaseOperation::Forget { transaction } => node.forget_heuristic(cx, transaction),
+        };
+        if let Err(why) = result {
+            cx.effects.note(Reason::Rejects { why });
         }
     }
 

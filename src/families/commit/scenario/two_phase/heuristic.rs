@@ -3,16 +3,15 @@
 use lamplight_protocol::NodeId;
 use lamplight_scene::scenario::Preset;
 use lamplight_scene::word;
-use lamplight_sim::{ClusterSetup, Intervention, Scripted};
+use lamplight_sim::{Intervention, Scripted};
 
-use super::{Setup, convert, crash_after, crash_before, preset};
-use crate::protocol::server::{Operation, Server};
+use super::{Setup, crash_after, crash_before, preset};
+use crate::protocol::{TwoPhaseCommit, TwoPhaseOperation};
 
-pub(super) const COUNT: usize = 2;
+const ROLLBACK: (u64, TwoPhaseOperation) =
+    (250_000, TwoPhaseOperation::RollbackPrepared { transaction: None });
 
-const ROLLBACK: (u64, Operation) = (250_000, Operation::RollbackPrepared { transaction: None });
-
-pub(super) fn presets() -> [Preset<Server>; COUNT] {
+pub(super) fn presets() -> [Preset<TwoPhaseCommit>; 2] {
     [
         preset(
             "heuristic-decision",
@@ -36,13 +35,17 @@ pub(super) fn presets() -> [Preset<Server>; COUNT] {
                     "运维人员在银行 A 上回滚转账，而崩溃的协调者已记录了提交。Bob 收到了 Alice 从未付出的 30，银行 A 报告数据不一致。"
                 )
             },
-            || at_bank_a(crash_after(), &[ROLLBACK, (430_000, Operation::Forget { transaction: None })]),
+            || {
+                at_bank_a(
+                    crash_after(),
+                    &[ROLLBACK, (430_000, TwoPhaseOperation::Forget { transaction: None })],
+                )
+            },
         ),
     ]
 }
 
-fn at_bank_a(setup: Setup, operations: &[(u64, Operation)]) -> ClusterSetup<Server> {
-    let mut setup: ClusterSetup<Server> = convert(setup);
+fn at_bank_a(mut setup: Setup, operations: &[(u64, TwoPhaseOperation)]) -> Setup {
     for (at_us, operation) in operations.iter().copied() {
         let act = Intervention::Operation { node: NodeId(1), operation };
         setup.script.push(Scripted { at_us, from_leader: false, act });

@@ -11,10 +11,10 @@ use crate::protocol::{
     AbortCause, Answer, COORDINATOR, Command, Ended, NoVote, Outcome, Place, Reading, Refusal, TransactionId,
 };
 use crate::scenario::ACCOUNTS;
+use crate::scene::Drawn;
 use crate::scene::beats::transaction_name;
 use crate::scene::causes::{abort_text, ended_text, gave_up_text, no_vote_text, refusal_text};
 use crate::scene::picture::focus::Focus;
-use crate::scene::view::Drawn;
 
 /// The tours call the built-in accounts by their owners' names. `None` if a key is unfit for a sentence.
 fn owner(place: &Place) -> Option<String> {
@@ -25,7 +25,7 @@ fn owner(place: &Place) -> Option<String> {
     Some(name)
 }
 
-impl<P: Drawn> Case<'_, P> {
+impl<V: Drawn> Case<'_, V> {
     pub(super) fn answered(&self, command: &Command, response: &Answer) -> Option<Conclusion> {
         let (lang, yours) = (self.lang, self.yours(command));
         match response {

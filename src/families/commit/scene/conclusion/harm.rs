@@ -7,16 +7,16 @@ use lamplight_sim::{Cluster, Intervention};
 
 use super::Case;
 use crate::protocol::monitor::Guess;
-use crate::protocol::{COORDINATOR, Outcome, Site};
+use crate::protocol::{COORDINATOR, Node, Outcome, Site};
+use crate::scene::Drawn;
 use crate::scene::beats::transaction_name;
 use crate::scene::causes::ended_text;
 use crate::scene::picture::focus::{Focus, is_split};
-use crate::scene::view::Drawn;
 
 /// A guess, with the real decision if there is one yet.
 type Checked = (Guess, Option<Outcome>);
 
-impl<P: Drawn> Case<'_, P> {
+impl<V: Drawn> Case<'_, V> {
     pub(super) fn harm(&self) -> Option<Conclusion> {
         self.split()
             .or_else(|| self.released_lock())
@@ -71,7 +71,7 @@ impl<P: Drawn> Case<'_, P> {
                 .any(|(t, branch)| branch.undo.iter().any(|(key, _)| site.locks().held(t, key).is_none()))
         };
         let exposed =
-            self.now.banks().find(|bank| cluster.node(*bank).and_then(P::site).is_some_and(is_exposed));
+            self.now.banks().find(|bank| cluster.node(*bank).and_then(Node::site).is_some_and(is_exposed));
         let exposed = exposed.filter(|_| !self.made.follows_violation)?;
         let name = self.name(exposed);
         let outcome = say!(lang, "{name} may be unable to keep its promise", "{name}可能无法履行承诺");
@@ -89,7 +89,7 @@ impl<P: Drawn> Case<'_, P> {
 
     /// A guess that was made or checked since the move.
     fn new_guess(&self, is_meant: impl Fn(&Checked) -> bool) -> Option<Checked> {
-        let is_in = |cluster: &Cluster<P>, (guess, real): &Checked| {
+        let is_in = |cluster: &Cluster<Node<V>>, (guess, real): &Checked| {
             let mut known = cluster.monitor().guesses();
             known
                 .any(|(it, known)| (it.transaction, it.site, known) == (guess.transaction, guess.site, *real))
@@ -130,7 +130,7 @@ impl<P: Drawn> Case<'_, P> {
         let is_waiting = self.made.request.as_ref().is_some_and(|request| request.is_waiting);
         let state = if is_waiting || self.now.blocked().is_some() { State::Stuck } else { State::Done };
         let Some((guess, real)) = self.new_guess(|_| true) else {
-            let (node, _) = self.made.operation().filter(|(_, operation)| !P::is_checkpoint(operation))?;
+            let (node, _) = self.made.operation().filter(|(_, operation)| **operation != V::CHECKPOINT)?;
             return self.forgotten(node, state);
         };
         let (name, t) = (self.name(guess.site), transaction_name(guess.transaction, lang));
@@ -159,7 +159,11 @@ impl<P: Drawn> Case<'_, P> {
     fn forgotten(&self, node: NodeId, state: State) -> Option<Conclusion> {
         let (lang, name) = (self.lang, self.name(node));
         let is_damaged = |bank: &NodeId| {
-            self.now.moment.state(*bank).and_then(P::site).is_some_and(|site| site.damaged().next().is_some())
+            self.now
+                .moment
+                .state(*bank)
+                .and_then(Node::site)
+                .is_some_and(|site| site.damaged().next().is_some())
         };
         let remembers = self.now.banks().find(is_damaged).filter(|_| node == COORDINATOR);
         let conclusion = match remembers.map(|bank| self.name(bank)) {

@@ -13,14 +13,14 @@ use lamplight_scene::{Lang, say};
 
 use self::requests::Settled;
 use self::situation::{Fault, Obstacle, Situation};
+use super::Drawn;
 use super::heuristic::is_damaged;
-use super::view::Drawn;
-use crate::protocol::COORDINATOR;
+use crate::protocol::{COORDINATOR, Node};
 use crate::scenario::{ACCOUNT, BANK, MONEY};
 
-struct Case<'a, P: Drawn> {
-    made: &'a Move<'a, P>,
-    now: Situation<'a, P>,
+struct Case<'a, V: Drawn> {
+    made: &'a Move<'a, Node<V>>,
+    now: Situation<'a, V>,
     settled: Vec<Settled>,
     lang: Lang,
     /// The nouns, which a script can replace.
@@ -29,7 +29,7 @@ struct Case<'a, P: Drawn> {
     accounts: String,
 }
 
-pub(super) fn of<'a, P: Drawn>(made: &'a Move<'a, P>, moment: &'a Moment<'a, P>) -> Conclusion {
+pub(super) fn of<'a, V: Drawn>(made: &'a Move<'a, Node<V>>, moment: &'a Moment<'a, Node<V>>) -> Conclusion {
     let (now, names) = (Situation { moment, before: made.before }, made.names);
     let (bank, money, accounts) = (BANK.one(names), MONEY.one(names), ACCOUNT.many(names));
     let settled = requests::settled(made, moment);
@@ -37,7 +37,7 @@ pub(super) fn of<'a, P: Drawn>(made: &'a Move<'a, P>, moment: &'a Moment<'a, P>)
     case.harm().or_else(|| Some(case.with_others(case.result()?))).unwrap_or_else(Conclusion::undecided)
 }
 
-impl<P: Drawn> Case<'_, P> {
+impl<V: Drawn> Case<'_, V> {
     /// `None` while the nodes are still at work. A response does not end that, because the banks may apply the decision later.
     fn result(&self) -> Option<Conclusion> {
         let unanswered = match self.made.request.as_ref().filter(|request| request.is_waiting) {

@@ -9,10 +9,10 @@ use lamplight_sim::client::Client;
 use lamplight_sim::{Address, Intervention, InterventionOf};
 
 use super::Case;
-use crate::protocol::{Answer, COORDINATOR, Command, Outcome};
+use crate::protocol::{Answer, COORDINATOR, Command, Node, Outcome};
+use crate::scene::Drawn;
 use crate::scene::beats::transaction_name;
 use crate::scene::causes::ended_text;
-use crate::scene::view::Drawn;
 
 /// How many responses after a move are examined.
 const RESPONSES_MAX: usize = 64;
@@ -31,7 +31,7 @@ pub(super) struct Settled {
 }
 
 /// Whether the reader has sent this command. A scenario or a workload can use the same client.
-pub(super) fn is_typed<P: Drawn>(now: &Moment<'_, P>, sender: ClientId, sent: &Command) -> bool {
+pub(super) fn is_typed<V: Drawn>(now: &Moment<'_, Node<V>>, sender: ClientId, sent: &Command) -> bool {
     let mut actions =
         now.recording.into_iter().flat_map(|it| it.interventions().range(..now.cluster.steps()));
     actions.any(|(_, action)| {
@@ -40,14 +40,14 @@ pub(super) fn is_typed<P: Drawn>(now: &Moment<'_, P>, sender: ClientId, sent: &C
 }
 
 /// In the order of the responses. A workload's requests are not the reader's.
-pub(super) fn settled<P: Drawn>(made: &Move<'_, P>, now: &Moment<'_, P>) -> Vec<Settled> {
+pub(super) fn settled<V: Drawn>(made: &Move<'_, Node<V>>, now: &Moment<'_, Node<V>>) -> Vec<Settled> {
     let (before, end) = (made.before, now.cluster.steps());
     let Some(recording) = now.recording.filter(|_| before.workload().is_none()) else { return Vec::new() };
     let responses = recording.infos(before.steps()).take_while(|info| info.index < end);
     let mut cluster = before.clone();
     let settle = |(step, party): (u32, Option<Address>)| {
         let Some(Address::Client(id)) = party else { return None };
-        let is_sent = |action: &&InterventionOf<P>| matches!(action, Intervention::Command { client, .. } if *client == id);
+        let is_sent = |action: &&InterventionOf<Node<V>>| matches!(action, Intervention::Command { client, .. } if *client == id);
         let earlier = before.clients().get(id.index())?;
         let sent = earlier.waiting.len() + made.actions.iter().filter(is_sent).count();
         let last = earlier.issued + sent as u64;
@@ -82,7 +82,7 @@ fn amount(command: &Command) -> Option<String> {
     Some(amount.to_string().replace('-', "−"))
 }
 
-impl<P: Drawn> Case<'_, P> {
+impl<V: Drawn> Case<'_, V> {
     fn others(&self) -> impl Iterator<Item = &Settled> {
         self.settled.iter().filter(|it| !it.is_subject)
     }
@@ -137,7 +137,7 @@ impl<P: Drawn> Case<'_, P> {
     fn aborted_attempt(&self) -> Option<String> {
         let is_retried = self.settled.iter().any(|it| it.is_retried);
         let attempt = self.now.ended().filter(|focus| is_retried && focus.committed.is_empty())?;
-        let is_waited_for = |client: &Client<P>| self.now.was_requested_by(attempt.t, client.id);
+        let is_waited_for = |client: &Client<Node<V>>| self.now.was_requested_by(attempt.t, client.id);
         let name = transaction_name(attempt.t, self.lang);
         let was_requested = self.made.before.clients().iter().any(is_waited_for);
         let coordinator = self.now.moment.state(COORDINATOR);

@@ -9,10 +9,10 @@ use lamplight_sim::{Address, Cluster};
 use crate::protocol::node::Settings;
 use crate::protocol::site::HeuristicState;
 use crate::protocol::{
-    Answer, Branch, COORDINATOR, Command, Coordination, Duty, Ended, Phase, Reason, Site, TransactionId,
+    Answer, Branch, COORDINATOR, Command, Coordination, Duty, Ended, Node, Phase, Reason, Site, TransactionId,
 };
+use crate::scene::Drawn;
 use crate::scene::picture::focus::{Focus, books, branches, is_open, is_undecided};
-use crate::scene::view::Drawn;
 
 /// How many milestones after a move are searched for the source of a decision.
 const MILESTONES_SEARCHED: usize = 16;
@@ -39,24 +39,24 @@ pub(super) struct Blocked {
     pub obstacle: Obstacle,
 }
 
-pub(super) struct Situation<'a, P: Drawn> {
-    pub moment: &'a Moment<'a, P>,
+pub(super) struct Situation<'a, V: Drawn> {
+    pub moment: &'a Moment<'a, Node<V>>,
     /// The cluster before the move.
-    pub before: &'a Cluster<P>,
+    pub before: &'a Cluster<Node<V>>,
 }
 
-impl<'a, P: Drawn> Situation<'a, P> {
+impl<'a, V: Drawn> Situation<'a, V> {
     pub(super) fn settings(&self) -> Settings<'a> {
-        P::settings(&self.moment.cluster.setup().options)
+        V::settings(&self.moment.cluster.setup().options)
     }
 
-    pub(super) fn banks(&self) -> impl Iterator<Item = NodeId> + use<P> {
+    pub(super) fn banks(&self) -> impl Iterator<Item = NodeId> + use<V> {
         self.moment.node_ids().skip(1)
     }
 
     pub(super) fn absence(&self, node: NodeId) -> Option<Obstacle> {
         let cluster = self.moment.cluster;
-        let fault = match self.moment.state(node).map(P::duty) {
+        let fault = match self.moment.state(node).map(Node::duty) {
             Some(Duty::Out(_)) => Fault::DiskLost,
             _ if cluster.node(node).is_none() => Fault::Down,
             _ if cluster.host(node)?.paused => Fault::Paused,
@@ -76,7 +76,7 @@ impl<'a, P: Drawn> Situation<'a, P> {
         self.absence(node).or(is_cut.then_some(Obstacle { node, fault: Fault::Unreachable }))
     }
 
-    fn running(&self) -> impl Iterator<Item = &'a P> {
+    fn running(&self) -> impl Iterator<Item = &'a Node<V>> {
         self.moment.cluster.nodes().iter().flatten().filter(|node| self.absence(node.id()).is_none())
     }
 
@@ -222,7 +222,7 @@ impl<'a, P: Drawn> Situation<'a, P> {
         Detail::of_all(recording, &Vec::from_iter(milestones.take(MILESTONES_SEARCHED))).iter().find_map(
             |step| {
                 let node = step.party?.node()?;
-                step.effects.iter().find_map(|effect| find(node, *P::base_reason(&effect.why)?))
+                step.effects.iter().find_map(|effect| find(node, effect.why))
             },
         )
     }

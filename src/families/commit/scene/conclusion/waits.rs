@@ -8,11 +8,11 @@ use lamplight_sim::{Address, Intervention};
 use super::Case;
 use super::requests::is_typed;
 use super::situation::{Blocked, Fault, Obstacle};
-use crate::protocol::{COORDINATOR, TransactionId};
+use crate::protocol::{COORDINATOR, Node, TransactionId};
+use crate::scene::Drawn;
 use crate::scene::beats::transaction_name;
-use crate::scene::view::Drawn;
 
-impl<P: Drawn> Case<'_, P> {
+impl<V: Drawn> Case<'_, V> {
     pub(super) fn blocked_text(&self, blocked: &Blocked) -> String {
         let banks = self.made.listed(blocked.banks.iter().copied());
         let are = if blocked.banks.len() == 1 { "is" } else { "are" };
@@ -97,7 +97,7 @@ impl<P: Drawn> Case<'_, P> {
             .explained(explanation)
     }
 
-    pub(super) fn unanswered(&self, request: &Request<'_, P>, obstacle: Obstacle) -> Conclusion {
+    pub(super) fn unanswered(&self, request: &Request<'_, Node<V>>, obstacle: Obstacle) -> Conclusion {
         let (lang, bank, yours) = (self.lang, &self.bank, self.yours(request.command));
         let (blocked, is_new) = (self.now.blocked(), self.made.sends_command());
         if let Some(blocked) = blocked.as_ref().filter(|_| !is_new) {

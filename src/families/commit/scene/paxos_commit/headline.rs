@@ -10,7 +10,6 @@ use crate::scene::causes::ended_text;
 
 /// The state of the oldest transaction with an in-doubt participant, or else of the newest. `t` is that transaction.
 #[derive(Clone, PartialEq, Eq, Debug)]
-#[non_exhaustive]
 #[allow(missing_docs, reason = "each variant describes its fields")]
 pub enum PaxosCommitHeadline {
     /// No transaction has started.

@@ -38,7 +38,7 @@ use crate::describe::paxos_commit as describe;
 use crate::protocol::paxos_commit::{
     Message, PaxosCommit, PaxosCommitOptions, Reason, Record, Timer, Violation,
 };
-use crate::protocol::{Answer, Command, Duty, OperatorRequest, TwoPhaseCommit};
+use crate::protocol::{Answer, Command, Duty, OperatorRequest, ThreePhaseCommit};
 
 impl Portray for PaxosCommit {
     type Headline = PaxosCommitHeadline;
@@ -297,11 +297,11 @@ impl Portray for PaxosCommit {
     }
 
     fn operation_text(operation: &OperatorRequest) -> String {
-        TwoPhaseCommit::operation_text(operation)
+        ThreePhaseCommit::operation_text(operation)
     }
 
     fn parse_operation(text: &str, lang: Lang) -> Result<OperatorRequest, String> {
-        TwoPhaseCommit::parse_operation(text, lang)
+        ThreePhaseCommit::parse_operation(text, lang)
     }
 
     fn operations(&self, _: NodeId, _: u16, lang: Lang) -> Vec<Prompt> {

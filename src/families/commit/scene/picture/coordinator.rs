@@ -10,14 +10,14 @@ use lamplight_sim::Address;
 use super::evidence::Evidence;
 use super::focus::Focus;
 use super::{log, parts};
-use crate::protocol::{AbortCause, COORDINATOR, Duty, Ended, Outcome, Phase, TransactionId, Vote};
+use crate::protocol::{AbortCause, COORDINATOR, Duty, Ended, Node, Outcome, Phase, TransactionId, Vote};
+use crate::scene::Drawn;
 use crate::scene::beats::{number, transaction_tag};
 use crate::scene::phase_text;
-use crate::scene::view::Drawn;
 
-pub(super) fn card<P: Drawn>(moment: &Moment<'_, P>, focus: Option<&Focus<'_>>, is_wide: bool) -> Card {
+pub(super) fn card<V: Drawn>(moment: &Moment<'_, Node<V>>, focus: Option<&Focus<'_>>, is_wide: bool) -> Card {
     let lang = moment.lang;
-    let status = match (moment.cluster.node(COORDINATOR).map(P::duty), focus) {
+    let status = match (moment.cluster.node(COORDINATOR).map(Node::duty), focus) {
         (Some(Duty::Starting), _) => say!(lang, "starting", "启动中"),
         (_, Some(Focus { book: Some(book), .. })) if book.phase == Phase::Working => {
             say!(lang, "executing", "执行中")
@@ -37,7 +37,7 @@ pub(super) fn card<P: Drawn>(moment: &Moment<'_, P>, focus: Option<&Focus<'_>>, 
             Label::or(word!(lang, "damage reported", "已收到不一致报告"), word!(lang, "damage", "不一致")),
             Tone::Bad,
         ),
-        false if matches!(moment.cluster.node(COORDINATOR).map(P::duty), Some(Duty::Out(_))) => (
+        false if matches!(moment.cluster.node(COORDINATOR).map(Node::duty), Some(Duty::Out(_))) => (
             Label::or(
                 word!(lang, "quarantined: log lost", "已停用：日志丢失"),
                 word!(lang, "quarantined", "已停用"),
@@ -60,17 +60,21 @@ pub(super) fn card<P: Drawn>(moment: &Moment<'_, P>, focus: Option<&Focus<'_>>, 
 
 /// Whether a crash has erased a commit that the coordinator had announced too early, so that a bank has aborted.
 /// An operator's abort does not show that.
-fn has_forgotten_commit<P: Drawn>(moment: &Moment<'_, P>, focus: &Focus<'_>) -> bool {
+fn has_forgotten_commit<V: Drawn>(moment: &Moment<'_, Node<V>>, focus: &Focus<'_>) -> bool {
     let node = moment.cluster.node(COORDINATOR);
     let guessed: NodeSet = focus.guesses.iter().map(|guess| guess.site).collect();
     node.is_some_and(|node| node.incarnation() != focus.t.incarnation)
         && focus.committed.contains(COORDINATOR)
         && !focus.aborted.without(guessed).is_empty()
-        && P::settings(moment.options()).break_rules.tell_commit_before_durable
+        && V::settings(moment.options()).break_rules.tell_commit_before_durable
 }
 
 /// Explains a number such as 201 at the node that chose it, where there is room.
-fn with_numbering<P: Drawn>(moment: &Moment<'_, P>, focus: Option<&Focus<'_>>, status: String) -> Label {
+fn with_numbering<V: Drawn>(
+    moment: &Moment<'_, Node<V>>,
+    focus: Option<&Focus<'_>>,
+    status: String,
+) -> Label {
     let Some(start) = focus.map(|focus| focus.t.incarnation).filter(|start| *start > 1) else {
         return status.into();
     };
@@ -87,16 +91,16 @@ fn with_numbering<P: Drawn>(moment: &Moment<'_, P>, focus: Option<&Focus<'_>>, s
 }
 
 /// What a wide stage gives to the card.
-pub(super) fn width<P: Drawn>(moment: &Moment<'_, P>) -> u16 {
+pub(super) fn width<V: Drawn>(moment: &Moment<'_, Node<V>>) -> u16 {
     if has_pre_commit(moment) { 600 } else { 440 }
 }
 
-fn has_pre_commit<P: Drawn>(moment: &Moment<'_, P>) -> bool {
-    P::settings(moment.options()).asks_outcomes
+fn has_pre_commit<V: Drawn>(moment: &Moment<'_, Node<V>>) -> bool {
+    V::settings(moment.options()).asks_outcomes
 }
 
 /// A panel for each phase. The one that the coordinator is in stands out.
-fn phases<P: Drawn>(moment: &Moment<'_, P>, focus: Option<&Focus<'_>>, is_wide: bool) -> Block {
+fn phases<V: Drawn>(moment: &Moment<'_, Node<V>>, focus: Option<&Focus<'_>>, is_wide: bool) -> Block {
     let lang = moment.lang;
     let phase = focus.and_then(|focus| Some(focus.book?.phase));
     let mut number = 0;
@@ -132,7 +136,7 @@ fn phases<P: Drawn>(moment: &Moment<'_, P>, focus: Option<&Focus<'_>>, is_wide: 
 }
 
 /// How many banks have acknowledged the pre-commit, while the coordinator waits for them.
-fn acknowledgments<P: Drawn>(moment: &Moment<'_, P>, focus: Option<&Focus<'_>>) -> Slots {
+fn acknowledgments<V: Drawn>(moment: &Moment<'_, Node<V>>, focus: Option<&Focus<'_>>) -> Slots {
     let book = focus.and_then(|focus| focus.book).filter(|book| book.phase == Phase::PreCommitting);
     let tile = book.map(|book| {
         let (all, awaited) = (book.voters.len(), book.awaited.len());
@@ -158,7 +162,7 @@ fn acknowledgments<P: Drawn>(moment: &Moment<'_, P>, focus: Option<&Focus<'_>>) 
 }
 
 /// A narrow stage has no line for headers, so each vote names its bank.
-fn votes<P: Drawn>(moment: &Moment<'_, P>, focus: Option<&Focus<'_>>, is_wide: bool) -> Slots {
+fn votes<V: Drawn>(moment: &Moment<'_, Node<V>>, focus: Option<&Focus<'_>>, is_wide: bool) -> Slots {
     let mut sites =
         focus.map_or_else(|| moment.node_ids().skip(1).collect(), |focus| focus.account.participants.clone());
     sites.sort_unstable();
@@ -180,7 +184,7 @@ fn votes<P: Drawn>(moment: &Moment<'_, P>, focus: Option<&Focus<'_>>, is_wide: b
 }
 
 /// A bank's vote as the coordinator knows it.
-fn vote<P: Drawn>(moment: &Moment<'_, P>, focus: &Focus<'_>, site: NodeId) -> Option<Tile> {
+fn vote<V: Drawn>(moment: &Moment<'_, Node<V>>, focus: &Focus<'_>, site: NodeId) -> Option<Tile> {
     let lang = moment.lang;
     // A crash erases the votes, even if the decision survives it.
     moment.cluster.node(COORDINATOR).filter(|node| node.incarnation() == focus.t.incarnation)?;

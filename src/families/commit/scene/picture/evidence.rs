@@ -2,8 +2,8 @@
 
 use lamplight_scene::moment::Moment;
 
-use crate::protocol::Reason;
-use crate::scene::view::Drawn;
+use crate::protocol::{Node, Reason};
+use crate::scene::Drawn;
 
 /// A kind of tile of the transaction in focus.
 #[derive(Clone, Copy, PartialEq, Eq)]
@@ -18,10 +18,10 @@ pub(super) enum Evidence {
     Decisions,
 }
 
-pub(super) fn of<P: Drawn>(moment: &Moment<'_, P>) -> Option<Evidence> {
+pub(super) fn of<V: Drawn>(moment: &Moment<'_, Node<V>>) -> Option<Evidence> {
     use Reason as R;
     moment.explained()?.effects.iter().find_map(|effect| {
-        Some(match P::base_reason(&effect.why)? {
+        Some(match effect.why {
             R::Updates { .. } | R::WorkDone { .. } | R::AsksForVotes { .. } => Evidence::Changes,
             R::VotesYes { .. } | R::AsksForDecision { .. } | R::CannotHelp { .. } | R::Blocked { .. } => {
                 Evidence::Promises

@@ -6,8 +6,10 @@ use lamplight_sim::Cluster;
 
 use super::evidence::Evidence;
 use crate::protocol::monitor::{Account, Guess};
-use crate::protocol::{AbortCause, Branch, COORDINATOR, Coordination, Outcome, Phase, Site, TransactionId};
-use crate::scene::view::Drawn;
+use crate::protocol::{
+    AbortCause, Branch, COORDINATOR, Coordination, Node, Outcome, Phase, Site, TransactionId,
+};
+use crate::scene::Drawn;
 
 pub(crate) struct Focus<'a> {
     pub t: TransactionId,
@@ -33,21 +35,25 @@ pub(crate) fn is_split(account: &Account) -> bool {
     !deciders(account, Outcome::Commit).is_empty() && !deciders(account, Outcome::Abort).is_empty()
 }
 
-pub(super) fn latest_aborts<P: Drawn>(cluster: &Cluster<P>) -> Vec<(TransactionId, AbortCause)> {
-    cluster.node(COORDINATOR).and_then(P::coordinator).map(|node| node.latest_aborts()).unwrap_or_default()
+pub(super) fn latest_aborts<V: Drawn>(cluster: &Cluster<Node<V>>) -> Vec<(TransactionId, AbortCause)> {
+    cluster.node(COORDINATOR).and_then(Node::coordinator).map(|node| node.latest_aborts()).unwrap_or_default()
 }
 
 /// The coordinator's open transactions, if it is up.
-pub(crate) fn books<P: Drawn>(cluster: &Cluster<P>) -> impl Iterator<Item = (TransactionId, &Coordination)> {
-    cluster.node(COORDINATOR).and_then(P::coordinator).into_iter().flat_map(|it| it.transactions())
+pub(crate) fn books<V: Drawn>(
+    cluster: &Cluster<Node<V>>,
+) -> impl Iterator<Item = (TransactionId, &Coordination)> {
+    cluster.node(COORDINATOR).and_then(Node::coordinator).into_iter().flat_map(|it| it.transactions())
 }
 
-fn sites<P: Drawn>(cluster: &Cluster<P>) -> impl Iterator<Item = (NodeId, &Site)> {
+fn sites<V: Drawn>(cluster: &Cluster<Node<V>>) -> impl Iterator<Item = (NodeId, &Site)> {
     cluster.nodes().iter().flatten().filter_map(|node| Some((node.id(), node.site()?)))
 }
 
-pub(crate) fn branches<P: Drawn>(cluster: &Cluster<P>) -> impl Iterator<Item = (TransactionId, &Branch)> {
-    cluster.nodes().iter().flatten().filter_map(P::site).flat_map(Site::branches)
+pub(crate) fn branches<V: Drawn>(
+    cluster: &Cluster<Node<V>>,
+) -> impl Iterator<Item = (TransactionId, &Branch)> {
+    cluster.nodes().iter().flatten().filter_map(Node::site).flat_map(Site::branches)
 }
 
 pub(crate) fn is_undecided(book: &Coordination) -> bool {
@@ -55,7 +61,7 @@ pub(crate) fn is_undecided(book: &Coordination) -> bool {
 }
 
 /// Whether a node has yet to decide or to apply a transaction. A crashed bank has nothing to apply after an abort.
-pub(crate) fn is_open<P: Drawn>(cluster: &Cluster<P>, t: TransactionId) -> bool {
+pub(crate) fn is_open<V: Drawn>(cluster: &Cluster<Node<V>>, t: TransactionId) -> bool {
     let is_owed = |focus: Focus<'_>| {
         let owes = |bank: &NodeId| {
             cluster.node(*bank).is_none()
@@ -70,7 +76,7 @@ pub(crate) fn is_open<P: Drawn>(cluster: &Cluster<P>, t: TransactionId) -> bool 
 }
 
 /// Whether a transaction that the running coordinator has decided waits for a bank that is stopped or cut off.
-fn is_stalled<P: Drawn>(cluster: &Cluster<P>, t: TransactionId) -> bool {
+fn is_stalled<V: Drawn>(cluster: &Cluster<Node<V>>, t: TransactionId) -> bool {
     let is_absent = |bank: &NodeId| {
         let (here, there, network) = (COORDINATOR.into(), (*bank).into(), cluster.network());
         cluster.node(*bank).is_none()
@@ -82,12 +88,12 @@ fn is_stalled<P: Drawn>(cluster: &Cluster<P>, t: TransactionId) -> bool {
         && cluster.monitor().accounts().get(&t).is_some_and(|it| it.participants.iter().any(is_absent))
 }
 
-fn is_deciding<P: Drawn>(cluster: &Cluster<P>, t: TransactionId) -> bool {
+fn is_deciding<V: Drawn>(cluster: &Cluster<Node<V>>, t: TransactionId) -> bool {
     books(cluster).any(|(other, book)| other == t && is_undecided(book))
 }
 
 /// The cluster before the latest intervention, if there is a choice of transactions and no workload.
-fn before_last_move<P: Drawn>(moment: &Moment<'_, P>) -> Option<Cluster<P>> {
+fn before_last_move<V: Drawn>(moment: &Moment<'_, Node<V>>) -> Option<Cluster<Node<V>>> {
     let cluster = moment.cluster;
     let has_choice = cluster.monitor().accounts().len() > 1 && cluster.workload().is_none();
     let recording = moment.recording.filter(|_| has_choice)?;
@@ -100,12 +106,12 @@ impl<'a> Focus<'a> {
     ///
     /// After a move, it is the one that the verdict is about. A transaction that the move started or met undecided displaces
     /// stalled ones. If there is none, the one that the move finished stays.
-    pub(super) fn of<P: Drawn>(moment: &Moment<'a, P>) -> Option<Focus<'a>> {
+    pub(super) fn of<V: Drawn>(moment: &Moment<'a, Node<V>>) -> Option<Focus<'a>> {
         let (cluster, before) = (moment.cluster, before_last_move(moment));
         let accounts = cluster.monitor().accounts();
         let newest = *accounts.keys().next_back()?;
-        let was_known = |before: &Cluster<P>, t| before.monitor().accounts().contains_key(&t);
-        let is_fresh = |before: &Cluster<P>| !was_known(before, newest) || is_deciding(before, newest);
+        let was_known = |before: &Cluster<Node<V>>, t| before.monitor().accounts().contains_key(&t);
+        let is_fresh = |before: &Cluster<Node<V>>| !was_known(before, newest) || is_deciding(before, newest);
         let is_current = |t: &TransactionId| {
             before.as_ref().is_none_or(|before| {
                 // The coordinator also keeps a finished transaction until every acknowledgment has arrived.
@@ -130,7 +136,7 @@ impl<'a> Focus<'a> {
     }
 
     /// `None` unless the transaction is recent.
-    pub(crate) fn about<P: Drawn>(cluster: &'a Cluster<P>, t: TransactionId) -> Option<Focus<'a>> {
+    pub(crate) fn about<V: Drawn>(cluster: &'a Cluster<Node<V>>, t: TransactionId) -> Option<Focus<'a>> {
         let account = cluster.monitor().accounts().get(&t)?;
         let book = books(cluster).find(|(other, _)| *other == t).map(|(_, book)| book);
         let in_doubt = sites(cluster).filter(|(_, site)| site.in_doubt().any(|(other, _)| other == t));
@@ -192,16 +198,16 @@ impl<'a> Focus<'a> {
     }
 
     /// The bank that aborted first, if it did so by the termination protocol of 3PC.
-    pub(crate) fn aborting_backup<P: Drawn>(&self, cluster: &Cluster<P>) -> Option<NodeId> {
+    pub(crate) fn aborting_backup<V: Drawn>(&self, cluster: &Cluster<Node<V>>) -> Option<NodeId> {
         let known = self.account.decided.iter().find(|(_, outcome)| *outcome == Outcome::Abort);
         let first = known.map(|(node, _)| *node).or(self.aborted.first()).filter(|node| *node != COORDINATOR);
-        let settings = P::settings(&cluster.setup().options);
+        let settings = V::settings(&cluster.setup().options);
         let all_agreed = self.account.participants.iter().all(|site| self.agreed(*site) == Some(true));
         first.filter(|_| settings.asks_outcomes && !settings.break_rules.any() && all_agreed)
     }
 
     /// Why the coordinator aborted it, if it runs and remembers.
-    pub(crate) fn abort_cause<P: Drawn>(&self, cluster: &Cluster<P>) -> Option<AbortCause> {
+    pub(crate) fn abort_cause<V: Drawn>(&self, cluster: &Cluster<Node<V>>) -> Option<AbortCause> {
         let remembered = || latest_aborts(cluster).into_iter().find(|(t, _)| *t == self.t);
         self.book.and_then(|book| book.cause).or_else(|| Some(remembered()?.1))
     }

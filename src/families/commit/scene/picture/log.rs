@@ -9,23 +9,21 @@ use lamplight_scene::{Lang, word};
 
 use super::evidence::Evidence;
 use super::focus::Focus;
-use crate::protocol::{COORDINATOR, Record, Site, Write};
+use crate::protocol::{COORDINATOR, Node, Record, Site, Write};
+use crate::scene::Drawn;
 use crate::scene::beats::{transaction_name, transaction_tag};
 use crate::scene::records;
-use crate::scene::view::Drawn;
 
 /// How many of the last records are searched.
 const RECORDS_SEARCHED: usize = 256;
 
 fn kind(record: &Record, shows_ends: bool, lang: Lang) -> Option<&'static str> {
-    if let Some((_, guessed)) = record.heuristic() {
-        return Some(records::heuristic_kind(guessed, lang));
-    }
     match record {
         Record::Initiation { .. } => Some(word!(lang, "begin", "开始")),
         Record::Prepared { .. } => Some(word!(lang, "prepared", "已准备")),
         Record::Commit { .. } => Some(word!(lang, "commit", "提交")),
         Record::Abort { .. } => Some(word!(lang, "abort", "中止")),
+        Record::Heuristic { guessed, .. } => Some(records::heuristic_kind(*guessed, lang)),
         Record::End { .. } if shows_ends => Some(word!(lang, "end", "结束")),
         _ => None,
     }
@@ -42,8 +40,8 @@ fn unlogged_abort(lang: Lang) -> Tile {
 }
 
 /// A row of `most` tiles. Only records of other transactions than the one in focus name theirs.
-pub(super) fn tail<P: Drawn>(
-    moment: &Moment<'_, P>,
+pub(super) fn tail<V: Drawn>(
+    moment: &Moment<'_, Node<V>>,
     focus: Option<&Focus<'_>>,
     id: NodeId,
     most: usize,
@@ -68,16 +66,16 @@ pub(super) fn tail<P: Drawn>(
     let is_unsynced = |record: &Record| {
         let Record::Commit { transaction, .. } = record else { return false };
         let account = moment.cluster.monitor().accounts().get(transaction);
-        record.heuristic().is_none() && account.is_some_and(|it| it.decided.is_empty())
+        account.is_some_and(|it| it.decided.is_empty())
     };
     let mut tiles = Vec::new();
-    if let Some(log) = moment.state(id).map(P::log) {
+    if let Some(log) = moment.state(id).map(Node::log) {
         let first = log.len().saturating_sub(RECORDS_SEARCHED);
         // A crashed node is shown as it would restart, so leave out what recovery would append.
         let entries = (first..).zip(log.entries_from(first));
         let entries = entries.filter(|(_, entry)| !is_down || entry.write == Write::Recovered);
         // In 3PC, every transaction has this record, which would appear under the last phase while the first one runs.
-        let omits_begin = P::settings(moment.options()).asks_outcomes && !moment.is_chosen("log");
+        let omits_begin = V::settings(moment.options()).asks_outcomes && !moment.is_chosen("log");
         let shown: Vec<_> = entries
             .filter(|(_, entry)| !(omits_begin && matches!(entry.record, Record::Initiation { .. })))
             .filter(|(_, entry)| entry.record.transaction().is_some_and(is_current))
@@ -87,14 +85,16 @@ pub(super) fn tail<P: Drawn>(
             let is_durable =
                 *at < log.durable() || (entry.write == Write::Recovered && !is_unsynced(&entry.record));
             let (fill, tone) = match entry.record {
-                _ if entry.record.heuristic().is_some() => (Fill::Solid, Tone::Contender),
+                Record::Heuristic { .. } => (Fill::Solid, Tone::Contender),
                 Record::Commit { .. } => (Fill::Solid, Tone::Good),
                 Record::Abort { .. } => (Fill::Solid, Tone::Plain),
                 _ => (Fill::Filled, Tone::Member),
             };
             let t = entry.record.transaction().unwrap_or_default();
             let text = match focus == Some(t) {
-                _ if entry.record.heuristic().is_some() => Label::or(*kind, word!(lang, "manual", "手动")),
+                _ if matches!(entry.record, Record::Heuristic { .. }) => {
+                    Label::or(*kind, word!(lang, "manual", "手动"))
+                }
                 true => Label::from(*kind),
                 false => Label::or(format!("{kind} {}", transaction_tag(t)), *kind),
             };
@@ -102,7 +102,7 @@ pub(super) fn tail<P: Drawn>(
             tile.is_evidence = focus == Some(t)
                 && match entry.record {
                     Record::Prepared { .. } => evidence == Some(Evidence::Promises),
-                    Record::Commit { .. } | Record::Abort { .. } => {
+                    Record::Commit { .. } | Record::Abort { .. } | Record::Heuristic { .. } => {
                         evidence == Some(Evidence::Decisions)
                             || (id == COORDINATOR && evidence == Some(Evidence::Votes))
                     }

@@ -22,8 +22,8 @@ use lamplight_scene::word;
 
 use self::focus::Focus;
 use self::verdict::Verdict;
-use crate::protocol::COORDINATOR;
-use crate::scene::view::Drawn;
+use crate::protocol::{COORDINATOR, Node};
+use crate::scene::Drawn;
 
 /// How many cards fit in the row of banks.
 const WIDE_CARDS: usize = 4;
@@ -35,7 +35,7 @@ const BANK_WIDTH: u16 = 330;
 const NARROW_TOTAL_WIDTH: u16 = 96;
 const NARROW_CLIENT_WIDTH: u16 = 44;
 
-pub(super) fn picture<P: Drawn>(moment: &Moment<'_, P>) -> Picture {
+pub(super) fn picture<V: Drawn>(moment: &Moment<'_, Node<V>>) -> Picture {
     let lang = moment.lang;
     let focus = Focus::of(moment).map(|focus| Focus { evidence: evidence::of(moment), ..focus });
     let focus = focus.as_ref();
@@ -66,7 +66,7 @@ pub(super) fn picture<P: Drawn>(moment: &Moment<'_, P>) -> Picture {
     }
     let sites: Vec<NodeId> = moment.node_ids().skip(1).collect();
     let is_in_doubt = |site| {
-        moment.cluster.node(site).and_then(P::site).is_some_and(|site| site.in_doubt().next().is_some())
+        moment.cluster.node(site).and_then(Node::site).is_some_and(|site| site.in_doubt().next().is_some())
     };
     let banks = |is_wide| {
         let most = if is_wide { WIDE_CARDS } else { NARROW_CARDS };
@@ -88,7 +88,7 @@ pub(super) fn picture<P: Drawn>(moment: &Moment<'_, P>) -> Picture {
             }
             None => total,
         };
-        let width = coordinator::width::<P>(moment);
+        let width = coordinator::width::<V>(moment);
         let top = vec![clients.width(SIDE_WIDTH), coordinator(true).width(width), right];
         let gap_x = if sites.len() <= NARROW_CARDS && banks.len() == sites.len() { 150 } else { 30 };
         Block::column(vec![Block::row(top).gaps(130, 0), Block::row(banks).gaps(gap_x, 8)]).gaps(0, 100)

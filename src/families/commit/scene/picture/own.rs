@@ -41,7 +41,6 @@ pub(in crate::scene) fn state(node: View<'_>, names: &dyn Names) -> Vec<Block> {
 pub(in crate::scene) fn record(record: &Record, names: &dyn Names) -> Option<String> {
     let lang = names.lang();
     Some(match record {
-        _ if record.heuristic().is_some() => records::text(record, lang),
         Record::Started { .. } | Record::Checkpoint(_) => return None,
         Record::Update { key, before, after, .. } => format!("{key} {} → {after}", before.value),
         Record::Prepared { transaction, .. } => {

@@ -12,13 +12,14 @@ use super::evidence::Evidence;
 use super::focus::Focus;
 use super::{log, parts};
 use crate::describe::branch_text;
-use crate::protocol::{Branch, BranchState, Duty, Key, Site, TransactionId};
+use crate::protocol::{Branch, BranchState, Duty, Key, Node, Site, TransactionId};
+use crate::scene::Drawn;
 use crate::scene::causes::guess_text;
-use crate::scene::view::{Drawn, View};
+use crate::scene::view::View;
 
 /// A lock is red only if `verdict`, the tone of the outcome, is.
-pub(super) fn card<P: Drawn>(
-    moment: &Moment<'_, P>,
+pub(super) fn card<V: Drawn>(
+    moment: &Moment<'_, Node<V>>,
     focus: Option<&Focus<'_>>,
     id: NodeId,
     is_wide: bool,
@@ -41,7 +42,7 @@ pub(super) fn card<P: Drawn>(
         ),
         false => (status, tone),
     };
-    let site = moment.state(id).filter(|node| !matches!(node.duty(), Duty::Out(_))).and_then(P::site);
+    let site = moment.state(id).filter(|node| !matches!(node.duty(), Duty::Out(_))).and_then(Node::site);
     let mut account = site.and_then(account);
     if let Some(account) = account.as_mut().filter(|account| account.holder == in_focus) {
         account.is_evidence = focus.is_some_and(|focus| focus.evidence == Some(Evidence::Changes));
@@ -65,8 +66,13 @@ pub(super) fn card<P: Drawn>(
 }
 
 /// An account that a command has opened must not displace the one that the setup lists, nor the other way round.
-fn second_account<P: Drawn>(moment: &Moment<'_, P>, id: NodeId, site: &Site, shown: &Key) -> Option<Slot> {
-    let listed = &P::settings(moment.options()).resources.balances;
+fn second_account<V: Drawn>(
+    moment: &Moment<'_, Node<V>>,
+    id: NodeId,
+    site: &Site,
+    shown: &Key,
+) -> Option<Slot> {
+    let listed = &V::settings(moment.options()).resources.balances;
     let is_listed = |key: &Key| listed.iter().any(|it| it.at.site == id && it.at.key == *key);
     let accounts = site.store().iter().take(account::KEYS_SEARCHED);
     let mut used = accounts.filter(|(key, version)| is_listed(key) || version.written_by.is_some());

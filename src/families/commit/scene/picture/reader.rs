@@ -7,10 +7,10 @@ use lamplight_scene::picture::{Argument, Block, Card, CommandBox, Label, Part};
 use lamplight_scene::{say, word};
 use lamplight_sim::Address;
 
-use crate::protocol::{Answer, Command, Outcome};
+use crate::protocol::{Answer, Command, Node, Outcome};
 use crate::scenario::account;
+use crate::scene::Drawn;
 use crate::scene::causes::ended_text;
-use crate::scene::view::Drawn;
 
 /// The payment that a card offers.
 struct Payment {
@@ -34,7 +34,7 @@ impl Payment {
     }
 }
 
-pub(super) fn card<P: Drawn>(moment: &Moment<'_, P>) -> Option<Block> {
+pub(super) fn card<V: Drawn>(moment: &Moment<'_, Node<V>>) -> Option<Block> {
     let lang = moment.lang;
     let has_both_banks = moment.cluster.setup().nodes > account("bob").site.0;
     let reader = moment.reader().filter(|_| moment.shows("command-box") && has_both_banks)?;
@@ -47,7 +47,7 @@ pub(super) fn card<P: Drawn>(moment: &Moment<'_, P>) -> Option<Block> {
 }
 
 /// The next client's card, if an author asks for it. A client sends one request at a time, so a deadlock takes two.
-pub(super) fn second_card<P: Drawn>(moment: &Moment<'_, P>) -> Option<Block> {
+pub(super) fn second_card<V: Drawn>(moment: &Moment<'_, Node<V>>) -> Option<Block> {
     let lang = moment.lang;
     let is_wanted = moment.is_chosen("second-box") && moment.shows("second-box");
     let client = moment.cluster.clients().get(moment.reader()?.index() + 1).filter(|_| is_wanted)?.id;
@@ -59,7 +59,7 @@ pub(super) fn second_card<P: Drawn>(moment: &Moment<'_, P>) -> Option<Block> {
 }
 
 /// The reader types only the amount, unless the run has other commands for this client.
-fn command_box<P: Drawn>(moment: &Moment<'_, P>, client: ClientId, payment: &Payment) -> CommandBox {
+fn command_box<V: Drawn>(moment: &Moment<'_, Node<V>>, client: ClientId, payment: &Payment) -> CommandBox {
     let lang = moment.lang;
     let amount_of = |command| payment.amount_of(command);
     let (next, last) = (moment.next_command(client), moment.last_command(client));

@@ -7,9 +7,9 @@ use lamplight_scene::{say, word};
 
 use super::focus::Focus;
 use super::verdict::Verdict;
-use crate::protocol::{Balance, Duty, Outcome, Place, TransactionId};
+use crate::protocol::{Balance, Duty, Node, Outcome, Place, TransactionId};
 use crate::scenario::ACCOUNT;
-use crate::scene::view::Drawn;
+use crate::scene::Drawn;
 
 /// With more accounts, the bar would be too fine to read.
 const ACCOUNTS_MAX: usize = 4;
@@ -27,8 +27,8 @@ pub(super) struct Money {
 }
 
 /// `None` unless the setup lists a few accounts, and only chosen commands change them.
-pub(super) fn count<P: Drawn>(moment: &Moment<'_, P>, focus: Option<&Focus<'_>>) -> Option<Money> {
-    let listed = &P::settings(moment.options()).resources.balances;
+pub(super) fn count<V: Drawn>(moment: &Moment<'_, Node<V>>, focus: Option<&Focus<'_>>) -> Option<Money> {
+    let listed = &V::settings(moment.options()).resources.balances;
     if !(2..=ACCOUNTS_MAX).contains(&listed.len()) || moment.has_workload() {
         return None;
     }
@@ -58,8 +58,8 @@ pub(super) fn count<P: Drawn>(moment: &Moment<'_, P>, focus: Option<&Focus<'_>>)
 }
 
 /// The accounts that a command has written although the setup does not list them. They open with the default balance.
-fn unlisted<P: Drawn>(moment: &Moment<'_, P>, listed: &[Balance]) -> Vec<Balance> {
-    let balance = P::settings(moment.options()).resources.opening_balance;
+fn unlisted<V: Drawn>(moment: &Moment<'_, Node<V>>, listed: &[Balance]) -> Vec<Balance> {
+    let balance = V::settings(moment.options()).resources.opening_balance;
     let sites = moment.node_ids().skip(1).filter_map(|id| Some((id, moment.state(id)?.site()?)));
     let written = sites.flat_map(|(id, site)| {
         let versions = site.store().iter().filter(|(_, version)| version.written_by.is_some());
@@ -77,7 +77,7 @@ fn name(account: &Balance, all: &[Balance]) -> Label {
 }
 
 /// The headline of an author who points at the total, once that has changed.
-pub(super) fn verdict<P: Drawn>(moment: &Moment<'_, P>, money: &Money) -> Option<Verdict> {
+pub(super) fn verdict<V: Drawn>(moment: &Moment<'_, Node<V>>, money: &Money) -> Option<Verdict> {
     let Money { opening, total, .. } = money;
     let text = say!(
         moment.lang,
@@ -89,8 +89,8 @@ pub(super) fn verdict<P: Drawn>(moment: &Moment<'_, P>, money: &Money) -> Option
 }
 
 /// A changed total is harm only if the headline reports some.
-pub(super) fn block<P: Drawn>(
-    moment: &Moment<'_, P>,
+pub(super) fn block<V: Drawn>(
+    moment: &Moment<'_, Node<V>>,
     money: &Money,
     headline: Tone,
     share_min: i64,
@@ -121,10 +121,14 @@ pub(super) fn block<P: Drawn>(
 }
 
 /// An account's committed balance, and the change that a committed transaction still owes it. A lost disk holds nothing.
-fn balance<P: Drawn>(moment: &Moment<'_, P>, focus: Option<&Focus<'_>>, account: &Balance) -> (i64, i64) {
+fn balance<V: Drawn>(
+    moment: &Moment<'_, Node<V>>,
+    focus: Option<&Focus<'_>>,
+    account: &Balance,
+) -> (i64, i64) {
     let (id, key) = (account.at.site, &account.at.key);
     let node = moment.state(id).filter(|node| !matches!(node.duty(), Duty::Out(_)));
-    let Some(site) = node.and_then(P::site) else { return (0, 0) };
+    let Some(site) = node.and_then(Node::site) else { return (0, 0) };
     let in_place = site.store().get(key).value;
     let before = site
         .branches()
@@ -136,7 +140,7 @@ fn balance<P: Drawn>(moment: &Moment<'_, P>, focus: Option<&Focus<'_>>, account:
     }
 }
 
-fn is_committed<P: Drawn>(moment: &Moment<'_, P>, focus: Option<&Focus<'_>>, t: TransactionId) -> bool {
+fn is_committed<V: Drawn>(moment: &Moment<'_, Node<V>>, focus: Option<&Focus<'_>>, t: TransactionId) -> bool {
     let decisions =
         moment.cluster.monitor().accounts().get(&t).into_iter().flat_map(|account| &account.decided);
     focus.is_some_and(|focus| focus.t == t && !focus.committed.is_empty())

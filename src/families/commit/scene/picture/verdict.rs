@@ -11,10 +11,10 @@ use lamplight_sim::step::{Body, Envelope, Event};
 
 use super::focus::{Focus, is_open, latest_aborts};
 use crate::protocol::deadlock::WaitForGraph;
-use crate::protocol::{AbortCause, COORDINATOR, Duty, Message, Phase, TransactionId};
+use crate::protocol::{AbortCause, COORDINATOR, Duty, Message, Node, Phase, TransactionId};
 use crate::scenario::{ACCOUNT, BANK, MONEY};
+use crate::scene::Drawn;
 use crate::scene::beats::transaction_name;
-use crate::scene::view::Drawn;
 use crate::scene::{causes, roles};
 
 /// How many waiters of each bank are searched for a deadlock.
@@ -77,7 +77,7 @@ impl Verdict {
     }
 }
 
-pub(super) fn of<P: Drawn>(cluster: &Cluster<P>, focus: &Focus<'_>, names: &dyn Names) -> Verdict {
+pub(super) fn of<V: Drawn>(cluster: &Cluster<Node<V>>, focus: &Focus<'_>, names: &dyn Names) -> Verdict {
     let (lang, t) = (names.lang(), focus.t);
     match (focus.committed.is_empty(), focus.aborted.is_empty()) {
         (true, false) | (false, true) if holds_up_next_request(cluster, t) => {
@@ -123,12 +123,12 @@ pub(super) fn of<P: Drawn>(cluster: &Cluster<P>, focus: &Focus<'_>, names: &dyn 
     }
 }
 
-fn is_coordinating<P: Drawn>(cluster: &Cluster<P>) -> bool {
+fn is_coordinating<V: Drawn>(cluster: &Cluster<Node<V>>) -> bool {
     cluster.node(COORDINATOR).is_some_and(|node| node.duty() == Duty::TakesPart)
 }
 
 /// Whether a request waits for the crashed coordinator, after each earlier one has been answered and `t` is over.
-fn holds_up_next_request<P: Drawn>(cluster: &Cluster<P>, t: TransactionId) -> bool {
+fn holds_up_next_request<V: Drawn>(cluster: &Cluster<Node<V>>, t: TransactionId) -> bool {
     let clients = cluster.clients().iter();
     let started = cluster.monitor().accounts().len() as u64;
     cluster.node(COORDINATOR).is_none()
@@ -138,8 +138,8 @@ fn holds_up_next_request<P: Drawn>(cluster: &Cluster<P>, t: TransactionId) -> bo
 }
 
 /// Why the backup coordinator of 3PC aborted a transaction that others committed.
-fn termination<P: Drawn>(
-    cluster: &Cluster<P>,
+fn termination<V: Drawn>(
+    cluster: &Cluster<Node<V>>,
     focus: &Focus<'_>,
     backup: NodeId,
     names: &dyn Names,
@@ -164,7 +164,7 @@ fn termination<P: Drawn>(
     text
 }
 
-fn aborted<P: Drawn>(cluster: &Cluster<P>, focus: &Focus<'_>, names: &dyn Names) -> Verdict {
+fn aborted<V: Drawn>(cluster: &Cluster<Node<V>>, focus: &Focus<'_>, names: &dyn Names) -> Verdict {
     let lang = names.lang();
     let t = transaction_name(focus.t, lang);
     let text = match (focus.abort_cause(cluster), focus.aborting_backup(cluster)) {
@@ -199,7 +199,7 @@ fn aborted<P: Drawn>(cluster: &Cluster<P>, focus: &Focus<'_>, names: &dyn Names)
     Verdict::new(text, Tone::Plain)
 }
 
-fn stuck<P: Drawn>(cluster: &Cluster<P>, focus: &Focus<'_>, names: &dyn Names) -> Option<Verdict> {
+fn stuck<V: Drawn>(cluster: &Cluster<Node<V>>, focus: &Focus<'_>, names: &dyn Names) -> Option<Verdict> {
     let (lang, t) = (names.lang(), focus.t);
     if let Some(cycle) = deadlock(cluster, t) {
         let text = say!(
@@ -218,7 +218,7 @@ fn stuck<P: Drawn>(cluster: &Cluster<P>, focus: &Focus<'_>, names: &dyn Names) -
     blocked(cluster, focus, names)
 }
 
-fn blocked<P: Drawn>(cluster: &Cluster<P>, focus: &Focus<'_>, names: &dyn Names) -> Option<Verdict> {
+fn blocked<V: Drawn>(cluster: &Cluster<Node<V>>, focus: &Focus<'_>, names: &dyn Names) -> Option<Verdict> {
     let (lang, t) = (names.lang(), focus.t);
     // A bank that has crashed after its yes vote is in doubt again when it restarts.
     let crashed_in_doubt = |site: NodeId| {
@@ -230,7 +230,7 @@ fn blocked<P: Drawn>(cluster: &Cluster<P>, focus: &Focus<'_>, names: &dyn Names)
             .participants
             .iter()
             .all(|site| focus.in_doubt.contains(*site) || crashed_in_doubt(*site));
-    let has_backup = P::settings(&cluster.setup().options).asks_outcomes;
+    let has_backup = V::settings(&cluster.setup().options).asks_outcomes;
     let (t, coordinator) = (transaction_name(t, lang), roles::coordinator(names));
     let is_announced = cluster.queue().iter().any(|entry| {
         let Event::Message(Envelope { body: Body::Peer(message), .. }) = &entry.event else { return false };
@@ -252,7 +252,7 @@ fn blocked<P: Drawn>(cluster: &Cluster<P>, focus: &Focus<'_>, names: &dyn Names)
     })
 }
 
-fn progress<P: Drawn>(cluster: &Cluster<P>, focus: &Focus<'_>, names: &dyn Names) -> String {
+fn progress<V: Drawn>(cluster: &Cluster<Node<V>>, focus: &Focus<'_>, names: &dyn Names) -> String {
     let lang = names.lang();
     let (t, coordinator) = (transaction_name(focus.t, lang), roles::coordinator(names));
     if !is_coordinating(cluster) {
@@ -302,7 +302,7 @@ fn progress<P: Drawn>(cluster: &Cluster<P>, focus: &Focus<'_>, names: &dyn Names
 }
 
 /// The cycle through `t` in the banks' own lock tables, which the coordinator may not know yet.
-fn deadlock<P: Drawn>(cluster: &Cluster<P>, t: TransactionId) -> Option<Vec<TransactionId>> {
+fn deadlock<V: Drawn>(cluster: &Cluster<Node<V>>, t: TransactionId) -> Option<Vec<TransactionId>> {
     let mut graph = WaitForGraph::default();
     for (id, site) in cluster.nodes().iter().flatten().filter_map(|node| Some((node.id(), node.site()?))) {
         for waiter in site.locks().waiting().take(WAITERS_SEARCHED) {

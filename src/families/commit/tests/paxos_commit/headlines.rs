@@ -43,7 +43,6 @@ impl Reading<PaxosCommit> for Heard {
                 agrees(t, outcome) && cost.messages == heard.counted.get(&t).copied().unwrap_or(0),
                 "the outcome or the number of messages is wrong",
             ),
-            _ => Some("an unknown headline"),
         }
     }
 }

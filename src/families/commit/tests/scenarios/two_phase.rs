@@ -148,7 +148,7 @@ fn presumed_abort_and_presumed_commit_cost_what_their_texts_say() {
 fn a_reader_drops_out_and_writes_nothing() {
     let run = run("read-only", 7, 400_000);
     let reader = run.cluster.node(NodeId(3)).unwrap();
-    assert!(reader.log().entries().iter().all(|entry| !entry.record.is_commit_protocol()));
+    assert!(reader.log().entries().all(|entry| !entry.record.is_commit_protocol()));
     assert!(run.seen.reasons.contains(&(NodeId(3), Reason::VotesReadOnly { transaction: FIRST })));
     assert_eq!((run.balance("alice"), run.balance("bob")), (70, 130));
 }
