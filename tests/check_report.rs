@@ -6,7 +6,7 @@ use std::sync::Arc;
 use lamplight::check::Checkable;
 use lamplight::check::run::{Plan, Subject, run};
 use lamplight::protocol::atomic_commit::TwoPhaseCommit;
-use lamplight::protocol::raft::Raft;
+use lamplight::protocol::raft::Server;
 use lamplight::scenario::{About, Presets, Scenario, link};
 use lamplight::sim::Intervention;
 
@@ -79,7 +79,7 @@ fn a_link_shows_the_violation<P: Checkable + Presets>(rule: &str) {
 
 #[test]
 fn a_failure_with_drawn_commands_replays_from_its_link() {
-    a_link_shows_the_violation::<Raft>("read_at_follower");
+    a_link_shows_the_violation::<Server>("read_at_follower");
     a_link_shows_the_violation::<TwoPhaseCommit>("recover_without_locks");
 }
 

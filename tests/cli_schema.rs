@@ -7,7 +7,7 @@ use lamplight::protocol::atomic_commit::{ThreePhaseCommit, TwoPhaseCommit};
 use lamplight::protocol::consistent_hashing::store::Server;
 use lamplight::protocol::paxos::multi::MultiPaxos;
 use lamplight::protocol::paxos::synod::Synod;
-use lamplight::protocol::raft::Raft;
+use lamplight::protocol::raft;
 use lamplight::scenario::json;
 use lamplight::scene::registry::{PROTOCOLS, run_script};
 use lamplight::scene::{catalogue, open};
@@ -85,7 +85,7 @@ fn all_interventions() -> Value {
 fn every_intervention_is_read_and_written_as_the_schema_says() {
     let file = all_interventions();
     assert_eq!(faults_of(&file), Vec::<String>::new());
-    let read = json::read::<Raft>(&file.to_string()).unwrap();
+    let read = json::read::<raft::Server>(&file.to_string()).unwrap();
     let written: Value = serde_json::from_str(&json::write(&read)).unwrap();
     assert_eq!(faults_of(&written), Vec::<String>::new());
     for (number, done) in file["interventions"].as_array().unwrap().iter().enumerate() {
@@ -132,7 +132,7 @@ fn what_the_schema_refuses_is_refused() {
     ];
     for file in wrong {
         assert_ne!(faults_of(&file), Vec::<String>::new(), "the schema allows {file}");
-        assert!(json::read::<Raft>(&file.to_string()).is_err(), "the program allows {file}");
+        assert!(json::read::<raft::Server>(&file.to_string()).is_err(), "the program allows {file}");
     }
 }
 

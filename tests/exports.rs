@@ -7,7 +7,7 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use lamplight::lang::Lang;
 use lamplight::protocol::paxos::{multi::MultiPaxos, synod::Synod};
-use lamplight::protocol::raft::Raft;
+use lamplight::protocol::raft::Server;
 use lamplight::protocol::{Disposition, NodeId, Watched};
 use lamplight::scenario::{Presets, Scenario};
 use lamplight::scene::export::{mermaid, prometheus, shiviz};
@@ -113,10 +113,10 @@ fn percentile(sorted: &[u64], percent: usize) -> u64 {
 
 #[test]
 fn metrics_are_what_a_watcher_counts_at_any_step_and_whatever_was_recorded_beyond_it() {
-    compare::<Raft>();
+    compare::<Server>();
     compare::<MultiPaxos>();
     compare::<Synod>();
-    assert!(Raft::elects_leaders() && MultiPaxos::elects_leaders() && !Synod::elects_leaders());
+    assert!(Server::elects_leaders() && MultiPaxos::elects_leaders() && !Synod::elects_leaders());
 }
 
 fn compare<P: Portray>() {
@@ -157,8 +157,8 @@ fn compare<P: Portray>() {
 
 #[test]
 fn the_buckets_of_the_charts_add_up_to_the_totals_at_the_end() {
-    for preset in Raft::presets() {
-        let mut scenario = Scenario::<Raft>::of_setup((preset.setup)(), preset.seed);
+    for preset in Server::presets() {
+        let mut scenario = Scenario::<Server>::of_setup((preset.setup)(), preset.seed);
         scenario.cursor = 3_000;
         let recording = scenario.record().map_err(|cut| cut.problem).unwrap();
         let found = metrics(&recording, recording.steps());

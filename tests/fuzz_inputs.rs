@@ -13,7 +13,8 @@ mod families;
 use std::sync::OnceLock;
 
 use lamplight::lang::Lang;
-use lamplight::protocol::raft::{Raft, Record};
+use lamplight::protocol::key_value::Store;
+use lamplight::protocol::raft::{Record, Server};
 use lamplight::protocol::wal;
 use lamplight::scenario::{Presets, json, link};
 use lamplight::scene::{Workbench, catalogue, open, trace};
@@ -213,13 +214,13 @@ fn files_with_figures_at_the_ends_of_their_ranges() {
 fn scenario_files_that_nest_and_repeat() {
     for depth in [100, 10_000, 1_000_000] {
         for open in ["[", "{\"setup\":", "{\"a\":["] {
-            assert!(json::read::<Raft>(&open.repeat(depth)).is_err());
+            assert!(json::read::<Server>(&open.repeat(depth)).is_err());
         }
     }
     let many = vec![r#"{"step":1,"act":"heal"}"#; 100_000].join(",");
     let file = format!(r#"{{"format":1,"protocol":"raft","interventions":[{many}]}}"#);
-    assert!(json::read::<Raft>(&file).is_err());
-    assert!(json::read::<Raft>(&" ".repeat(json::JSON_BYTES_MAX + 1)).is_err());
+    assert!(json::read::<Server>(&file).is_err());
+    assert!(json::read::<Server>(&" ".repeat(json::JSON_BYTES_MAX + 1)).is_err());
     assert_memory_is_bounded();
 }
 
@@ -294,7 +295,7 @@ fn bytes_and_texts_of_no_kind() {
             ["", "run=1.", "run=2.", "run=3.", "#run=", "{\"format\":1,\"protocol\":\"raft\",", "raft/", "{"];
         let text = format!("{}{text}", pick(&looks_like, &mut stream));
         assert!(!read_link(&text, &mut stream) || text.contains("run="));
-        let _ = json::read::<Raft>(&text);
+        let _ = json::read::<Server>(&text);
         let _ = trace::link_of(&text);
         if stream.chance(20_000) {
             let _ = open(&text).map(|mut run| run.digest());
@@ -308,7 +309,7 @@ fn bytes_and_texts_of_no_kind() {
 fn disks_with_changed_bytes() {
     let mut whole = Vec::new();
     for term in 0..6_u64 {
-        wal::append(&Record::HardState { term, voted_for: None }, &mut whole);
+        wal::append(&Record::<Store>::HardState { term, voted_for: None }, &mut whole);
     }
     let all: Vec<u8> = (0..=255).collect();
     for number in 0..scaled(150_000) {
@@ -318,7 +319,7 @@ fn disks_with_changed_bytes() {
         } else {
             mutated(&whole, &all, &mut stream)
         };
-        let found = wal::recover::<Record>(&bytes);
+        let found = wal::recover::<Record<Store>>(&bytes);
         assert!(found.records.len() <= bytes.len(), "{number}");
     }
     assert_memory_is_bounded();

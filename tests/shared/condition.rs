@@ -5,14 +5,14 @@ use proptest::prelude::*;
 use lamplight_lang::Lang;
 use lamplight_paxos::protocol::synod::Synod;
 use lamplight_protocol::Participant;
-use lamplight_raft::protocol::Raft;
+use lamplight_raft::Server;
 use lamplight_scene::condition::*;
 use lamplight_scene::facts::FactKind;
 
 use crate::support::PROTOCOLS;
 
 fn raft() -> Vocabulary {
-    Vocabulary::of::<Raft>(5, 2)
+    Vocabulary::of::<Server>(5, 2)
 }
 
 /// A condition in its plainest form.
@@ -149,7 +149,7 @@ fn what_is_wrong_is_said_with_its_place_and_with_what_there_is() {
     assert_eq!((at, name.as_str()), (4, "is happy now"));
     assert!(known.contains(&"leads") && known.contains(&"is down"));
     let (at, ConditionProblem::UnknownKind { known, .. }) = problem("delivers Prepare") else { panic!() };
-    assert_eq!((at, known.as_slice()), (10, Raft::MESSAGE_KINDS));
+    assert_eq!((at, known.as_slice()), (10, Server::MESSAGE_KINDS));
     let (at, ConditionProblem::UnknownWord { fact, known, .. }) = problem("n1.role = king") else { panic!() };
     assert_eq!((at, fact), (11, "role"));
     assert!(known.contains(&"leader"));

@@ -5,11 +5,12 @@ use lamplight_check::expectations::*;
 use lamplight_hashing::protocol::store::{Options, Server};
 use lamplight_paxos::protocol::synod::Synod;
 use lamplight_protocol::NodeId;
-use lamplight_raft::protocol::Raft;
 use lamplight_sim::{Chaos, LinkOptions, Scripted};
 use lamplight_sim::{ClusterSetup, Intervention, Workload};
 
-fn setup(acts: Vec<lamplight_sim::InterventionOf<Raft>>) -> ClusterSetup<Raft> {
+fn setup(
+    acts: Vec<lamplight_sim::InterventionOf<lamplight_raft::Server>>,
+) -> ClusterSetup<lamplight_raft::Server> {
     let script = (1..).zip(acts).map(|(at_us, act)| Scripted { at_us, from_leader: false, act });
     ClusterSetup { script: script.collect(), ..ClusterSetup::default() }
 }

@@ -1,12 +1,12 @@
 //! Tests of `scenario::link`.
 
-use lamplight_raft::protocol::Raft;
+use lamplight_raft::Server;
 use lamplight_scenario::link::*;
 use lamplight_scenario::{Presets, Scenario};
 
 fn link() -> String {
-    let preset = Raft::preset("leader-crash").unwrap();
-    let mut scenario = Scenario::<Raft>::of_setup((preset.setup)(), 7);
+    let preset = Server::preset("leader-crash").unwrap();
+    let mut scenario = Scenario::<Server>::of_setup((preset.setup)(), 7);
     (scenario.preset, scenario.cursor) = (Some(preset.name), 420);
     write(&scenario)
 }
@@ -63,10 +63,10 @@ fn what_is_missing_is_missing_whatever_stands_behind_it() {
 #[test]
 fn a_link_of_version_1_is_opened_and_says_that_protocols_behave_differently_since() {
     let old = "run=1.ASYA2f8EVIoiInJhZnQiClsibG9zc3kiLDMwNTMxNDk5OThdCjcKMzAwCg";
-    let read = read::<Raft>(&unpack(old).unwrap());
+    let read = read::<Server>(&unpack(old).unwrap());
     assert_eq!(read.error, Some(LinkError::Earlier));
     assert_eq!(read.scenario.map(|scenario| (scenario.seed, scenario.cursor)), Some((7, 300)));
-    let torn =
-        unpack(&old[..old.len() - 2]).map(|unpacked| lamplight_scenario::link::read::<Raft>(&unpacked).error);
+    let torn = unpack(&old[..old.len() - 2])
+        .map(|unpacked| lamplight_scenario::link::read::<Server>(&unpacked).error);
     assert!(matches!(torn, Err(LinkError::Damaged) | Ok(Some(LinkError::Damaged))), "{torn:?}");
 }

@@ -1,19 +1,19 @@
 //! Tests of `scenario::replay`.
 
 use lamplight_protocol::NodeId;
-use lamplight_raft::protocol::Raft;
+use lamplight_raft::Server;
 use lamplight_scenario::{Presets, Replay, Scenario};
 use lamplight_sim::{Digest, Intervention, Recording, Unsynced};
 
 #[test]
 fn it_comes_to_the_same_run_however_many_steps_it_makes_at_a_time() {
-    let preset = Raft::preset("calm").unwrap();
-    let mut scenario = Scenario::<Raft>::of_setup((preset.setup)(), 7);
+    let preset = Server::preset("calm").unwrap();
+    let mut scenario = Scenario::<Server>::of_setup((preset.setup)(), 7);
     scenario.cursor = 900;
     let crash = Intervention::Crash { node: NodeId(1), unsynced: Unsynced::default(), unsent: 0 };
     scenario.interventions.insert(300, crash);
     scenario.interventions.insert(301, Intervention::Restart { node: NodeId(1) });
-    let digest = |recording: &Recording<Raft>| {
+    let digest = |recording: &Recording<Server>| {
         let mut digest = Digest::default();
         recording.run_on(&mut recording.at(0), recording.steps(), &mut digest);
         digest.finish()
@@ -31,7 +31,7 @@ fn it_comes_to_the_same_run_however_many_steps_it_makes_at_a_time() {
 #[test]
 fn saved_branches_must_form_a_tree_that_has_the_shown_one() {
     use lamplight_sim::history::{Branch, History};
-    let scenario = Scenario::<Raft>::of_setup((Raft::preset("calm").unwrap().setup)(), 7);
+    let scenario = Scenario::<Server>::of_setup((Server::preset("calm").unwrap().setup)(), 7);
     let is_accepted = |parents: &[Option<usize>], shown| {
         let branch = |parent: &Option<usize>| Branch {
             name: String::new(),

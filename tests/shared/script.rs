@@ -4,7 +4,7 @@ use lamplight_check::Checkable;
 use lamplight_check::range::{self, check};
 use lamplight_check::run::{Plan, Subject};
 use lamplight_lang::Lang;
-use lamplight_raft::Server as Raft;
+use lamplight_raft::Server;
 use lamplight_scenario::{Scenario, json};
 use lamplight_scene::Portray;
 use lamplight_scene::registry::{line, protocol_of, run_script};
@@ -169,7 +169,7 @@ fn editors_and_input_methods_do_not_change_the_run() {
 
 #[test]
 fn an_engine_opens_a_script_at_its_start_and_reports_to_an_editor() {
-    static RAFT: &[lamplight_scene::registry::Protocol] = &[line::<Raft>()];
+    static RAFT: &[lamplight_scene::registry::Protocol] = &[line::<Server>()];
     let mut host = Host::new(RAFT, || 0.0);
     let result = |text: &str| serde_json::from_str::<Value>(&host.script_json(text, Lang::En)).unwrap();
     let done = result("nodes 3\nwait 100ms\ncrash n1\nexpect now n1 is up");
@@ -189,7 +189,7 @@ fn an_engine_opens_a_script_at_its_start_and_reports_to_an_editor() {
 
 #[test]
 fn every_statement_is_printed_and_read_back() {
-    let text = assert_round_trip(&json::read::<Raft>(&passed(EVERY_STATEMENT).json()).unwrap());
+    let text = assert_round_trip(&json::read::<Server>(&passed(EVERY_STATEMENT).json()).unwrap());
     assert!(
         text.starts_with("protocol raft\nseed 7\nnodes 3\nclients 2\nset network.latency_us_min = 2ms\n"),
         "{text}"
@@ -218,7 +218,7 @@ fn failures_of_the_checker_are_printed_and_read_back() {
         count
     }
 
-    for count in [of::<Raft>(), of::<lamplight_paxos::Synod>(), of::<lamplight_commit::TwoPhaseServer>()] {
+    for count in [of::<Server>(), of::<lamplight_paxos::Synod>(), of::<lamplight_commit::TwoPhaseServer>()] {
         assert!(count > 0);
     }
 }

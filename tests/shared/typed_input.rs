@@ -2,7 +2,7 @@
 
 use lamplight_lang::Lang;
 use lamplight_paxos::protocol::synod::Synod;
-use lamplight_raft::protocol::Raft;
+use lamplight_raft::Server;
 use lamplight_scene::condition::{Vocabulary, parse};
 use lamplight_scene::registry::protocol_of;
 use lamplight_scene::settings::{Setting, SettingValue, SettingsError, open_with};
@@ -220,7 +220,7 @@ fn settings_are_read_as_typed_and_a_misspelt_one_is_refused() {
 
 #[test]
 fn conditions_are_read_as_typed() {
-    let (raft, paxos) = (Vocabulary::of::<Raft>(5, 1), Vocabulary::of::<Synod>(5, 1));
+    let (raft, paxos) = (Vocabulary::of::<Server>(5, 1), Vocabulary::of::<Synod>(5, 1));
     for (vocabulary, typed, canonical) in [
         (&raft, "n1.commitIndex >= 1,000", "n1.commit_index >= 1000"),
         (&raft, "time >= 500 ms and \"n1\" leads", "time >= 500000us and n1.role = leader"),

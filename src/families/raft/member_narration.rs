@@ -3,11 +3,11 @@
 use lamplight_scene::names::Names;
 use lamplight_scene::say;
 
-use crate::group::Reason;
-use crate::protocol::Reason as B;
+use crate::protocol::Reason;
 
 /// The sentence without its subject.
 pub fn predicate(why: &Reason, names: &dyn Names) -> String {
+    use Reason as R;
     let lang = names.lang();
     // The variables in brackets are nodes.
     macro_rules! it {
@@ -16,216 +16,213 @@ pub fn predicate(why: &Reason, names: &dyn Names) -> String {
             say!(lang, $en, $zh $(, $argument)*)
         }};
     }
-    let base = match *why {
-        Reason::Base(base) => base,
-        Reason::AppendedOwnCommand { index } => {
-            return it!(
-                "appends a change to its Raft log as entry {index}.",
-                "把一次变更追加为 Raft 日志的条目 {index}。"
-            );
-        }
-        Reason::DamagedFileHidesVoters { .. } => {
-            return it!(
-                "cannot read its damaged Raft log, and waits to be readmitted.",
-                "无法读取损坏的 Raft 日志，等待重新加入。"
-            );
-        }
-        // Neither system changes its group's members, breaks a rule of Raft, or reads from a lease or a follower.
-        _ => return it!("takes a step in its Raft group.", "在 Raft 组中执行一步。"),
-    };
-    match base {
-        B::Started { term, .. } => {
+    match *why {
+        R::Started { term, .. } => {
             it!("reads its Raft log, and starts in term {term}.", "读取 Raft 日志，在任期 {term} 启动。")
         }
-        B::TornTailCut { .. } => {
+        R::TornTailCut { .. } => {
             it!("discards a partly written entry of its Raft log.", "丢弃 Raft 日志中只写了一半的条目。")
         }
-        B::NoLaterTerm { .. } => it!(
+        R::NoLaterTerm { .. } => it!(
             "cannot start an election, because no later term exists.",
             "无法发起选举，因为没有更大的任期。"
         ),
-        B::ImpossibleMessage { from, .. } => {
+        R::ImpossibleMessage { from, .. } => {
             it!([from] "discards an invalid Raft message from {from}.", "丢弃 {from} 发来的无效 Raft 消息。")
         }
-        B::GaveUpHeldAnswer { to, .. } => {
+        R::GaveUpHeldAnswer { to, .. } => {
             it!([to] "drops a response to {to} that was waiting for fsync.", "丢弃一个正在等待 fsync 的、给 {to} 的响应。")
         }
-        B::WaitsForLeader { .. } => it!("waits to hear from a Raft leader.", "等待 Raft 领导者的消息。"),
-        B::ElectionTimedOut { .. } => it!(
+        R::WaitsForLeader { .. } => it!("waits to hear from a Raft leader.", "等待 Raft 领导者的消息。"),
+        R::ElectionTimedOut { .. } => it!(
             "has not heard from a Raft leader within its election timeout.",
             "在选举超时之内没有收到 Raft 领导者的消息。"
         ),
-        B::AsksForPreVote { term, .. } => it!(
+        R::AsksForPreVote { term, .. } => it!(
             "asks whether its Raft group would elect it in term {term}.",
             "询问 Raft 组是否会在任期 {term} 选它。"
         ),
-        B::PreVoteGranted { candidate, term } => {
+        R::PreVoteGranted { candidate, term } => {
             it!([candidate] "would vote for {candidate} in term {term}.", "愿意在任期 {term} 投票给 {candidate}。")
         }
-        B::PreVoteReceived { from, .. } => {
+        R::PreVoteReceived { from, .. } => {
             it!([from] "receives {from}'s pre-vote.", "收到 {from} 的预投票。")
         }
-        B::StandsForElection { term } | B::AsksForVote { term, .. } | B::WaitsForVotes { term } => {
+        R::StandsForElection { term } | R::AsksForVote { term, .. } | R::WaitsForVotes { term } => {
             it!("is a candidate in Raft term {term}.", "在 Raft 任期 {term} 参选。")
         }
-        B::VoteGranted { candidate, term } => {
+        R::VoteGranted { candidate, term } => {
             it!([candidate] "votes for {candidate} in term {term}.", "在任期 {term} 投票给 {candidate}。")
         }
-        B::VoteReceived { from, .. } => it!([from] "receives {from}'s vote.", "收到 {from} 的选票。"),
-        B::PreVoteDenied { from, .. } | B::VoteDenied { from, .. } => {
+        R::VoteReceived { from, .. } => it!([from] "receives {from}'s vote.", "收到 {from} 的选票。"),
+        R::PreVoteDenied { from, .. } | R::VoteDenied { from, .. } => {
             it!([from] "does not get {from}'s vote.", "没有得到 {from} 的选票。")
         }
-        B::RefusedOldTerm { candidate, .. }
-        | B::RefusedVotedAlready { candidate, .. }
-        | B::RefusedLeaderKnown { candidate, .. }
-        | B::RefusedOlderLastTerm { candidate, .. }
-        | B::RefusedShorterLog { candidate, .. }
-        | B::IgnoredLeaderAlive { candidate, .. } => {
+        R::RefusedOldTerm { candidate, .. }
+        | R::RefusedVotedAlready { candidate, .. }
+        | R::RefusedLeaderKnown { candidate, .. }
+        | R::RefusedOlderLastTerm { candidate, .. }
+        | R::RefusedShorterLog { candidate, .. }
+        | R::IgnoredLeaderAlive { candidate, .. } => {
             it!([candidate] "does not vote for {candidate}.", "不投票给 {candidate}。")
         }
-        B::HigherTerm { from, term, .. } => {
+        R::HigherTerm { from, term, .. } => {
             it!([from] "learns of Raft term {term} from {from}.", "从 {from} 得知 Raft 任期 {term}。")
         }
-        B::ElectionLost { term } => {
+        R::ElectionLost { term } => {
             it!("loses the Raft election of term {term}.", "在任期 {term} 的 Raft 选举中落选。")
         }
-        B::BecameLeader { term, .. } | B::NoOpOfNewLeader { term, .. } => {
+        R::BecameLeader { term, .. } | R::NoOpOfNewLeader { term, .. } => {
             it!("is elected Raft leader of term {term}.", "当选任期 {term} 的 Raft 领导者。")
         }
-        B::SteppedDown { .. } | B::LostQuorum { .. } => {
+        R::SteppedDown { .. } | R::LostQuorum { .. } => {
             it!("steps down and becomes a Raft follower.", "退为 Raft 跟随者。")
         }
-        B::HasQuorum { .. } | B::ReadConfirmed { .. } => it!(
+        R::HasQuorum { .. } | R::ReadConfirmed { .. } => it!(
             "confirms that it still reaches a majority of its Raft group.",
             "确认自己仍能联系到 Raft 组的多数派。"
         ),
-        B::HeardFromLeader { leader, .. } => {
+        R::HeardFromLeader { leader, .. } => {
             it!([leader] "hears from {leader}, the Raft leader.", "收到 Raft 领导者 {leader} 的消息。")
         }
-        B::HeartbeatDue { .. } | B::KeepsAuthority { .. } => {
+        R::HeartbeatDue { .. } | R::KeepsAuthority { .. } => {
             it!("sends a Raft heartbeat to any followers.", "向跟随者（如果有）发送 Raft 心跳。")
         }
-        B::Replicates { to, .. } | B::Probes { to, .. } => {
+        R::Replicates { to, .. } | R::Probes { to, .. } => {
             it!([to] "replicates its Raft log to {to}.", "向 {to} 复制 Raft 日志。")
         }
-        B::Appended { leader, index, .. } => {
+        R::Appended { leader, index, .. } => {
             it!([leader] "appends Raft entry {index} from {leader}.", "追加来自 {leader} 的 Raft 条目 {index}。")
         }
-        B::RemovedConflict { index, .. } => it!(
+        R::RemovedConflict { index, .. } => it!(
             "deletes conflicting Raft entries from index {index} on.",
             "删除从索引 {index} 起冲突的 Raft 条目。"
         ),
-        B::RefusedToOverwriteCommitted { index, .. } => it!(
+        R::RefusedToOverwriteCommitted { index, .. } => it!(
             "refuses to overwrite the committed Raft entry {index}.",
             "拒绝覆盖已提交的 Raft 条目 {index}。"
         ),
-        B::Acknowledges { match_index } => it!(
+        R::Acknowledges { match_index } => it!(
             "acknowledges the Raft log up to entry {match_index}.",
             "确认截至条目 {match_index} 的 Raft 日志。"
         ),
-        B::ReceivedWithoutCounting { match_index } => it!(
+        R::ReceivedWithoutCounting { match_index } => it!(
             "has the Raft log up to entry {match_index}, but does not count until it is readmitted.",
             "已有截至条目 {match_index} 的 Raft 日志，但重新加入之前不计入多数派。"
         ),
-        B::DoesNotCount { node } => {
+        R::DoesNotCount { node } => {
             it!([node] "does not count {node} toward a majority until it is readmitted.", "在 {node} 重新加入之前不把它计入多数派。")
         }
-        B::RefusedOldLeader { leader: from, .. } | B::LateAnswer { from, .. } => {
+        R::RefusedOldLeader { leader: from, .. } | R::LateAnswer { from, .. } => {
             it!([from] "disregards an outdated Raft message from {from}.", "不理会 {from} 发来的过时 Raft 消息。")
         }
-        B::RefusedNoSuchEntry { .. } => it!(
+        R::RefusedNoSuchEntry { .. } => it!(
             "rejects Raft entries that do not follow on from its log.",
             "拒绝与自己的日志接不上的 Raft 条目。"
         ),
-        B::MatchAdvanced { node, match_index } => {
+        R::MatchAdvanced { node, match_index } => {
             it!([node] "learns that {node} has the Raft log up to entry {match_index}.", "得知 {node} 已有截至条目 {match_index} 的 Raft 日志。")
         }
-        B::HeartbeatAnswered { node, .. } => {
+        R::HeartbeatAnswered { node, .. } => {
             it!([node] "receives {node}'s response to a Raft heartbeat.", "收到 {node} 对 Raft 心跳的响应。")
         }
-        B::Backtracks { node, .. } => {
+        R::Backtracks { node, .. } => {
             it!([node] "goes back in the Raft log to find where {node} agrees.", "在 Raft 日志中回退，寻找与 {node} 一致的位置。")
         }
-        B::Committed { index, .. }
-        | B::CommitLearned { commit: index, .. }
-        | B::AppliedAndAnswered { index, .. } => it!(
+        R::Committed { index, .. }
+        | R::CommitLearned { commit: index, .. }
+        | R::AppliedAndAnswered { index, .. } => it!(
             "knows that the Raft log is committed up to entry {index}.",
             "得知 Raft 日志已提交到条目 {index}。"
         ),
-        B::NotCommittedByCounting { index, .. } => it!(
+        R::NotCommittedByCounting { index, .. } => it!(
             "cannot commit Raft entry {index} yet, because it is from an earlier term.",
             "还不能提交 Raft 条目 {index}，因为它来自更早的任期。"
         ),
-        B::Durable { .. } => it!("finishes an fsync of its Raft log.", "完成 Raft 日志的 fsync。"),
-        B::SyncBeforeAnswering { .. } => {
+        R::Durable { .. } => it!("finishes an fsync of its Raft log.", "完成 Raft 日志的 fsync。"),
+        R::SyncBeforeAnswering { .. } => {
             it!("starts an fsync of its Raft log.", "开始对 Raft 日志执行 fsync。")
         }
-        B::AppendedForClient { index, .. } | B::AlreadyInLog { index, .. } => {
+        R::AppendedForClient { index, .. } | R::AlreadyInLog { index, .. } => {
             it!("has the request in its Raft log as entry {index}.", "已把请求记为 Raft 日志的条目 {index}。")
         }
-        B::AnsweredFromSession { .. } | B::OlderThanPending { .. } => {
+        R::AnsweredFromSession { .. } | R::OlderThanPending { .. } => {
             it!("recognizes a repeated or outdated request.", "识别出一个重复或过时的请求。")
         }
-        B::LeavesOutcomeOpen { index, .. } => it!(
+        R::LeavesOutcomeOpen { index, .. } => it!(
             "cannot tell whether Raft entry {index} will be committed.",
             "无法确定 Raft 条目 {index} 是否会被提交。"
         ),
-        B::OnlyLeaderServes { .. } | B::TransferNeedsLeader { .. } => {
+        R::OnlyLeaderServes { .. } | R::TransferNeedsLeader { .. } => {
             it!("refuses the request, because it is not the Raft leader.", "不是 Raft 领导者，因此拒绝请求。")
         }
-        B::RefusedStoreFull | B::RefusedTooManyUncommitted { .. } | B::RefusedTooManyReads { .. } => {
+        R::RefusedStoreFull | R::RefusedTooManyUncommitted { .. } | R::RefusedTooManyReads { .. } => {
             it!("refuses the request, because it has no room for more.", "已没有空间，因此拒绝请求。")
         }
-        B::ReadWaitsForRound { .. } | B::ReadWaitsAlready { .. } | B::ReadRoundBegins { .. } => it!(
+        R::ReadWaitsForRound { .. } | R::ReadWaitsAlready { .. } | R::ReadRoundBegins { .. } => it!(
             "waits for a majority to confirm that it is still the Raft leader.",
             "等待多数派确认自己仍是 Raft 领导者。"
         ),
-        B::TookSnapshot { .. } => {
+        R::TookSnapshot { .. } => {
             it!("replaces old Raft entries with a snapshot.", "用快照取代旧的 Raft 条目。")
         }
-        B::NeedsSnapshot { node: to, .. } | B::SendsSnapshotChunk { to, .. } => {
+        R::NeedsSnapshot { node: to, .. } | R::SendsSnapshotChunk { to, .. } => {
             it!([to] "sends a snapshot to {to}.", "向 {to} 发送快照。")
         }
-        B::ReceivedSnapshotChunk { .. } => it!("receives part of a snapshot.", "收到快照的一部分。"),
-        B::SnapshotChunkConfirmed { node, .. } => {
+        R::ReceivedSnapshotChunk { .. } => it!("receives part of a snapshot.", "收到快照的一部分。"),
+        R::SnapshotChunkConfirmed { node, .. } => {
             it!([node] "learns how much of the snapshot {node} has.", "得知 {node} 已收到多少快照。")
         }
-        B::InstalledSnapshot { leader, .. } => {
+        R::InstalledSnapshot { leader, .. } => {
             it!([leader] "installs {leader}'s snapshot.", "安装 {leader} 的快照。")
         }
-        B::SnapshotNotNeeded { .. } => {
+        R::SnapshotNotNeeded { .. } => {
             it!("already has everything that the snapshot contains.", "已有快照中的全部内容。")
         }
-        B::SnapshotUnreadable => it!("discards a snapshot that it cannot read.", "丢弃无法读取的快照。"),
-        B::TransferBegins { to, .. } | B::TellsToTimeOutNow { to, .. } => {
+        R::SnapshotUnreadable => it!("discards a snapshot that it cannot read.", "丢弃无法读取的快照。"),
+        R::TransferBegins { to, .. } | R::TellsToTimeOutNow { to, .. } => {
             it!([to] "transfers the Raft leadership to {to}.", "把 Raft 领导权转交给 {to}。")
         }
-        B::TransferImpossible { to } | B::TransferGivenUp { to, .. } => {
+        R::TransferImpossible { to } | R::TransferGivenUp { to, .. } => {
             it!([to] "cannot transfer the Raft leadership to {to}.", "无法把 Raft 领导权转交给 {to}。")
         }
-        B::RefusedDuringTransfer => {
+        R::RefusedDuringTransfer => {
             it!("refuses the request during a leadership transfer.", "正在转交领导权，因此拒绝请求。")
         }
-        B::ToldToTimeOutNow { leader, .. } => {
+        R::ToldToTimeOutNow { leader, .. } => {
             it!([leader] "starts an election at {leader}'s request.", "应 {leader} 的要求发起选举。")
         }
-        B::KeptOut { .. } | B::KeptOutOfElections { .. } | B::DamagedFileKept { .. } => it!(
+        R::KeptOut { .. } | R::KeptOutOfElections { .. } | R::DamagedFileKept { .. } => it!(
             "has lost its Raft log, and does not vote until it is readmitted.",
             "丢失了 Raft 日志，重新加入之前不投票。"
         ),
-        B::IsMember => it!("is already a member of its Raft group.", "已经是 Raft 组的成员。"),
-        B::AsksForReadmission { .. } => {
+        R::IsMember => it!("is already a member of its Raft group.", "已经是 Raft 组的成员。"),
+        R::AsksForReadmission { .. } => {
             it!("asks to be readmitted to its Raft group.", "请求重新加入 Raft 组。")
         }
-        B::ReadmissionProposed { node, .. } | B::ReadmissionInLog { node, .. } => {
+        R::ReadmissionProposed { node, .. } | R::ReadmissionInLog { node, .. } => {
             it!([node] "proposes to readmit {node}.", "提议让 {node} 重新加入。")
         }
-        B::ReadmissionImpossible { .. } => it!(
+        R::ReadmissionImpossible { .. } => it!(
             "cannot be readmitted: the rest of its Raft group is not a majority.",
             "无法重新加入：Raft 组的其余成员不构成多数派。"
         ),
-        B::Returns { .. } | B::IsMemberAgain { .. } => {
+        R::Returns { .. } | R::IsMemberAgain { .. } => {
             it!("is readmitted to its Raft group.", "重新加入 Raft 组。")
         }
+        R::AppendedOwnCommand { index } => {
+            it!(
+                "appends a change to its Raft log as entry {index}.",
+                "把一次变更追加为 Raft 日志的条目 {index}。"
+            )
+        }
+        R::DamagedFileHidesVoters { .. } => {
+            it!(
+                "cannot read its damaged Raft log, and waits to be readmitted.",
+                "无法读取损坏的 Raft 日志，等待重新加入。"
+            )
+        }
+        // Neither system changes its group's members, breaks a rule of Raft, or reads from a lease or a follower.
+        _ => it!("takes a step in its Raft group.", "在 Raft 组中执行一步。"),
     }
 }

@@ -4,7 +4,7 @@ use lamplight_check::Checkable;
 use lamplight_check::run::{Failure, Finding, Plan, Subject, run};
 use lamplight_commit::TwoPhaseServer;
 use lamplight_paxos::Synod;
-use lamplight_raft::{Raft, Server};
+use lamplight_raft::Server;
 use lamplight_scene::load::load;
 use lamplight_scene::scenario::{Scenario, link};
 use lamplight_scene::{Lang, Portray};
@@ -93,20 +93,20 @@ fn nothing_is_found_with_the_rules_intact_and_no_proof_is_claimed() {
     }
 }
 
-/// `Raft` has no step checkers, so a broken rule can go on to violate an invariant or liveness.
+/// Most broken rules trip a step checker first. This one can go on to violate an invariant.
 #[test]
 fn a_failure_of_check_loses_its_chaos() {
-    let link = failure_of_check::<Raft>("win_without_majority", &|failure| {
+    let link = failure_of_check::<Server>("read_at_follower", &|failure| {
         failure.steps > 500 && matches!(failure.finding, Finding::Invariant(_))
     });
-    let (_, recording) = load::<Raft>(&link).unwrap();
-    let property = Raft::violation_text(&recording.violations().next().unwrap().1, Lang::En).0;
-    let result = &shrink::<Raft>(&link, 300_000)["result"];
-    assert_replays::<Raft>(result);
+    let (_, recording) = load::<Server>(&link).unwrap();
+    let property = Server::violation_text(&recording.violations().next().unwrap().1, Lang::En).0;
+    let result = &shrink::<Server>(&link, 300_000)["result"];
+    assert_replays::<Server>(result);
     assert_eq!(result["property"], property);
     assert!(result["after"]["interventions"].as_u64().unwrap() <= 3, "{result}");
 
-    let unshrunk = &shrink::<Raft>(&link, 0)["result"];
+    let unshrunk = &shrink::<Server>(&link, 0)["result"];
     assert_eq!(unshrunk["randomFaults"], true);
     assert!(unshrunk["background"].to_string().contains("Chaos is still on"));
 }
@@ -115,15 +115,15 @@ fn a_failure_of_check_loses_its_chaos() {
 fn other_violations_are_recognized_from_their_links() {
     let cases = [("commit_earlier_term", "durability"), ("keep_conflicts", "liveness")];
     for (rule, kind) in cases {
-        let link = failure_of_check::<Raft>(rule, &|failure| match failure.finding {
+        let link = failure_of_check::<Server>(rule, &|failure| match failure.finding {
             Finding::Disk(_) => kind == "durability",
             Finding::NoProgress { .. } | Finding::Unsettled(_) => kind == "liveness",
             _ => false,
         });
-        let result = &shrink::<Raft>(&link, 100_000)["result"];
+        let result = &shrink::<Server>(&link, 100_000)["result"];
         assert_eq!(result["kind"], kind);
         assert_eq!(result["property"] == "Durability and protocol rules", kind == "durability");
-        let again = &shrink::<Raft>(result["link"].as_str().unwrap(), 0)["result"];
+        let again = &shrink::<Server>(result["link"].as_str().unwrap(), 0)["result"];
         assert_eq!((&again["evidence"], &again["link"]), (&result["evidence"], &result["link"]));
     }
 }

@@ -6,7 +6,7 @@ use std::collections::BTreeMap;
 use lamplight_check::evidence::Describe;
 use lamplight_check::{evidence, evidence_word, require};
 use lamplight_protocol::NodeId;
-use lamplight_raft::group::{self, Group, Payload};
+use lamplight_raft::protocol::group::{self, Group, Payload};
 
 use super::etcd_history::{History, Received, State};
 use super::turn::{Checked, Turn, TurnExt};

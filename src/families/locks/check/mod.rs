@@ -180,7 +180,7 @@ impl Checkable for Locks {
         };
         let servers = setup.options.servers(setup.nodes).len() as u16;
         let can_elect = setup.options.service != Service::Etcd
-            || lamplight_raft::group::Options::default().can_elect(servers, round_trip_us);
+            || lamplight_raft::protocol::group::Options::default().can_elect(servers, round_trip_us);
         can_elect
             && round_trip_us * u64::from(crowd.max(1)) < setup.options.retry_us
             && work_us + 4 * round_trip_us < setup.options.validity_us()

@@ -1,6 +1,6 @@
 //! Messages, timers, records and commands.
 
-use lamplight_raft::group;
+use lamplight_raft::protocol::group;
 use lamplight_zab::protocol as zab;
 use serde::{Deserialize, Serialize};
 

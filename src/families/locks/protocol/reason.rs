@@ -1,7 +1,7 @@
 //! Why a node did something. `scene/reasons.rs` has a sentence for each.
 
 use lamplight_protocol::{ClientId, NodeId};
-use lamplight_raft::group;
+use lamplight_raft::protocol::group;
 use serde::Serialize;
 
 /// The reason for an effect. A token of 0 means that fencing is off.

@@ -1,7 +1,7 @@
 //! How messages and records look and read.
 
 use lamplight_protocol::{NodeId, Participant};
-use lamplight_raft::group;
+use lamplight_raft::protocol::group;
 use lamplight_scene::lang::time;
 use lamplight_scene::model::{Field, Tone};
 use lamplight_scene::names::Names;
@@ -139,7 +139,7 @@ pub(super) fn record_text(record: &Record, lang: Lang) -> String {
         Record::Unused => say!(lang, "unused", "未使用"),
         Record::Primary(primary) => say!(lang, "primary {}", "主节点 {}", primary.node),
         Record::Keys(keys) => keys_text(keys, lang),
-        Record::Raft(group::Record::<etcd::Store>::Entry { index, .. }) => {
+        Record::Raft(group::Record::Entry { index, .. }) => {
             say!(lang, "entry {index}", "条目 {index}")
         }
         Record::Raft(_) => say!(lang, "Raft state", "Raft 状态"),

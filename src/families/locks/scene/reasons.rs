@@ -1,7 +1,7 @@
 //! A sentence and a source for each reason.
 
 use lamplight_protocol::NodeId;
-use lamplight_raft::{group, protocol as raft};
+use lamplight_raft::protocol::group;
 use lamplight_scene::lang::plural;
 use lamplight_scene::names::Names;
 use lamplight_scene::{Lang, say, word};
@@ -307,7 +307,7 @@ pub(super) fn weight(why: &R, is_milestone: bool) -> u8 {
     match why {
         R::ReleasesEarly => 9,
         _ if is_milestone => 8,
-        R::Raft(group::Reason::Base(raft::Reason::BecameLeader { .. }))
+        R::Raft(group::Reason::BecameLeader { .. })
         | R::Zab(Zab::Establishes { .. } | Zab::FiresWatch { .. }) => 4,
         R::Zab(Zab::Proposes(..) | Zab::Delivers { .. } | Zab::Issues(..) | Zab::ServesRead { .. }) => 3,
         R::CountsGrants { .. } | R::ChecksExpiry | R::Replicates | R::Renewed | R::Ignores => 2,

@@ -4,7 +4,7 @@ use lamplight_locks::protocol::Owner;
 use lamplight_locks::protocol::etcd::{Change, Store};
 use lamplight_locks::protocol::redis::{Keyspace, Reply};
 use lamplight_protocol::NodeId;
-use lamplight_raft::group::StateMachine;
+use lamplight_raft::protocol::group::StateMachine;
 use serde_json::{Value, json};
 
 /// The first line has the server's version.

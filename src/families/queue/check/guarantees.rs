@@ -6,7 +6,7 @@ use lamplight_check::node_step::{NodeModel, Stop, Under};
 use lamplight_check::require;
 use lamplight_check::rule::CheckedRule;
 use lamplight_protocol::{ClientId, EffectBody, Input, NodeId, NodeSet, RequestId};
-use lamplight_raft::group;
+use lamplight_raft::protocol::group;
 use lamplight_sim::{Cluster, Step};
 
 use super::disks::stored_logs;
@@ -15,7 +15,7 @@ use super::rule_names::{
     CLEAN_ELECTIONS, CLIENT_RESPONSES, COMMIT_FIRST, DURABLE_METADATA, FENCING, RECOVERY, REPLICATION,
 };
 use crate::protocol::{
-    Acks, Answer, Command, Delivery, Fetch, Image, Item, Message, Metadata, Queue, Reason, Record, Role,
+    Acks, Answer, Command, Delivery, Fetch, Item, Message, Metadata, Queue, Reason, Record, Role,
 };
 
 /// The most records, and requests to one producer, that are remembered. It exceeds what the partitions can hold.
@@ -297,11 +297,11 @@ impl NodeModel<Queue> for Guarantees {
             disks.truncations.entry((node, partition)).and_modify(|count| *count = count.saturating_sub(1));
         }
         let metadata = match record {
-            Record::Raft(group::Record::<Image>::Entry { entry, .. }) => match &entry.payload {
+            Record::Raft(group::Record::Entry { entry, .. }) => match &entry.payload {
                 group::Payload::OwnCommand(metadata) => Some(metadata),
                 _ => None,
             },
-            Record::Raft(group::Record::<Image>::Snapshot(snapshot)) => snapshot.machine.store.0.as_ref(),
+            Record::Raft(group::Record::Snapshot(snapshot)) => snapshot.machine.store.0.as_ref(),
             _ => None,
         };
         if let Some(metadata) = metadata {

@@ -232,7 +232,7 @@ impl Checkable for Queue {
         let round_trip_us = lamplight_check::expectations::round_trip_us(setup);
         let controllers = setup.nodes.saturating_sub(setup.options.first_controller());
         round_trip_us < setup.options.heartbeat_us
-            && lamplight_raft::group::Options::default().can_elect(controllers, round_trip_us)
+            && lamplight_raft::protocol::group::Options::default().can_elect(controllers, round_trip_us)
     }
 
     /// The consumers may have thousands of records left to process when the clients stop.

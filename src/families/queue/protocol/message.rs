@@ -3,7 +3,7 @@
 use std::sync::Arc;
 
 use lamplight_protocol::NodeId;
-use lamplight_raft::group;
+use lamplight_raft::protocol::group;
 use serde::{Deserialize, Serialize};
 
 use super::metadata::Position;

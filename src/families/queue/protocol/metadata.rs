@@ -4,7 +4,7 @@ use std::ops::Range;
 use std::sync::Arc;
 
 use lamplight_protocol::{ClientId, NodeId, NodeSet, RequestId};
-use lamplight_raft::group::StateMachine;
+use lamplight_raft::protocol::group::StateMachine;
 use serde::{Deserialize, Serialize};
 
 use super::Options;

@@ -1,7 +1,7 @@
 //! Why a node did something. `scene/reasons.rs` has a sentence for each.
 
 use lamplight_protocol::{NodeId, NodeSet};
-use lamplight_raft::group;
+use lamplight_raft::protocol::group;
 use serde::Serialize;
 
 use super::{Error, Item};

@@ -1,13 +1,13 @@
 //! How messages and disk records look and read.
 
 use lamplight_protocol::{NodeId, Participant};
-use lamplight_raft::group;
+use lamplight_raft::protocol::group;
 use lamplight_scene::model::Tone;
 use lamplight_scene::names::Names;
 use lamplight_scene::portray::Face;
 use lamplight_scene::{Lang, say, word};
 
-use crate::protocol::{Error, Fetched, Image, Item, Message, Queue, Record};
+use crate::protocol::{Error, Fetched, Item, Message, Queue, Record};
 
 fn kind_name(kind: u8) -> &'static str {
     Queue::MESSAGE_KINDS.get(usize::from(kind)).copied().unwrap_or_default()
@@ -195,7 +195,7 @@ pub(super) fn record_text(record: &Record, lang: Lang) -> String {
         Record::HighWatermark(partition, offset) => {
             say!(lang, "p{partition}: high watermark {offset}", "p{partition}：高水位 {offset}")
         }
-        Record::Raft(group::Record::<Image>::Entry { index, .. }) => {
+        Record::Raft(group::Record::Entry { index, .. }) => {
             say!(lang, "entry {index}", "条目 {index}")
         }
         Record::Raft(_) => say!(lang, "Raft state", "Raft 状态"),

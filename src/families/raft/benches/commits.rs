@@ -11,7 +11,7 @@
 use cpu_time::ThreadTime;
 use lamplight_protocol::wal::{Recovered, Tail};
 use lamplight_protocol::{ClientId, NodeId, RequestId, Setup, Surroundings, SyncId};
-use lamplight_raft::group::{
+use lamplight_raft::protocol::group::{
     Answer, Group, Host, Input, Message, Options, Reason, Record, StateMachine, Timer,
 };
 use raft::storage::MemStorage;
@@ -110,9 +110,11 @@ impl<const BATCHES: bool> Node for Ours<BATCHES> {
     type Message = Message<Bytes>;
 
     fn new(id: u16, nodes: u16) -> Self {
-        let mut options = Options::default();
-        options.messages_in_flight_max = WINDOW;
-        options.snapshot_every_entries = SNAPSHOT_EVERY as u32;
+        let options = Options {
+            messages_in_flight_max: WINDOW,
+            snapshot_every_entries: SNAPSHOT_EVERY as u32,
+            ..Options::default()
+        };
         let (mut random, mut host) = (Pcg64Mcg::seed_from_u64(id.into()), Memory::default());
         let setup = Setup { id: NodeId(id), nodes, options: &options };
         let disk = Recovered { records: Group::initial_records(setup.clone()), tail: Tail::Clean };

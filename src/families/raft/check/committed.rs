@@ -5,9 +5,7 @@ use std::sync::Arc;
 
 use lamplight_protocol::key_value::Store;
 
-use crate::group::{ClusterId, Configuration, Group, Index, LogPayload, MachineOf, PayloadRef, StateMachine};
-
-pub(super) type Machine = MachineOf<Store>;
+use crate::protocol::{ClusterId, Configuration, Index, Machine, Payload, Server, StateMachine};
 
 /// How many snapshots are remembered, to compare later ones of the same index with.
 const SNAPSHOTS_MAX: usize = 64;
@@ -16,13 +14,13 @@ const SNAPSHOTS_MAX: usize = 64;
 pub(super) struct Committed {
     pub(super) cluster: ClusterId,
     /// The state machine after the entry at `index`.
-    pub(super) machine: Machine,
+    pub(super) machine: Machine<Store>,
     pub(super) index: Index,
     /// In log order, starting with the initial one.
     configurations: Vec<(Index, Configuration)>,
     /// The configuration entries of the forced recoveries that led to the cluster.
     forced_indexes: Vec<Index>,
-    snapshots: VecDeque<(Index, Machine)>,
+    snapshots: VecDeque<(Index, Machine<Store>)>,
 }
 
 impl Committed {
@@ -38,7 +36,7 @@ impl Committed {
     }
 
     /// The cluster that a member of this one has just been forced to form.
-    pub(super) fn recovered_by<P: LogPayload<Store>>(&self, survivor: &Group<Store, P>) -> Committed {
+    pub(super) fn recovered_by(&self, survivor: &Server) -> Committed {
         let applied = survivor.applied_index();
         Committed {
             cluster: survivor.cluster(),
@@ -71,24 +69,22 @@ impl Committed {
     }
 
     /// Applies the next entry.
-    pub(super) fn apply(&mut self, payload: &PayloadRef<'_, Store>) {
+    pub(super) fn apply(&mut self, payload: &Payload<Store>) {
         self.index += 1;
-        match *payload {
-            PayloadRef::NoOp => {}
-            PayloadRef::Command(origin, command) => {
-                StateMachine::apply(&mut self.machine.store, self.index, origin, command);
+        match payload {
+            Payload::NoOp => {}
+            Payload::Command { command, .. } | Payload::OwnCommand(command) => {
+                StateMachine::apply(&mut self.machine.store, self.index, payload.origin(), command);
             }
-            PayloadRef::Readmit(node, incarnation) => {
-                Arc::make_mut(&mut self.machine.readmitted).insert(node, incarnation);
+            Payload::Readmit { node, incarnation } => {
+                Arc::make_mut(&mut self.machine.readmitted).insert(*node, *incarnation);
             }
-            PayloadRef::Configuration(configuration) => {
-                self.configurations.push((self.index, *configuration))
-            }
+            Payload::Configuration(configuration) => self.configurations.push((self.index, **configuration)),
         }
     }
 
     /// Takes over a node's state, for entries that it compacted before anyone was seen to apply them.
-    pub(super) fn skip_to<P: LogPayload<Store>>(&mut self, node: &Group<Store, P>) {
+    pub(super) fn skip_to(&mut self, node: &Server) {
         self.machine = node.machine().clone();
         self.index = node.applied_index();
         let (index, configuration) = node.committed_configuration();
@@ -96,7 +92,7 @@ impl Committed {
     }
 
     /// Whether a snapshot agrees with what is known of that index. It is remembered for later ones.
-    pub(super) fn accepts_snapshot(&mut self, index: Index, machine: &Machine) -> bool {
+    pub(super) fn accepts_snapshot(&mut self, index: Index, machine: &Machine<Store>) -> bool {
         if let Some((_, known)) = self.snapshots.iter().find(|(known, _)| *known == index) {
             return known == machine;
         }

@@ -2,12 +2,11 @@
 
 use lamplight_check::audit::Audit;
 use lamplight_check::evidence;
-use lamplight_protocol::NodeId;
 use lamplight_protocol::key_value::Store;
+use lamplight_protocol::{Effect, EffectBody, NodeId};
 
 use super::committed::Committed;
-use crate::group::observed::{Observed, StepEffects};
-use crate::group::{BaseReason, ChangeStep, Configuration, Group, LogPayload, MessageOf, PayloadRef, Reason};
+use crate::protocol::{ChangeStep, Configuration, Message, Reason, Server};
 
 const CASES: [&str; 14] = [
     "joint configurations committed",
@@ -27,7 +26,7 @@ const CASES: [&str; 14] = [
 ];
 
 /// Whether the node's configuration is joint, or not yet committed.
-pub(super) fn is_changing<P: LogPayload<Store>>(node: &Group<Store, P>) -> bool {
+pub(super) fn is_changing(node: &Server) -> bool {
     node.configuration().is_joint() || node.configuration_index() > node.commit_index()
 }
 
@@ -50,29 +49,23 @@ impl Configurations {
     }
 
     /// Looks at a node after a step, and after the entries that it applied were passed to `committed`.
-    pub(super) fn look<'a, P: LogPayload<Store>>(
+    pub(super) fn look(
         &mut self,
-        node: &Group<Store, P>,
+        node: &Server,
         committed: &Committed,
-        effects: impl StepEffects<'a, P>,
+        effects: &[Effect<Server>],
     ) -> Option<String> {
         let mut may_differ = self.of(node.id()) != *node.configuration();
-        for (effect, why) in effects {
-            may_differ |= matches!(effect, Observed::Rewrite)
-                || matches!(
-                    why,
-                    Reason::Base(BaseReason::Started { .. } | BaseReason::RemovedConflict { .. })
-                );
-            self.count(node, why, &effect);
+        for effect in effects {
+            may_differ |= matches!(effect.body, EffectBody::Rewrite { .. })
+                || matches!(effect.why, Reason::Started { .. } | Reason::RemovedConflict { .. });
+            self.count(node, effect);
         }
         if !may_differ {
             return None;
         }
         let (id, applied) = (node.id(), node.applied_index());
-        let in_log = node.log().iter_from(applied + 1).filter_map(|(_, entry)| match entry.payload.view() {
-            PayloadRef::Configuration(configuration) => Some(*configuration),
-            _ => None,
-        });
+        let in_log = node.log().iter_from(applied + 1).filter_map(|(_, entry)| entry.payload.configuration());
         let prescribed = in_log.last().or_else(|| committed.configuration(applied))?;
         *self.prescribed.get_mut(id.index())? = prescribed;
         (prescribed != *node.configuration()).then(|| {
@@ -84,17 +77,17 @@ impl Configurations {
     }
 
     /// A server outside the configuration must not depose a leader (thesis §4.2.3), unless its log is newer.
-    pub(super) fn look_at_message<'a, P: LogPayload<Store>>(
+    pub(super) fn look_at_message(
         &self,
-        node: &Group<Store, P>,
+        node: &Server,
         from: NodeId,
-        message: &MessageOf<P>,
-        mut effects: impl StepEffects<'a, P>,
+        message: &Message<Store>,
+        effects: &[Effect<Server>],
     ) -> Option<String> {
-        let stepped_down = |(_, why)| matches!(why, Reason::Base(BaseReason::SteppedDown { .. }));
-        let is_disruption = matches!(message, MessageOf::RequestVote { leadership_transfer: false, last_log_term, last_log_index, .. } if (*last_log_term, *last_log_index) <= (node.log().last_term(), node.log().last_index()))
+        let stepped_down = |effect: &Effect<Server>| matches!(effect.why, Reason::SteppedDown { .. });
+        let is_disruption = matches!(message, Message::RequestVote { leadership_transfer: false, last_log_term, last_log_index, .. } if (*last_log_term, *last_log_index) <= (node.log().last_term(), node.log().last_index()))
             && !self.of(node.id()).is_voter(from)
-            && effects.any(stepped_down);
+            && effects.iter().any(stepped_down);
         is_disruption.then(|| {
             evidence!(
                 "{from}, which is not a voter, deposed leader {}",
@@ -104,22 +97,22 @@ impl Configurations {
         })
     }
 
-    fn count<P: LogPayload<Store>>(&mut self, node: &Group<Store, P>, why: Reason, body: &Observed<'_, P>) {
+    fn count(&mut self, node: &Server, effect: &Effect<Server>) {
         use Reason as R;
-        let case = match (why, body) {
+        let case = match (effect.why, &effect.body) {
             (R::ConfigurationCommitted { step: ChangeStep::Joint, .. }, _) => 0,
-            (R::JointElected { .. }, Observed::CancelTimer) => 1,
-            (R::RemovedLeaderStepsDown { .. }, Observed::Note) => 2,
+            (R::JointElected { .. }, EffectBody::CancelTimer { .. }) => 1,
+            (R::RemovedLeaderStepsDown { .. }, EffectBody::Note) => 2,
             (R::ConfigurationReverted { .. }, _) => 3,
             (R::IgnoredNonVoter { .. }, _) => 4,
             (R::LeaseRead { .. }, _) => 5,
             (R::FollowerRead { .. }, _) => 6,
             (R::ChangeCanceled, _) => 7,
             (R::ChangeAbandoned, _) => 8,
-            (R::Base(BaseReason::TellsToTimeOutNow { .. }), _) if is_changing(node) => 9,
+            (Reason::TellsToTimeOutNow { .. }, _) if is_changing(node) => 9,
             (R::ConfigurationCommitted { step: ChangeStep::Single, .. }, _) => 10,
             (R::ChangeAwaitsOwnCommit { .. }, _) => 11,
-            (R::ForcedNewCluster { .. }, Observed::Note) => 12,
+            (R::ForcedNewCluster { .. }, EffectBody::Note) => 12,
             (R::OtherCluster { .. }, _) => 13,
             _ => return,
         };

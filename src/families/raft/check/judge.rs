@@ -4,25 +4,21 @@
 //! once it is durable, and every step is compared with that.
 
 use std::collections::BTreeMap;
-use std::marker::PhantomData;
 
 use lamplight_check::rule::{CheckedRule, RuleKind, RuleViolation};
 use lamplight_check::{Judge, Replacement, evidence};
 use lamplight_protocol::key_value::Store;
-use lamplight_protocol::{Input, NodeId, NodeSet};
+use lamplight_protocol::{Effect, EffectBody, Input, NodeId, NodeSet};
 use lamplight_sim::{Cluster, ClusterSetup, Happening, Step};
 
-use super::committed::{Committed, Machine};
+use super::committed::Committed;
 use super::configurations::Configurations;
 use super::served::Served;
 use crate::check::rule_names as rule;
-use crate::group::log::{Index, Term};
-use crate::group::message::AppendResult;
-use crate::group::observed::{Observed, StepEffects, observed};
-use crate::group::server::Answer;
-use crate::group::{
-    BaseReason, ClusterId, Configuration, Group, LogPayload, Membership, MessageOf, Options, Payload,
-    PayloadRef, Reason, Record, RecordOf, Server,
+use crate::protocol::log::{Index, Term};
+use crate::protocol::message::AppendResult;
+use crate::protocol::{
+    Answer, ClusterId, Configuration, Machine, Membership, Message, Payload, Reason, Record, Server,
 };
 
 /// What the durable part of one disk holds.
@@ -69,9 +65,8 @@ fn shortfall(configuration: Configuration, nodes: NodeSet) -> Option<(u16, u16)>
 
 /// Looks at the disks, and at what follows from all logs together.
 #[derive(Clone, PartialEq, Debug)]
-pub struct JudgeOf<P> {
+pub struct RaftJudge {
     pub(super) configurations: Configurations,
-    payload: PhantomData<fn() -> P>,
     disks: Vec<Disk>,
     /// Who has the durable votes of each node, by term.
     votes: Vec<BTreeMap<Term, NodeId>>,
@@ -91,9 +86,24 @@ pub struct JudgeOf<P> {
     broken: Option<RuleViolation>,
 }
 
-impl Judge<Server> for JudgeOf<Payload<Store>> {
+impl Judge<Server> for RaftJudge {
     fn new(setup: &ClusterSetup<Server>) -> Self {
-        Self::for_cluster(setup.nodes, &setup.options)
+        let count = usize::from(setup.nodes);
+        let initial = setup.options.initial_configuration(setup.nodes);
+        RaftJudge {
+            configurations: Configurations::new(initial, setup.nodes),
+            disks: vec![Disk::default(); count],
+            votes: vec![BTreeMap::new(); count],
+            clusters: vec![Committed::new(initial)],
+            member_of: vec![ClusterId::ORIGINAL; count],
+            served: Served::default(),
+            leads_in: vec![None; count],
+            committed: vec![0; count],
+            applied: vec![0; count],
+            heard: vec![(0, 0); count],
+            incarnations: vec![None; count],
+            broken: None,
+        }
     }
 
     fn durable(&mut self, node: NodeId, record: Record<Store>) {
@@ -101,7 +111,14 @@ impl Judge<Server> for JudgeOf<Payload<Store>> {
     }
 
     fn replaced(&mut self, node: NodeId, cause: Replacement) {
-        self.replace_disk(node, cause);
+        let Some(disk) = self.disks.get_mut(node.index()) else { return };
+        // Term and vote must not fall even so; the log may be any.
+        let Disk { term, voted_for, acknowledged, is_lost, was_lost, .. } = *disk;
+        *disk = Disk { term, voted_for, acknowledged, is_lost, was_lost, ..Disk::default() };
+        if cause == Replacement::Harmed {
+            *disk = Disk { is_lost: true, was_lost: true, ..Disk::default() };
+            self.forget_votes_of(node);
+        }
     }
 
     fn step(&mut self, cluster: &Cluster<Server>, step: &Step<'_, Server>) -> Option<String> {
@@ -117,67 +134,24 @@ impl Judge<Server> for JudgeOf<Payload<Store>> {
         if let Some(node) = at.and_then(|id| cluster.node(id)) {
             if let Happening::Input { input: Some(Input::Request { client, request, .. }), .. } =
                 step.happening
-                && node.role() == crate::group::Role::Leader
+                && node.role() == crate::protocol::Role::Leader
             {
                 self.served.received(node.cluster(), (*client, *request));
             }
-            for (effect, _) in observed(step.effects) {
-                if let Observed::Reply { client, request, answer: Answer::Done(outcome) } = effect {
-                    self.served.replied(node.cluster(), step.index, (client, request), outcome);
+            for effect in step.effects {
+                if let EffectBody::Reply { client, request, answer: Answer::Done(outcome) } = &effect.body {
+                    self.served.replied(node.cluster(), step.index, (*client, *request), outcome);
                 }
             }
         }
-        self.check_step(at, cluster.nodes(), received, observed(step.effects))
-    }
-}
-
-impl<P: LogPayload<Store>> JudgeOf<P> {
-    pub(crate) fn for_cluster(nodes: u16, options: &Options) -> Self {
-        let count = usize::from(nodes);
-        let initial = options.initial_configuration(nodes);
-        JudgeOf {
-            configurations: Configurations::new(initial, nodes),
-            payload: PhantomData,
-            disks: vec![Disk::default(); count],
-            votes: vec![BTreeMap::new(); count],
-            clusters: vec![Committed::new(initial)],
-            member_of: vec![ClusterId::ORIGINAL; count],
-            served: Served::default(),
-            leads_in: vec![None; count],
-            committed: vec![0; count],
-            applied: vec![0; count],
-            heard: vec![(0, 0); count],
-            incarnations: vec![None; count],
-            broken: None,
-        }
-    }
-
-    pub(crate) fn replace_disk(&mut self, node: NodeId, cause: Replacement) {
-        let Some(disk) = self.disks.get_mut(node.index()) else { return };
-        // Term and vote must not fall even so; the log may be any.
-        let Disk { term, voted_for, acknowledged, is_lost, was_lost, .. } = *disk;
-        *disk = Disk { term, voted_for, acknowledged, is_lost, was_lost, ..Disk::default() };
-        if cause == Replacement::Harmed {
-            *disk = Disk { is_lost: true, was_lost: true, ..Disk::default() };
-            self.forget_votes_of(node);
-        }
-    }
-
-    /// Looks at a step. `at` is the node that took it, if any, and `received` is the message that it handled.
-    pub(crate) fn check_step<'a>(
-        &mut self,
-        at: Option<NodeId>,
-        nodes: &[Option<Group<Store, P>>],
-        received: Option<(NodeId, &MessageOf<P>)>,
-        effects: impl StepEffects<'a, P>,
-    ) -> Option<RuleViolation> {
         if let Some(at) = at {
-            self.look(at, nodes, effects.clone());
-            if let (Some(Some(process)), Some((from, message))) = (nodes.get(at.index()), received)
+            self.look(at, cluster.nodes(), step.effects);
+            if let (Some(process), Some((from, message))) = (cluster.node(at), received)
                 && let Some(message) = message.within(process.cluster())
             {
-                self.look_at_message(process, from, message, effects.clone());
-                if let Some(disruption) = self.configurations.look_at_message(process, from, message, effects)
+                self.look_at_message(process, from, message, step.effects);
+                if let Some(disruption) =
+                    self.configurations.look_at_message(process, from, message, step.effects)
                 {
                     self.complain(rule::ELECTIONS, disruption);
                 }
@@ -185,7 +159,9 @@ impl<P: LogPayload<Store>> JudgeOf<P> {
         }
         self.broken.take()
     }
+}
 
+impl RaftJudge {
     fn complain(&mut self, rule: CheckedRule, text: String) {
         self.broken.take_if(|found| found.rule.kind == RuleKind::Model);
         self.broken.get_or_insert(rule.violated(text));
@@ -198,16 +174,16 @@ impl<P: LogPayload<Store>> JudgeOf<P> {
     }
 
     /// A record of a node has become durable.
-    pub(crate) fn read(&mut self, node: NodeId, record: &RecordOf<Store, P>) {
+    fn read(&mut self, node: NodeId, record: &Record<Store>) {
         let Some(disk) = self.disks.get_mut(node.index()) else { return };
         match record {
-            RecordOf::Formatted { .. } | RecordOf::Configuration { .. } => {}
-            RecordOf::Cluster(cluster) => disk.cluster = *cluster,
-            RecordOf::KeptOut => {
+            Record::Formatted { .. } | Record::Configuration { .. } => {}
+            Record::Cluster(cluster) => disk.cluster = *cluster,
+            Record::KeptOut => {
                 (disk.is_lost, disk.was_lost) = (true, true);
                 self.forget_votes_of(node);
             }
-            RecordOf::HardState { term, voted_for } => {
+            Record::HardState { term, voted_for } => {
                 let (before, had_voted_for) = (disk.term, disk.voted_for);
                 (disk.term, disk.voted_for) = (*term, *voted_for);
                 if *term < before {
@@ -241,16 +217,16 @@ impl<P: LogPayload<Store>> JudgeOf<P> {
                     }
                 }
             }
-            RecordOf::Snapshot(snapshot) => {
+            Record::Snapshot(snapshot) => {
                 disk.snapshot_index = snapshot.last_included_index;
                 let cluster = disk.cluster;
                 self.compare_snapshot(node, cluster, snapshot.last_included_index, &snapshot.machine);
             }
-            RecordOf::LogStart { index, .. } => {
+            Record::LogStart { index, .. } => {
                 disk.base_index = *index;
                 disk.terms.clear();
             }
-            RecordOf::Entry { index, entry } => {
+            Record::Entry { index, entry } => {
                 let keep = index.saturating_sub(disk.base_index + 1) as usize;
                 disk.terms.truncate(keep);
                 disk.terms.push(entry.term);
@@ -258,7 +234,7 @@ impl<P: LogPayload<Store>> JudgeOf<P> {
         }
     }
 
-    fn look<'a>(&mut self, at: NodeId, nodes: &[Option<Group<Store, P>>], effects: impl StepEffects<'a, P>) {
+    fn look(&mut self, at: NodeId, nodes: &[Option<Server>], effects: &[Effect<Server>]) {
         let Some(node) = nodes.get(at.index()).and_then(Option::as_ref) else {
             if let (Some(leads), Some(applied), Some(committed)) = (
                 self.leads_in.get_mut(at.index()),
@@ -274,8 +250,8 @@ impl<P: LogPayload<Store>> JudgeOf<P> {
         if !node.is_out() {
             self.look_at_term(node);
             self.check_promises(node);
-            for (effect, why) in effects.clone() {
-                self.look_at_effect(node, &effect, why);
+            for effect in effects {
+                self.look_at_effect(node, effect);
             }
             self.look_at_leader(node);
             self.look_at_machine(node, nodes);
@@ -289,7 +265,7 @@ impl<P: LogPayload<Store>> JudgeOf<P> {
     }
 
     /// A node in a cluster that nobody was in before has been forced to form it.
-    fn look_at_cluster(&mut self, node: &Group<Store, P>) {
+    fn look_at_cluster(&mut self, node: &Server) {
         let Some(place) = self.member_of.get_mut(node.id().index()) else { return };
         let old = std::mem::replace(place, node.cluster());
         let find = |cluster| self.clusters.iter().find(|known| known.cluster == cluster);
@@ -299,7 +275,7 @@ impl<P: LogPayload<Store>> JudgeOf<P> {
         }
     }
 
-    fn look_at_loss(&mut self, node: &Group<Store, P>) {
+    fn look_at_loss(&mut self, node: &Server) {
         let id = node.id();
         let (Some(disk), Some(incarnation)) =
             (self.disks.get_mut(id.index()), self.incarnations.get_mut(id.index()))
@@ -348,23 +324,25 @@ impl<P: LogPayload<Store>> JudgeOf<P> {
 
     /// What a message may bring about: nothing where its term is over, and a round counts for the term in which the
     /// follower has had a message of it.
-    fn look_at_message<'a>(
+    fn look_at_message(
         &mut self,
-        node: &Group<Store, P>,
+        node: &Server,
         from: NodeId,
-        message: &MessageOf<P>,
-        mut effects: impl StepEffects<'a, P>,
+        message: &Message<Store>,
+        effects: &[Effect<Server>],
     ) {
         let (id, term) = (node.id(), node.term());
         match message {
-            MessageOf::AppendEntries(append) if append.term == term => {
+            Message::AppendEntries(append) if append.term == term => {
                 if let Some(heard) = self.heard.get_mut(id.index()) {
                     *heard = (*heard).max((term, append.round));
                 }
             }
-            MessageOf::AppendEntries(append)
+            Message::AppendEntries(append)
                 if append.term < term
-                    && effects.any(|(effect, _)| matches!(effect, Observed::AppendEntry { .. })) =>
+                    && effects.iter().any(|effect| {
+                        matches!(effect.body, EffectBody::Append { record: Record::Entry { .. } })
+                    }) =>
             {
                 let old = append.term;
                 self.complain(
@@ -375,7 +353,7 @@ impl<P: LogPayload<Store>> JudgeOf<P> {
                     ),
                 );
             }
-            MessageOf::AppendEntriesResponse { .. } => {
+            Message::AppendEntriesResponse { .. } => {
                 let counted = node.progress(from).map_or(0, |progress| progress.acknowledged_round);
                 let (heard_in, round) = self.heard.get(from.index()).copied().unwrap_or_default();
                 if counted > 0 && heard_in <= term && (heard_in, round) < (term, counted) {
@@ -388,12 +366,12 @@ impl<P: LogPayload<Store>> JudgeOf<P> {
         }
     }
 
-    fn disk(&self, node: &Group<Store, P>) -> Option<&Disk> {
+    fn disk(&self, node: &Server) -> Option<&Disk> {
         self.disks.get(node.id().index())
     }
 
     /// Terms never fall, in a life of the process or from one to the next.
-    fn look_at_term(&mut self, node: &Group<Store, P>) {
+    fn look_at_term(&mut self, node: &Server) {
         let Some(disk) = self.disk(node) else { return };
         let (own, durable) = (node.term(), disk.term);
         if own < durable {
@@ -409,7 +387,7 @@ impl<P: LogPayload<Store>> JudgeOf<P> {
     }
 
     /// Others count on a vote or an acknowledgment for the rest of its term, across restarts and compactions.
-    fn check_promises(&mut self, node: &Group<Store, P>) {
+    fn check_promises(&mut self, node: &Server) {
         let (id, term) = (node.id(), node.term());
         let Some(disk) = self.disks.get_mut(id.index()) else { return };
         let (acknowledged_in, index) = disk.acknowledged;
@@ -431,16 +409,16 @@ impl<P: LogPayload<Store>> JudgeOf<P> {
     }
 
     /// What leaves a node rests on what is on its disk.
-    fn look_at_effect(&mut self, node: &Group<Store, P>, body: &Observed<'_, P>, why: Reason) {
+    fn look_at_effect(&mut self, node: &Server, effect: &Effect<Server>) {
         let (id, Some(disk)) = (node.id(), self.disk(node)) else { return };
         let (mut complaint, mut acknowledged) = (None, disk.acknowledged);
-        if let Observed::Send { to, message } = body {
+        if let EffectBody::Send { to, message } = &effect.body {
             let term = message.term();
             // It is safe to send a durable vote after the node has moved to a later term.
             let vote = self.votes.get(id.index()).and_then(|votes| votes.get(&term));
             let vote_rule = |to| if vote == Some(&to) { rule::STORAGE } else { rule::DURABLE_VOTE };
             match message.content() {
-                MessageOf::RequestVoteResponse { vote_granted: true, .. }
+                Message::RequestVoteResponse { vote_granted: true, .. }
                     if (disk.term, disk.voted_for) != (term, Some(*to)) =>
                 {
                     complaint = Some(vote_rule(*to).violated(evidence!(
@@ -449,13 +427,13 @@ impl<P: LogPayload<Store>> JudgeOf<P> {
                     )));
                 }
                 // Figure 2 asks for durability before a response. A candidate's own vote matters once it leads.
-                MessageOf::RequestVote { .. } if (disk.term, disk.voted_for) != (term, Some(id)) => {
+                Message::RequestVote { .. } if (disk.term, disk.voted_for) != (term, Some(id)) => {
                     complaint = Some(rule::STORAGE.violated(evidence!(
                         "{id} requested votes in term {term} before its own vote was durable",
                         "{id} 在投给自己的选票持久化之前，就请求任期 {term} 的选票"
                     )));
                 }
-                MessageOf::AppendEntriesResponse {
+                Message::AppendEntriesResponse {
                     counts: true,
                     result: AppendResult::Matched { match_index },
                     ..
@@ -477,7 +455,7 @@ impl<P: LogPayload<Store>> JudgeOf<P> {
                         )));
                     }
                 }
-                MessageOf::InstallSnapshotResponse {
+                Message::InstallSnapshotResponse {
                     counts: true,
                     installed: true,
                     last_included_index,
@@ -494,7 +472,7 @@ impl<P: LogPayload<Store>> JudgeOf<P> {
         if let (None, Some(disk)) = (&complaint, self.disks.get_mut(id.index())) {
             disk.acknowledged = acknowledged;
         }
-        if let Reason::Base(BaseReason::TookSnapshot { last_included_index, .. }) = &why
+        if let Reason::TookSnapshot { last_included_index, .. } = &effect.why
             && node.snapshot().last_included_index == *last_included_index
         {
             let machine = node.snapshot().machine.clone();
@@ -506,7 +484,7 @@ impl<P: LogPayload<Store>> JudgeOf<P> {
     }
 
     /// A leader has the durable votes of a majority, and commits what is on the disks of a majority.
-    fn look_at_leader(&mut self, node: &Group<Store, P>) {
+    fn look_at_leader(&mut self, node: &Server) {
         let (id, term) = (node.id(), node.term());
         let leads_in = node.is_leader().then_some(term);
         let (Some(known), Some(committed)) =
@@ -560,7 +538,7 @@ impl<P: LogPayload<Store>> JudgeOf<P> {
     }
 
     /// The state machine is what the committed log makes of it, sessions included.
-    fn look_at_machine(&mut self, node: &Group<Store, P>, nodes: &[Option<Group<Store, P>>]) {
+    fn look_at_machine(&mut self, node: &Server, nodes: &[Option<Server>]) {
         let (id, applied) = (node.id(), node.applied_index());
         let Some(known) = self.applied.get_mut(id.index()) else { return };
         if *known == applied {
@@ -582,11 +560,11 @@ impl<P: LogPayload<Store>> JudgeOf<P> {
         let mut unsafe_change = None;
         while committed.index < applied {
             let Some(entry) = node.log().get(committed.index + 1) else { return committed.skip_to(node) };
-            let payload = entry.payload.view();
-            if matches!(payload, PayloadRef::Configuration(next) if !committed.may_follow(next)) {
+            let payload = &entry.payload;
+            if matches!(payload, Payload::Configuration(next) if !committed.may_follow(next)) {
                 unsafe_change.get_or_insert(committed.index + 1);
             }
-            committed.apply(&payload);
+            committed.apply(payload);
         }
         let differs = applied == committed.index && *node.machine() != committed.machine;
         if let Some(index) = unsafe_change {
@@ -625,7 +603,7 @@ impl<P: LogPayload<Store>> JudgeOf<P> {
         }
     }
 
-    fn compare_snapshot(&mut self, node: NodeId, cluster: ClusterId, index: Index, machine: &Machine) {
+    fn compare_snapshot(&mut self, node: NodeId, cluster: ClusterId, index: Index, machine: &Machine<Store>) {
         let committed = self.clusters.iter_mut().find(|known| known.cluster == cluster);
         if committed.is_some_and(|committed| !committed.accepts_snapshot(index, machine)) {
             self.complain(

@@ -5,7 +5,7 @@ use lamplight_protocol::{NodeId, NodeSet};
 use lamplight_sim::random::Stream;
 use lamplight_sim::{Cluster, ClusterSetup, Intervention, InterventionOf};
 
-use crate::group::{Configuration, Operation, ReadPolicy, Server};
+use crate::protocol::{Configuration, Operation, ReadPolicy, Server};
 
 type Setup = ClusterSetup<Server>;
 

@@ -3,7 +3,8 @@
 mod committed;
 mod configurations;
 mod judge;
-pub(crate) mod membership;
+pub mod measure;
+mod membership;
 mod rare_setups;
 mod rule_names;
 mod served;
@@ -16,16 +17,13 @@ use lamplight_check::expectations::round_trip_us;
 use lamplight_check::history::OperationOf;
 use lamplight_check::step_checker::StepChecker;
 use lamplight_check::{Checkable, FaultModel, Judgement, Tolerance, evidence, key_value};
-use lamplight_protocol::key_value::{Command, Outcome, Store};
-use lamplight_protocol::{ClientId, Commands, Watched};
+use lamplight_protocol::ClientId;
+use lamplight_protocol::key_value::{Command, Outcome};
 
-use crate::group::monitor::recovery::Recovery;
-use crate::group::server::Answer;
-use crate::group::{ClusterId, Group, LogPayload, Operation, Options, Payload, Server};
+use crate::protocol::monitor::recovery::Recovery;
+use crate::protocol::{Answer, ClusterId, Operation, Options, Server};
 
-pub use crate::compat::check::RaftJudge;
-pub use crate::compat::measure;
-pub use judge::JudgeOf;
+pub use judge::RaftJudge;
 
 use lamplight_sim::random::Stream;
 use lamplight_sim::{Cluster, ClusterSetup, InterventionOf, Workload};
@@ -46,7 +44,7 @@ fn draw_initial_logs(nodes: u16, one_of: &mut dyn FnMut(&[u32]) -> u32) -> Vec<V
 }
 
 /// The state machine's result, if the reply has one.
-pub(crate) fn outcome(answer: &Answer) -> Option<Outcome> {
+fn outcome(answer: &Answer<Outcome>) -> Option<Outcome> {
     match answer {
         Answer::Done(outcome) => Some(outcome.clone()),
         Answer::NotLeader { .. } | Answer::Unavailable(_) | Answer::OutcomeUnknown { .. } => None,
@@ -54,7 +52,7 @@ pub(crate) fn outcome(answer: &Answer) -> Option<Outcome> {
 }
 
 impl Checkable for Server {
-    type Judge = JudgeOf<Payload<Store>>;
+    type Judge = RaftJudge;
 
     fn step_checkers(setup: &ClusterSetup<Self>) -> Vec<Box<dyn StepChecker<Self>>> {
         steps::checkers(setup)
@@ -102,10 +100,14 @@ impl Checkable for Server {
 
     /// Whoever is readmitted is as good as before, so in some runs any number of disks is lost, a minority at a time.
     fn harden(setup: &mut ClusterSetup<Self>, faults: &mut FaultModel, stream: &mut Stream) {
-        harden_with(setup, faults, stream, |setup, faults, stream| {
-            membership::draw_features(setup, stream);
-            rare_setups::draw(setup, faults, stream);
-        });
+        // One run of four, and none of those that tests name by their seeds.
+        let loses_many_disks = stream.between(0, 3) == 2;
+        // These may change the voters, so they come before the limit on lost disks.
+        membership::draw_features(setup, stream);
+        rare_setups::draw(setup, faults, stream);
+        if loses_many_disks {
+            faults.lose_disks_again_and_again(membership::minority(setup));
+        }
     }
 
     fn tolerance(setup: &ClusterSetup<Self>) -> Tolerance {
@@ -184,15 +186,10 @@ impl Checkable for Server {
         Some(key_value::draw_command(client, history, stream))
     }
 
-    fn audit(
-        cluster: &Cluster<Self>,
-        judge: &JudgeOf<Payload<Store>>,
-        history: &[OperationOf<Self>],
-        audit: &mut Audit,
-    ) {
+    fn audit(cluster: &Cluster<Self>, judge: &RaftJudge, history: &[OperationOf<Self>], audit: &mut Audit) {
         key_value::count_shapes(history, outcome, audit);
         judge.configurations.audit(audit);
-        let mut count = |hazard, has_it: fn(&Recovery<Payload<Store>>) -> bool| {
+        let mut count = |hazard, has_it: fn(&Recovery) -> bool| {
             audit.hazard(hazard, cluster.monitor().recoveries().filter(|it| has_it(it)).count() as u64);
         };
         count("forced recoveries that lost committed writes", |it| it.lost_write().is_some());
@@ -230,35 +227,13 @@ impl Checkable for Server {
     }
 
     fn unsettled(cluster: &Cluster<Self>) -> Option<String> {
-        // When to take a snapshot is a model rule, which the step checkers cover.
-        unsettled(cluster, 0).filter(|_| !Self::is_crippled(cluster))
-    }
-}
-
-/// Makes a run harder. `draw_features` may change the voters, so it runs before the limit on lost disks is computed.
-pub(crate) fn harden_with(
-    setup: &mut ClusterSetup<Server>,
-    faults: &mut FaultModel,
-    stream: &mut Stream,
-    draw_features: fn(&mut ClusterSetup<Server>, &mut FaultModel, &mut Stream),
-) {
-    // One run of four, and none of those that tests name by their seeds.
-    let loses_many_disks = stream.between(0, 3) == 2;
-    draw_features(setup, faults, stream);
-    if loses_many_disks {
-        faults.lose_disks_again_and_again(membership::minority(setup));
+        unsettled(cluster).filter(|_| !Self::is_crippled(cluster))
     }
 }
 
 /// Why the cluster has not come to rest, if it has not. After a forced recovery, only the newest cluster has to.
-pub(crate) fn unsettled<P: LogPayload<Store>>(
-    cluster: &Cluster<Group<Store, P>>,
-    snapshot_every_entries: u32,
-) -> Option<String>
-where
-    Group<Store, P>: Watched + Commands,
-{
-    let newest = cluster.nodes().iter().flatten().filter(|node| !node.is_out()).map(Group::cluster).max();
+fn unsettled(cluster: &Cluster<Server>) -> Option<String> {
+    let newest = cluster.nodes().iter().flatten().filter(|node| !node.is_out()).map(Server::cluster).max();
     let is_foreign = |id| cluster.node(id).is_some_and(|node| Some(node.cluster()) != newest);
     let leader = cluster.leader_among(&|id| !is_foreign(id));
     let Some((leader, known)) = leader.and_then(|id| Some((id, cluster.node(id)?))) else {
@@ -292,10 +267,6 @@ where
                 "{id} has not applied all committed entries",
                 "{id} 尚未应用所有已提交的条目"
             ));
-        }
-        let every = u64::from(snapshot_every_entries);
-        if every > 0 && last.saturating_sub(node.snapshot().last_included_index) >= every {
-            return Some(evidence!("{id} has not taken a snapshot that is due", "{id} 尚未生成应有的快照"));
         }
         if node.store() != known.store() {
             return Some(evidence!(

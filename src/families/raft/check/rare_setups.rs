@@ -8,7 +8,7 @@ use lamplight_sim::random::Stream;
 use lamplight_sim::{Chaos, ClusterSetup, DiskOptions, Intervention, InterventionOf, Scripted};
 
 use super::membership::{COMPETING_VOTERS, adapt_faults, draw_node};
-use crate::group::{Operation, ReadPolicy, Server};
+use crate::protocol::{Operation, ReadPolicy, Server};
 
 type Setup = ClusterSetup<Server>;
 

@@ -12,9 +12,8 @@ use lamplight_protocol::{ClientId, RequestId};
 
 use super::committed::Committed;
 use super::outcome;
-use crate::group::monitor::recovery::recovered_store;
-use crate::group::server::Answer;
-use crate::group::{ClusterId, Group, LogPayload, Server};
+use crate::protocol::monitor::recovery::recovered_store;
+use crate::protocol::{Answer, ClusterId, Server};
 
 type Call = (ClientId, RequestId);
 
@@ -40,7 +39,7 @@ impl Served {
         !self.initial.is_empty()
     }
 
-    pub(super) fn recovered_by<P: LogPayload<Store>>(&mut self, survivor: &Group<Store, P>) {
+    pub(super) fn recovered_by(&mut self, survivor: &Server) {
         if !self.has_recoveries() {
             self.initial.insert(ClusterId::ORIGINAL, Store::default());
             self.received.extend(

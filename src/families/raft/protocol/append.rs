@@ -3,18 +3,13 @@
 use lamplight_protocol::{NodeId, deliberate_bug};
 
 use super::log::{Index, Term};
-use super::message::{AppendEntriesOf, AppendResult, EntriesOf, Response};
-use super::{AddedRule, BaseReason, Context, Group, LogPayload, PayloadRef, Reason, Rule, StateMachine};
+use super::message::{AppendEntries, AppendResult, Entries, Response};
+use super::{Context, Group, Reason, Rule, StateMachine};
 
-impl<M: StateMachine, P: LogPayload<M>> Group<M, P> {
+impl<M: StateMachine> Group<M> {
     /// The receiver of AppendEntries. The numbers are those of Raft Figure 2.
-    pub(super) fn on_append_entries(
-        &mut self,
-        from: NodeId,
-        append: AppendEntriesOf<P>,
-        cx: &mut Context<M, P>,
-    ) {
-        let AppendEntriesOf { term, previous_log_index, previous_log_term, .. } = append;
+    pub(super) fn on_append_entries(&mut self, from: NodeId, append: AppendEntries<M>, cx: &mut Context<M>) {
+        let AppendEntries { term, previous_log_index, previous_log_term, .. } = append;
         // 1. Refuse a leader of an old term, and follow any other (§5.1).
         if !self.follow(from, term, cx) {
             deliberate_bug!(cx.breaks(Rule::CountOldRounds)
@@ -43,7 +38,7 @@ impl<M: StateMachine, P: LogPayload<M>> Group<M, P> {
         deliberate_bug!(matches!(appended, Ok(true)) && self.log.last_index() > commit && cx.breaks(Rule::ApplyUncommitted)
             => let commit = self.log.last_index());
         if commit > self.commit {
-            cx.effects.note(BaseReason::CommitLearned { leader: from, commit });
+            cx.effects.note(Reason::CommitLearned { leader: from, commit });
             self.commit_to(commit, cx);
         }
         // Reply true. The reply repeats the leader's heartbeat round, with which it confirms reads (§8).
@@ -58,30 +53,30 @@ impl<M: StateMachine, P: LogPayload<M>> Group<M, P> {
         leader: NodeId,
         term: Term,
         round: Option<u64>,
-        cx: &mut Context<M, P>,
+        cx: &mut Context<M>,
     ) {
         let round = round.unwrap_or(0);
         let result = AppendResult::OldTerm;
         let message = Response::AppendEntries { term: self.term, round, result, counts: !self.is_out() };
-        self.respond(leader, message, BaseReason::RefusedOldLeader { leader, term, own_term: self.term }, cx);
-        deliberate_bug!(self.has_election_timer() && cx.breaks_added(AddedRule::ResetTimerOnEveryRequest)
+        self.respond(leader, message, Reason::RefusedOldLeader { leader, term, own_term: self.term }, cx);
+        deliberate_bug!(self.has_election_timer() && cx.breaks(Rule::ResetTimerOnEveryRequest)
             => self.reset_timer_against_rule(leader, cx));
     }
 
     /// The refusal has a hint, with which the leader skips whole terms (Raft §5.3).
     #[track_caller]
-    fn refuse_entries(&mut self, leader: NodeId, append: &AppendEntriesOf<P>, cx: &mut Context<M, P>) {
-        let AppendEntriesOf { term, previous_log_index, previous_log_term, round, .. } = *append;
+    fn refuse_entries(&mut self, leader: NodeId, append: &AppendEntries<M>, cx: &mut Context<M>) {
+        let AppendEntries { term, previous_log_index, previous_log_term, round, .. } = *append;
         let hint_index = self.log.last_index_of_term_at_most(previous_log_index, previous_log_term);
         let hint_term = self.log.term(hint_index).unwrap_or(0);
         let result = AppendResult::Rejected { previous_log_index, hint_index, hint_term };
-        let why = BaseReason::RefusedNoSuchEntry { previous_log_index, previous_log_term, hint_index };
+        let why = Reason::RefusedNoSuchEntry { previous_log_index, previous_log_term, hint_index };
         let message = Response::AppendEntries { term, round, result, counts: !self.is_out() };
         self.respond(leader, message, why, cx);
     }
 
     /// Takes a leader for what it says it is, unless its term has passed (Raft §5.1, §5.2).
-    pub(super) fn follow(&mut self, from: NodeId, term: Term, cx: &mut Context<M, P>) -> bool {
+    pub(super) fn follow(&mut self, from: NodeId, term: Term, cx: &mut Context<M>) -> bool {
         let is_old_term = term < self.term;
         deliberate_bug!(is_old_term && cx.breaks(Rule::FollowOldLeader) => let is_old_term = false);
         // Only a broken rule gives a term two leaders (Election Safety, §5.2). Neither then follows the other.
@@ -89,7 +84,7 @@ impl<M: StateMachine, P: LogPayload<M>> Group<M, P> {
             return false;
         }
         let why = match self.may_campaign() {
-            true => BaseReason::HeardFromLeader { leader: from, term }.into(),
+            true => Reason::HeardFromLeader { leader: from, term },
             false => Reason::NonVoterHeardFromLeader { leader: from, term },
         };
         if term > self.term || self.leader != Some(from) || !self.is_follower() {
@@ -117,8 +112,8 @@ impl<M: StateMachine, P: LogPayload<M>> Group<M, P> {
         &mut self,
         leader: NodeId,
         previous_log_index: Index,
-        entries: EntriesOf<P>,
-        cx: &mut Context<M, P>,
+        entries: Entries<M>,
+        cx: &mut Context<M>,
     ) -> Result<bool, Conflict> {
         let mut has_appended = false;
         let behind = previous_log_index + entries.len() + 1;
@@ -130,7 +125,7 @@ impl<M: StateMachine, P: LogPayload<M>> Group<M, P> {
                 Some(term) if term == entry.term => continue,
                 Some(term) if index <= self.commit => {
                     // No correct leader asks for it (State Machine Safety, Raft §5.4.3).
-                    cx.effects.note(BaseReason::RefusedToOverwriteCommitted {
+                    cx.effects.note(Reason::RefusedToOverwriteCommitted {
                         index,
                         term,
                         leader_term: entry.term,
@@ -140,7 +135,7 @@ impl<M: StateMachine, P: LogPayload<M>> Group<M, P> {
                 Some(term) => {
                     deliberate_bug!(cx.breaks(Rule::KeepConflicts) => continue);
                     let count = self.log.last_index() + 1 - index;
-                    cx.effects.note(BaseReason::RemovedConflict {
+                    cx.effects.note(Reason::RemovedConflict {
                         index,
                         term,
                         leader_term: entry.term,
@@ -150,11 +145,8 @@ impl<M: StateMachine, P: LogPayload<M>> Group<M, P> {
                 }
                 None => {}
             }
-            let why = BaseReason::Appended { leader, index, term: entry.term };
-            let configuration = match entry.payload.view() {
-                PayloadRef::Configuration(configuration) => Some(*configuration),
-                _ => None,
-            };
+            let why = Reason::Appended { leader, index, term: entry.term };
+            let configuration = entry.payload.configuration();
             self.append_entry(entry, why, cx);
             if let Some(configuration) = configuration {
                 self.adopt_configuration((index, configuration), cx);
@@ -175,7 +167,7 @@ impl<M: StateMachine, P: LogPayload<M>> Group<M, P> {
         round: u64,
         index: Index,
         had_entries: bool,
-        cx: &mut Context<M, P>,
+        cx: &mut Context<M>,
     ) {
         let counts = !self.is_out();
         let durable_index = self.disk.durable_index();
@@ -185,19 +177,19 @@ impl<M: StateMachine, P: LogPayload<M>> Group<M, P> {
         };
         if !counts {
             // It is not on disk, and does not count; the leader only needs to know what to send next.
-            let why = BaseReason::ReceivedWithoutCounting { match_index: index };
+            let why = Reason::ReceivedWithoutCounting { match_index: index };
             return cx.effects.send(leader, response(self.term, index).into_message(), why);
         }
         let must_wait = self.disk.hangs(cx)
             || index > durable_index && (had_entries || !self.disk.hard_state_is_durable());
         deliberate_bug!(must_wait && cx.breaks(Rule::AcknowledgeBeforeSync) => let must_wait = false);
         if must_wait {
-            let why = BaseReason::Acknowledges { match_index: index };
+            let why = Reason::Acknowledges { match_index: index };
             return self.respond_when_durable(leader, response(self.term, index), why, cx);
         }
         let match_index = index.min(durable_index);
         deliberate_bug!(cx.options.break_rules.acknowledge_before_sync => let match_index = index);
-        self.respond(leader, response(self.term, match_index), BaseReason::Acknowledges { match_index }, cx);
+        self.respond(leader, response(self.term, match_index), Reason::Acknowledges { match_index }, cx);
     }
 }
 

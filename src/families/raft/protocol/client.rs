@@ -8,7 +8,7 @@ use super::log::Index;
 use super::message::Unavailable;
 use super::progress::Leadership;
 use super::state::RoleState;
-use super::{Answer, BaseReason, Context, Group, LogPayload, Payload, Reason, Rule, StateMachine};
+use super::{Answer, Context, Group, Payload, Reason, Rule, StateMachine};
 
 /// What a client asks for.
 pub(super) enum Request<M: StateMachine> {
@@ -81,12 +81,12 @@ impl Proposals {
     }
 }
 
-impl<M: StateMachine, P: LogPayload<M>> Group<M, P> {
+impl<M: StateMachine> Group<M> {
     /// Admits the requests in order, and then replicates the entries that they added, if any.
     pub(super) fn on_requests(
         &mut self,
         requests: impl IntoIterator<Item = (ClientId, RequestId, Request<M>)>,
-        cx: &mut Context<M, P>,
+        cx: &mut Context<M>,
     ) {
         let last_index = self.log.last_index();
         for (client, request, asked) in requests {
@@ -97,7 +97,7 @@ impl<M: StateMachine, P: LogPayload<M>> Group<M, P> {
         }
     }
 
-    fn admit(&mut self, client: ClientId, request: RequestId, asked: Request<M>, cx: &mut Context<M, P>) {
+    fn admit(&mut self, client: ClientId, request: RequestId, asked: Request<M>, cx: &mut Context<M>) {
         let uncommitted = self.log.last_index() - self.commit;
         let RoleState::Leader(leadership) = &mut self.role else {
             return self.admit_as_follower(client, request, asked, cx);
@@ -107,18 +107,18 @@ impl<M: StateMachine, P: LogPayload<M>> Group<M, P> {
         deliberate_bug!(remembered.is_some() && cx.breaks(Rule::IgnoreSessions) => let remembered = None);
         if let Some(outcome) = remembered {
             let answer = Answer::Done(outcome);
-            cx.effects.reply(client, request, answer, BaseReason::AnsweredFromSession { client, request });
+            cx.effects.reply(client, request, answer, Reason::AnsweredFromSession { client, request });
             return;
         }
         if let Some(proposal) = leadership.proposals.get_mut(client) {
             if proposal.request == request {
                 proposal.is_awaited = true;
-                cx.effects.note(BaseReason::AlreadyInLog { client, request, index: proposal.index });
+                cx.effects.note(Reason::AlreadyInLog { client, request, index: proposal.index });
                 return;
             }
             if proposal.request > request {
                 // The client has gone on to its next request, so nobody waits for this one.
-                cx.effects.note(BaseReason::OlderThanPending { client, request, pending: proposal.request });
+                cx.effects.note(Reason::OlderThanPending { client, request, pending: proposal.request });
                 return;
             }
         }
@@ -126,7 +126,7 @@ impl<M: StateMachine, P: LogPayload<M>> Group<M, P> {
         // was done with it.
         if leadership.transfer.is_some() {
             let answer = Answer::Unavailable(Unavailable::TransferringLeadership);
-            cx.effects.reply(client, request, answer, BaseReason::RefusedDuringTransfer);
+            cx.effects.reply(client, request, answer, Reason::RefusedDuringTransfer);
             return;
         }
         let command = match asked {
@@ -136,8 +136,8 @@ impl<M: StateMachine, P: LogPayload<M>> Group<M, P> {
         let is_full = !self.machine.store.has_room_for(&command, uncommitted as usize);
         if is_full || uncommitted >= u64::from(cx.options.uncommitted_entries_max) {
             let why = match is_full {
-                true => BaseReason::RefusedStoreFull,
-                false => BaseReason::RefusedTooManyUncommitted { uncommitted },
+                true => Reason::RefusedStoreFull,
+                false => Reason::RefusedTooManyUncommitted { uncommitted },
             };
             cx.effects.reply(client, request, Answer::Unavailable(Unavailable::Overloaded), why);
             return;
@@ -147,10 +147,10 @@ impl<M: StateMachine, P: LogPayload<M>> Group<M, P> {
         deliberate_bug!(cx.breaks(Rule::AnswerBeforeCommit) => {
             leadership.proposals.put(client, Proposal { request, index, is_awaited: false });
             let outcome = self.machine.store.clone().apply(index, Some((client, request)), &command);
-            let why = BaseReason::AppliedAndAnswered { index, term: self.term };
+            let why = Reason::AppliedAndAnswered { index, term: self.term };
             cx.effects.reply(client, request, Answer::Done(outcome), why);
         });
-        let why = BaseReason::AppendedForClient { client, request, index };
+        let why = Reason::AppendedForClient { client, request, index };
         self.append_as_leader(Payload::Command { client, request, command }, why, cx);
     }
 
@@ -160,7 +160,7 @@ impl<M: StateMachine, P: LogPayload<M>> Group<M, P> {
         client: ClientId,
         request: RequestId,
         asked: Request<M>,
-        cx: &mut Context<M, P>,
+        cx: &mut Context<M>,
     ) {
         let leader = self.read_index_source(cx);
         let Request::Read(query) = asked else { return self.redirect(client, request, cx) };
@@ -173,16 +173,16 @@ impl<M: StateMachine, P: LogPayload<M>> Group<M, P> {
     }
 
     /// A leader proposes a command that no client waits for.
-    pub(super) fn on_own_command(&mut self, command: M::Command, cx: &mut Context<M, P>) {
+    pub(super) fn on_own_command(&mut self, command: M::Command, cx: &mut Context<M>) {
         let uncommitted = self.log.last_index() - self.commit;
         if !self.is_leader() {
-            cx.effects.note(BaseReason::OnlyLeaderServes { leader: self.leader });
+            cx.effects.note(Reason::OnlyLeaderServes { leader: self.leader });
         } else if self.transferring_to().is_some() {
-            cx.effects.note(BaseReason::RefusedDuringTransfer);
+            cx.effects.note(Reason::RefusedDuringTransfer);
         } else if uncommitted >= u64::from(cx.options.uncommitted_entries_max) {
-            cx.effects.note(BaseReason::RefusedTooManyUncommitted { uncommitted });
+            cx.effects.note(Reason::RefusedTooManyUncommitted { uncommitted });
         } else if !self.machine.store.has_room_for(&command, uncommitted as usize) {
-            cx.effects.note(BaseReason::RefusedStoreFull);
+            cx.effects.note(Reason::RefusedStoreFull);
         } else {
             let why = Reason::AppendedOwnCommand { index: self.log.last_index() + 1 };
             self.append_as_leader(Payload::OwnCommand(command), why, cx);
@@ -198,28 +198,28 @@ impl<M: StateMachine, P: LogPayload<M>> Group<M, P> {
     }
 
     /// Where it sends a client.
-    pub(super) fn leader_hint(&self, cx: &Context<M, P>) -> Option<NodeId> {
+    pub(super) fn leader_hint(&self, cx: &Context<M>) -> Option<NodeId> {
         self.live_leader(cx.surroundings.now_us, cx.options).filter(|leader| *leader != self.id)
     }
 
     /// Sends a client to the leader.
     #[track_caller]
-    pub(super) fn redirect(&self, client: ClientId, request: RequestId, cx: &mut Context<M, P>) {
+    pub(super) fn redirect(&self, client: ClientId, request: RequestId, cx: &mut Context<M>) {
         let hint = self.leader_hint(cx);
         cx.effects.reply(
             client,
             request,
             Answer::NotLeader { hint },
-            BaseReason::OnlyLeaderServes { leader: hint },
+            Reason::OnlyLeaderServes { leader: hint },
         );
     }
 
     /// A leader steps down: whoever waits for it is told so, and what is known of the request.
-    pub(super) fn leave_clients(&mut self, leadership: Leadership<M::Query>, cx: &mut Context<M, P>) {
+    pub(super) fn leave_clients(&mut self, leadership: Leadership<M::Query>, cx: &mut Context<M>) {
         let hint = self.leader;
         for (client, request, index) in leadership.proposals.awaited() {
             // Whether it will be committed is for the next leader to decide; this one cannot know.
-            let why = BaseReason::LeavesOutcomeOpen { client, request, index };
+            let why = Reason::LeavesOutcomeOpen { client, request, index };
             cx.effects.reply(client, request, Answer::OutcomeUnknown { hint }, why);
         }
         self.refuse_waiting_reads(leadership.reads, cx);

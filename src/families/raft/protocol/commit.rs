@@ -4,7 +4,7 @@ use lamplight_protocol::{NodeSet, deliberate_bug};
 
 use super::log::{Index, Term};
 use super::state::RoleState;
-use super::{Answer, BaseReason, Context, Group, LogPayload, PayloadRef, Reason, Rule, StateMachine};
+use super::{Answer, Context, Group, Payload, Reason, Rule, StateMachine};
 
 /// An entry that the leader could commit.
 #[derive(Clone, Copy)]
@@ -16,10 +16,10 @@ struct Stored {
     is_on_majority: bool,
 }
 
-impl<M: StateMachine, P: LogPayload<M>> Group<M, P> {
+impl<M: StateMachine> Group<M> {
     /// A leader commits the last entry that a majority has, and all before it, if that entry is of its own term (Raft
     /// Figure 2). An entry of an earlier term may still be overwritten, even on a majority (§5.4.2, Figure 8).
-    pub(super) fn advance_commit(&mut self, cx: &mut Context<M, P>) {
+    pub(super) fn advance_commit(&mut self, cx: &mut Context<M>) {
         let Some(stored) = self.last_uncommitted_on_majority(cx) else { return };
         let is_of_own_term = stored.term == self.term;
         deliberate_bug!(!is_of_own_term && cx.breaks(Rule::CommitEarlierTerm) => let is_of_own_term = true);
@@ -32,15 +32,15 @@ impl<M: StateMachine, P: LogPayload<M>> Group<M, P> {
     }
 
     #[track_caller]
-    fn explain_waiting(&self, Stored { index, term, is_on_majority, .. }: Stored, cx: &mut Context<M, P>) {
+    fn explain_waiting(&self, Stored { index, term, is_on_majority, .. }: Stored, cx: &mut Context<M>) {
         if is_on_majority {
-            cx.effects.note(BaseReason::NotCommittedByCounting { index, term, own_term: self.term });
+            cx.effects.note(Reason::NotCommittedByCounting { index, term, own_term: self.term });
         }
     }
 
     /// Figure 2's N: the highest index above commitIndex with a majority of `matchIndex[i] ≥ N`. Only durable copies count.
     #[inline]
-    fn last_uncommitted_on_majority(&self, cx: &mut Context<M, P>) -> Option<Stored> {
+    fn last_uncommitted_on_majority(&self, cx: &mut Context<M>) -> Option<Stored> {
         let RoleState::Leader(leadership) = &self.role else { return None };
         let last_index = self.log.last_index();
         let own_index = self.disk.durable_index();
@@ -71,26 +71,21 @@ impl<M: StateMachine, P: LogPayload<M>> Group<M, P> {
         let (stored, own_term) = (self.configuration().tally(holders), self.term);
         match self.configuration().old_tally(holders) {
             Some(old) => Reason::JointCommitted { index, old, new: stored },
-            None if stored.is_majority() => {
-                BaseReason::Committed { index, term, own_term, nodes: stored.voters }.into()
-            }
-            None => {
-                // A second full term would make every reason larger.
-                let terms_since = u32::try_from(own_term.saturating_sub(term)).unwrap_or(u32::MAX);
-                Reason::CommittedWithoutMajority { index, term, terms_since, stored }
-            }
+            None if stored.is_majority() => Reason::Committed { index, term, own_term, nodes: stored.voters },
+            None => Reason::CommittedWithoutMajority { index, term, stored },
         }
     }
 
     /// Takes an index for committed and applies up to it. A leader answers the clients that wait.
-    pub(super) fn commit_to(&mut self, index: Index, cx: &mut Context<M, P>) {
+    pub(super) fn commit_to(&mut self, index: Index, cx: &mut Context<M>) {
         self.commit = self.commit.max(index.min(self.log.last_index()));
         while self.applied < self.commit {
             let index = self.applied + 1;
             let Some(entry) = self.log.get(index) else { break };
-            match entry.payload.view() {
-                PayloadRef::NoOp => {}
-                PayloadRef::Command(origin, command) => {
+            match &entry.payload {
+                Payload::NoOp => {}
+                Payload::Command { command, .. } | Payload::OwnCommand(command) => {
+                    let origin = entry.payload.origin();
                     let store = &mut self.machine.store;
                     let output = match origin {
                         Some((client, request))
@@ -104,18 +99,18 @@ impl<M: StateMachine, P: LogPayload<M>> Group<M, P> {
                     if let (RoleState::Leader(leadership), Some((client, request))) = (&mut self.role, origin)
                         && leadership.proposals.applied(client, request, index)
                     {
-                        let why = BaseReason::AppliedAndAnswered { index, term: entry.term };
+                        let why = Reason::AppliedAndAnswered { index, term: entry.term };
                         cx.effects.reply(client, request, Answer::Done(output), why);
                     }
                 }
-                PayloadRef::Readmit(node, incarnation) => {
+                &Payload::Readmit { node, incarnation } => {
                     self.machine.readmit(node, incarnation);
                     if let RoleState::Leader(leadership) = &mut self.role {
                         leadership.readmissions.retain(|known| *known != (node, incarnation));
                     }
                 }
-                PayloadRef::Configuration(configuration) => {
-                    self.commit_configuration((index, *configuration), cx)
+                Payload::Configuration(configuration) => {
+                    self.commit_configuration((index, **configuration), cx)
                 }
             }
             self.applied = index;

@@ -10,10 +10,10 @@ use std::sync::Arc;
 use lamplight_protocol::disk_clock::DiskClock;
 use lamplight_protocol::{AfterSync, NodeId, SyncId};
 
-use super::log::{EntryOf, Index, Term};
-use super::message::{AppendResult, HeldResponse, Response, Viewed};
+use super::log::{Entry, Index, Term};
+use super::message::{AppendResult, Response};
 use super::state::RoleState;
-use super::{BaseReason, ClusterId, Context, Group, LogPayload, Reason, RecordOf, Rule, StateMachine};
+use super::{ClusterId, Context, Group, Reason, Record, Rule, StateMachine};
 
 /// The most answers that are held back. A disk that hangs must not fill the memory; an answer that is given up is as
 /// good as lost on the way, and whoever waits for it asks again.
@@ -42,7 +42,7 @@ pub(super) struct Disk {
 
 #[derive(Clone, PartialEq, Debug)]
 enum Action {
-    Send { to: NodeId, held: HeldResponse, why: Reason },
+    Send { to: NodeId, response: Response, why: Reason },
     Campaign { term: Term, began_us: u64, leadership_transfer: bool },
 }
 
@@ -135,7 +135,7 @@ impl Disk {
     }
 
     /// Whether it hangs.
-    pub(super) fn hangs<M: StateMachine, P>(&self, cx: &Context<M, P>) -> bool {
+    pub(super) fn hangs<M: StateMachine>(&self, cx: &Context<M>) -> bool {
         self.clock.hangs(cx.surroundings.now_us, cx.options.election_timeout_us_max)
     }
 
@@ -155,9 +155,10 @@ impl Disk {
     }
 
     /// What is held back, in the order in which it will be done: to whom, and what.
-    pub(super) fn held_responses(&self) -> impl Iterator<Item = (NodeId, &HeldResponse)> {
+    #[cfg(feature = "scene")]
+    pub(super) fn held_responses(&self) -> impl Iterator<Item = (NodeId, Response)> {
         self.held.iter().filter_map(|action| match action {
-            Action::Send { to, held, .. } => Some((*to, held)),
+            Action::Send { to, response, .. } => Some((*to, *response)),
             Action::Campaign { .. } => None,
         })
     }
@@ -168,52 +169,47 @@ impl Disk {
     }
 }
 
-impl<M: StateMachine, P: LogPayload<M>> Group<M, P> {
+impl<M: StateMachine> Group<M> {
     /// Whether what changes is written down: always, except by a node that is kept out.
     pub(super) fn persists(&self) -> bool {
         !self.is_out() || self.is_returning()
     }
 
     #[track_caller]
-    pub(super) fn persist_hard_state(&mut self, why: impl Into<Reason> + Copy, cx: &mut Context<M, P>) {
+    pub(super) fn persist_hard_state(&mut self, why: Reason, cx: &mut Context<M>) {
         if self.persists() {
             self.disk.sync_of_hard_state();
-            cx.effects.append(RecordOf::HardState { term: self.term, voted_for: self.voted_for }, why);
+            cx.effects.append(Record::HardState { term: self.term, voted_for: self.voted_for }, why);
         }
     }
 
     /// Appends an entry to the log, and writes it.
     #[inline]
     #[track_caller]
-    pub(super) fn append_entry(
-        &mut self,
-        entry: Arc<EntryOf<P>>,
-        why: impl Into<Reason> + Copy,
-        cx: &mut Context<M, P>,
-    ) {
+    pub(super) fn append_entry(&mut self, entry: Arc<Entry<M>>, why: Reason, cx: &mut Context<M>) {
         let index = self.log.push(entry.clone());
         if self.persists() {
-            cx.effects.append(RecordOf::Entry { index, entry }, why);
+            cx.effects.append(Record::Entry { index, entry }, why);
             self.disk.sync_of_this_step();
         }
     }
 
     /// Writes the whole disk anew, which is how a log is compacted.
     #[track_caller]
-    pub(super) fn rewrite_disk(&mut self, why: impl Into<Reason> + Copy, cx: &mut Context<M, P>) {
+    pub(super) fn rewrite_disk(&mut self, why: Reason, cx: &mut Context<M>) {
         if self.persists() {
             let sync = self.disk.wait_for_new_file();
             self.return_with(sync);
-            let mut records = self.persistent().group_records(self.id, self.configurations.to_persist());
+            let mut records = self.persistent().records(self.id, self.configurations.to_persist());
             if self.cluster != ClusterId::ORIGINAL {
-                records.insert(1, RecordOf::Cluster(self.cluster));
+                records.insert(1, Record::Cluster(self.cluster));
             }
             cx.effects.rewrite(records, why);
         }
     }
 
     /// Removes the entry at an index and all that follow. Whatever replaces them removes them on disk, too.
-    pub(super) fn truncate_log(&mut self, index: Index, cx: &mut Context<M, P>) {
+    pub(super) fn truncate_log(&mut self, index: Index, cx: &mut Context<M>) {
         self.log.truncate(index);
         self.revert_configurations(index, cx);
         self.disk.forget_after(index.saturating_sub(1));
@@ -222,16 +218,10 @@ impl<M: StateMachine, P: LogPayload<M>> Group<M, P> {
     /// Says at once what needs no write, and holds it back while the term and vote it speaks for are not on
     /// disk.
     #[track_caller]
-    pub(super) fn respond(
-        &mut self,
-        to: NodeId,
-        response: Response,
-        why: impl Into<Reason> + Copy,
-        cx: &mut Context<M, P>,
-    ) {
+    pub(super) fn respond(&mut self, to: NodeId, response: Response, why: Reason, cx: &mut Context<M>) {
         match self.disk.hard_state_sync {
             None => cx.effects.send(to, response.into_message(), why),
-            Some(until) => self.hold_response(until, to, response, why.into(), cx),
+            Some(until) => self.hold_response(until, to, response, why, cx),
         }
     }
 
@@ -242,17 +232,17 @@ impl<M: StateMachine, P: LogPayload<M>> Group<M, P> {
         &mut self,
         to: NodeId,
         response: Response,
-        why: impl Into<Reason> + Copy,
-        cx: &mut Context<M, P>,
+        why: Reason,
+        cx: &mut Context<M>,
     ) {
         match self.disk.latest_sync() {
             None => cx.effects.send(to, response.into_message(), why),
-            Some(until) => self.hold_response(until, to, response, why.into(), cx),
+            Some(until) => self.hold_response(until, to, response, why, cx),
         }
     }
 
     /// Asks for votes once the candidate's term, its vote for itself and the log it stands with are on disk.
-    pub(super) fn campaign_when_durable(&mut self, leadership_transfer: bool, cx: &mut Context<M, P>) {
+    pub(super) fn campaign_when_durable(&mut self, leadership_transfer: bool, cx: &mut Context<M>) {
         let until = self.disk.sync_of_this_step();
         let began_us = cx.surroundings.now_us;
         self.make_room_to_hold(cx);
@@ -280,38 +270,38 @@ impl<M: StateMachine, P: LogPayload<M>> Group<M, P> {
         to: NodeId,
         response: Response,
         why: Reason,
-        cx: &mut Context<M, P>,
+        cx: &mut Context<M>,
     ) {
         // A repeated message asks for the same answer; one of them is enough.
         if self.disk.held.last_sync() == Some(until)
             && let Some(last) = self.disk.held.iter_mut().next_back()
             && last.is_superseded_by(to, response)
         {
-            *last = Action::send(to, response, why);
+            *last = Action::Send { to, response, why };
             return;
         }
         self.make_room_to_hold(cx);
-        self.disk.held.hold(until, Action::send(to, response, why));
+        self.disk.held.hold(until, Action::Send { to, response, why });
     }
 
-    fn make_room_to_hold(&mut self, cx: &mut Context<M, P>) {
+    fn make_room_to_hold(&mut self, cx: &mut Context<M>) {
         let is_answer = |action: &Action| matches!(action, Action::Send { .. });
         if self.disk.held.len() >= HELD_MAX
             && let Some(Action::Send { to, .. }) = self.disk.held.give_up_first(is_answer)
         {
-            cx.effects.note(BaseReason::GaveUpHeldAnswer { to, held: HELD_MAX as u32 });
+            cx.effects.note(Reason::GaveUpHeldAnswer { to, held: HELD_MAX as u32 });
         }
     }
 
     /// Ends a step: what it wrote is to be made durable.
     #[inline]
-    pub(super) fn finish(&mut self, cx: &mut Context<M, P>) {
+    pub(super) fn finish(&mut self, cx: &mut Context<M>) {
         if self.disk.dirty {
             self.request_sync(cx);
         }
     }
 
-    fn request_sync(&mut self, cx: &mut Context<M, P>) {
+    fn request_sync(&mut self, cx: &mut Context<M>) {
         while self.disk.dirty && self.disk.outstanding.len() < SYNCS_MAX {
             self.disk.dirty = false;
             let sync = SyncId(self.disk.next_sync);
@@ -319,7 +309,7 @@ impl<M: StateMachine, P: LogPayload<M>> Group<M, P> {
             self.disk.outstanding.hold(sync, self.log.last_index());
             cx.effects.sync(
                 sync,
-                BaseReason::SyncBeforeAnswering { term: self.term, last_index: self.log.last_index() },
+                Reason::SyncBeforeAnswering { term: self.term, last_index: self.log.last_index() },
             );
             if cx.breaks(Rule::AnswerBeforeSync) {
                 self.made_durable(sync, cx);
@@ -327,25 +317,25 @@ impl<M: StateMachine, P: LogPayload<M>> Group<M, P> {
         }
     }
 
-    pub(super) fn on_synced(&mut self, sync: SyncId, cx: &mut Context<M, P>) {
+    pub(super) fn on_synced(&mut self, sync: SyncId, cx: &mut Context<M>) {
         self.made_durable(sync, cx);
     }
 
-    fn made_durable(&mut self, sync: SyncId, cx: &mut Context<M, P>) {
+    fn made_durable(&mut self, sync: SyncId, cx: &mut Context<M>) {
         while let Some(last_index) = self.disk.outstanding.release(sync) {
             self.disk.durable_index = self.disk.durable_index.max(last_index);
         }
         if self.disk.hard_state_sync.is_some_and(|needed| needed <= sync) {
             self.disk.hard_state_sync = None;
         }
-        cx.effects.note(BaseReason::Durable { last_index: self.disk.durable_index });
+        cx.effects.note(Reason::Durable { last_index: self.disk.durable_index });
         self.return_if_durable(cx);
         while self.disk.held.first_sync().is_some_and(|until| until <= sync) {
             // An action is large, so it is read where it lies instead of being moved out.
             let Some(action) = self.disk.held.iter().next() else { break };
             match *action {
-                Action::Send { to, ref held, why } => {
-                    cx.effects.send(to, held.response.into_message(), why);
+                Action::Send { to, response, why } => {
+                    cx.effects.send(to, response.into_message(), why);
                     self.disk.held.release(sync);
                 }
                 Action::Campaign { term, began_us, leadership_transfer } => {
@@ -361,15 +351,10 @@ impl<M: StateMachine, P: LogPayload<M>> Group<M, P> {
 }
 
 impl Action {
-    #[inline]
-    fn send(to: NodeId, response: Response, why: Reason) -> Action {
-        Action::Send { to, held: HeldResponse { response, view: response.view() }, why }
-    }
-
     fn is_superseded_by(&self, later_to: NodeId, later: Response) -> bool {
-        let Action::Send { to, held, .. } = self else { return false };
+        let Action::Send { to, response, .. } = self else { return false };
         *to == later_to
-            && match (held.response, later) {
+            && match (*response, later) {
                 (
                     Response::AppendEntries { result: AppendResult::Matched { match_index }, .. },
                     Response::AppendEntries {
@@ -377,7 +362,7 @@ impl Action {
                         ..
                     },
                 ) => match_index <= later_index,
-                _ => held.response == later,
+                _ => *response == later,
             }
     }
 }

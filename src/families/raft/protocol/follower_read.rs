@@ -6,7 +6,7 @@
 use lamplight_protocol::{ClientId, NodeId, RequestId};
 
 use super::log::{Index, Term};
-use super::{Answer, BaseReason, Context, Group, LogPayload, MessageOf, Reason, Rule, StateMachine};
+use super::{Answer, Context, Group, Message, Reason, Rule, StateMachine};
 
 /// A read that waits at a follower.
 #[derive(Clone, PartialEq, Debug)]
@@ -20,9 +20,9 @@ pub(super) struct FollowerRead<Q> {
     read_index: Option<Index>,
 }
 
-impl<M: StateMachine, P: LogPayload<M>> Group<M, P> {
+impl<M: StateMachine> Group<M> {
     /// The leader to ask for a read index, if this server serves reads.
-    pub(super) fn read_index_source(&self, cx: &Context<M, P>) -> Option<NodeId> {
+    pub(super) fn read_index_source(&self, cx: &Context<M>) -> Option<NodeId> {
         let serves =
             cx.options.follower_reads && !self.is_out() && self.configuration().members().contains(self.id);
         self.leader_hint(cx).filter(|_| serves)
@@ -33,7 +33,7 @@ impl<M: StateMachine, P: LogPayload<M>> Group<M, P> {
         (client, request): (ClientId, RequestId),
         query: M::Query,
         leader: NodeId,
-        cx: &mut Context<M, P>,
+        cx: &mut Context<M>,
     ) {
         let known = self.follower_reads.iter().find(|read| (read.client, read.request) == (client, request));
         let number = match known {
@@ -61,7 +61,7 @@ impl<M: StateMachine, P: LogPayload<M>> Group<M, P> {
                 number
             }
         };
-        let message = MessageOf::ReadIndex { term: self.term, read: number };
+        let message = Message::ReadIndex { term: self.term, read: number };
         cx.effects.send(leader, message, Reason::AsksForReadIndex { client, request, leader });
     }
 
@@ -71,13 +71,13 @@ impl<M: StateMachine, P: LogPayload<M>> Group<M, P> {
         (from, term): (NodeId, Term),
         number: u64,
         read_index: Option<Index>,
-        cx: &mut Context<M, P>,
+        cx: &mut Context<M>,
     ) {
         let mut reads = self.follower_reads.iter_mut().enumerate();
         let Some((position, read)) =
             reads.find(|(_, read)| read.number == number && read.read_index.is_none())
         else {
-            cx.effects.note(BaseReason::LateAnswer { from, term });
+            cx.effects.note(Reason::LateAnswer { from, term });
             return;
         };
         read.read_index = read_index;
@@ -96,7 +96,7 @@ impl<M: StateMachine, P: LogPayload<M>> Group<M, P> {
 
     /// Runs at the end of a step while reads wait: serves the reads whose index is applied, and redirects those whose leader is gone.
     #[inline(never)]
-    pub(super) fn serve_follower_reads(&mut self, cx: &mut Context<M, P>) {
+    pub(super) fn serve_follower_reads(&mut self, cx: &mut Context<M>) {
         let (source, applied) = (self.read_index_source(cx), self.applied);
         let mut reads = std::mem::take(&mut self.follower_reads);
         reads.retain(|read| {

@@ -17,12 +17,9 @@ use std::sync::Arc;
 use lamplight_protocol::{NodeId, NodeSet};
 use serde::{Deserialize, Serialize};
 
-use super::log::EntryOf;
+use super::log::Entry;
 use super::state::RoleState;
-use super::{
-    AddedRule, BaseReason, Configuration, Context, Group, LogPayload, MessageOf, Payload, Reason, RecordOf,
-    StateMachine, Timer,
-};
+use super::{Configuration, Context, Group, Message, Payload, Reason, Record, Rule, StateMachine, Timer};
 
 /// Identifies a cluster. Each forced recovery creates one, which is ordered after the survivor's previous one.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug, Serialize, Deserialize)]
@@ -54,45 +51,45 @@ impl Default for ClusterId {
     }
 }
 
-impl<P> MessageOf<P> {
+impl<M: StateMachine> Message<M> {
     #[cold]
-    pub(super) fn in_cluster(self, cluster: ClusterId) -> MessageOf<P> {
-        MessageOf::InCluster { cluster, message: Box::new(self) }
+    pub(super) fn in_cluster(self, cluster: ClusterId) -> Message<M> {
+        Message::InCluster { cluster, message: Box::new(self) }
     }
 
     /// The sender's cluster.
     pub fn cluster(&self) -> ClusterId {
         match self {
-            MessageOf::InCluster { cluster, .. } => *cluster,
+            Message::InCluster { cluster, .. } => *cluster,
             _ => ClusterId::ORIGINAL,
         }
     }
 
-    /// The message without [`MessageOf::InCluster`] around it.
-    pub fn content(&self) -> &MessageOf<P> {
+    /// The message without [`Message::InCluster`] around it.
+    pub fn content(&self) -> &Message<M> {
         match self {
-            MessageOf::InCluster { message, .. } => message,
+            Message::InCluster { message, .. } => message,
             message => message,
         }
     }
 
     /// Its content, if it comes from this cluster.
     #[cfg(any(feature = "check", feature = "scene"))]
-    pub(crate) fn within(&self, cluster: ClusterId) -> Option<&MessageOf<P>> {
+    pub(crate) fn within(&self, cluster: ClusterId) -> Option<&Message<M>> {
         (self.cluster() == cluster).then(|| self.content())
     }
 }
 
-impl<M, P> RecordOf<M, P> {
+impl<M: StateMachine> Record<M> {
     pub(super) fn cluster(&self) -> Option<ClusterId> {
         match self {
-            RecordOf::Cluster(cluster) => Some(*cluster),
+            Record::Cluster(cluster) => Some(*cluster),
             _ => None,
         }
     }
 }
 
-impl<M: StateMachine, P: LogPayload<M>> Group<M, P> {
+impl<M: StateMachine> Group<M> {
     /// The cluster that it belongs to.
     pub fn cluster(&self) -> ClusterId {
         self.cluster
@@ -105,16 +102,13 @@ impl<M: StateMachine, P: LogPayload<M>> Group<M, P> {
 
     /// Real systems do this while the process is stopped. So, as in a restart, waiting clients get no reply.
     #[cold]
-    pub(super) fn force_new_cluster(&mut self, cx: &mut Context<M, P>) {
+    pub(super) fn force_new_cluster(&mut self, cx: &mut Context<M>) {
         if self.is_out() {
             return cx.effects.note(Reason::NothingToRecover);
         }
         let configuration = Configuration::new(NodeSet::of(self.id), NodeSet::EMPTY);
-        let Some(payload) = P::from_payload(Payload::Configuration(Box::new(configuration))) else {
-            return cx.effects.note(Reason::UnsupportedEntry);
-        };
         let Some(term) = self.term.checked_add(1) else {
-            return cx.effects.note(BaseReason::NoLaterTerm { term: self.term });
+            return cx.effects.note(Reason::NoLaterTerm { term: self.term });
         };
         let why = Reason::ForcedNewCluster { index: self.log.last_index() + 1 };
         cx.effects.note(why);
@@ -133,7 +127,8 @@ impl<M: StateMachine, P: LogPayload<M>> Group<M, P> {
         self.enter(ClusterId { generation, survivor: self.id, nonce: cx.surroundings.random.next_u32() }, cx);
         self.term = term;
         self.voted_for = None;
-        let index = self.log.push(Arc::new(EntryOf { term, payload }));
+        let payload = Payload::Configuration(Box::new(configuration));
+        let index = self.log.push(Arc::new(Entry { term, payload }));
         self.configurations.append((index, configuration));
         // One atomic rewrite, so that a crash leaves the node wholly in one cluster or the other.
         self.disk.sync_of_hard_state();
@@ -147,25 +142,25 @@ impl<M: StateMachine, P: LogPayload<M>> Group<M, P> {
         &mut self,
         from: NodeId,
         cluster: ClusterId,
-        message: &MessageOf<P>,
-        cx: &mut Context<M, P>,
+        message: &Message<M>,
+        cx: &mut Context<M>,
     ) -> bool {
-        if self.is_blank() && matches!(message, MessageOf::AppendEntries(_) | MessageOf::InstallSnapshot(_)) {
+        if self.is_blank() && matches!(message, Message::AppendEntries(_) | Message::InstallSnapshot(_)) {
             let why = Reason::JoinedCluster { leader: from };
             cx.effects.note(why);
             self.enter(cluster, cx);
             if self.persists() {
-                cx.effects.append(RecordOf::Cluster(cluster), why);
+                cx.effects.append(Record::Cluster(cluster), why);
                 self.disk.sync_of_hard_state();
             }
             return true;
         }
-        let is_accepted = cx.breaks_added(AddedRule::IgnoreClusterId);
+        let is_accepted = cx.breaks(Rule::IgnoreClusterId);
         cx.effects.note(Reason::OtherCluster { from, is_accepted });
         is_accepted
     }
 
-    fn enter(&mut self, cluster: ClusterId, cx: &mut Context<M, P>) {
+    fn enter(&mut self, cluster: ClusterId, cx: &mut Context<M>) {
         self.cluster = cluster;
         cx.effects.cluster = cluster;
     }

@@ -4,20 +4,18 @@ use lamplight_protocol::{ClientId, Effects, NodeId, Participant, RequestId, Sync
 use serde::{Deserialize, Serialize};
 
 use super::log::Index;
-use super::{
-    ClusterId, Message, MessageOf, Payload, Reason, Record, RecordOf, Rule, StateMachine, Timer, Unavailable,
-};
+use super::{ClusterId, Message, Reason, Record, Rule, StateMachine, Timer, Unavailable};
 
 /// One thing that happens to a member.
 #[derive(Clone, PartialEq, Debug)]
 #[non_exhaustive]
-pub enum Input<M: StateMachine, P = Payload<M>> {
+pub enum Input<M: StateMachine> {
     /// A message arrived. It may be late, duplicated or out of order.
     Message {
         /// The sender.
         from: NodeId,
         /// The message.
-        message: MessageOf<P>,
+        message: Message<M>,
     },
     /// A timer expired.
     Timer(Timer),
@@ -108,10 +106,10 @@ pub enum Answer<T> {
 }
 
 /// Carries out a member's effects, in order. The methods mirror those of [`Effects`].
-pub trait Host<M: StateMachine, P = Payload<M>> {
+pub trait Host<M: StateMachine> {
     /// Sends a message, which may be lost.
     #[track_caller]
-    fn send(&mut self, to: NodeId, message: MessageOf<P>, why: Reason);
+    fn send(&mut self, to: NodeId, message: Message<M>, why: Reason);
     /// Sets or replaces a timer.
     #[track_caller]
     fn set_timer(&mut self, timer: Timer, after_us: u64, why: Reason);
@@ -120,10 +118,10 @@ pub trait Host<M: StateMachine, P = Payload<M>> {
     fn cancel_timer(&mut self, timer: Timer, why: Reason);
     /// Appends a record to the write-ahead log.
     #[track_caller]
-    fn append(&mut self, record: RecordOf<M, P>, why: Reason);
+    fn append(&mut self, record: Record<M>, why: Reason);
     /// Atomically replaces the write-ahead log.
     #[track_caller]
-    fn rewrite(&mut self, records: Vec<RecordOf<M, P>>, why: Reason);
+    fn rewrite(&mut self, records: Vec<Record<M>>, why: Reason);
     /// Makes the writes so far durable, and reports that with [`Input::Synced`].
     #[track_caller]
     fn sync(&mut self, sync: SyncId, why: Reason);
@@ -146,9 +144,6 @@ pub trait Host<M: StateMachine, P = Payload<M>> {
     fn restored(&mut self, _index: Index) {}
     /// Reports that a breakable rule decided something.
     fn reached(&mut self, _rule: Rule) {}
-    /// The same for a rule that [`Rule`] does not list, by its place among the rules of [`Server`](crate::Server).
-    #[doc(hidden)]
-    fn reached_added(&mut self, _index: u8) {}
 }
 
 /// What an [`Embedded`] host leaves to its owner.
@@ -255,10 +250,9 @@ where
     }
 }
 
-/// A host as the rules call it: it wraps a reason in [`Reason::Base`] and a message in [`MessageOf::InCluster`] where that
-/// is needed.
-pub(crate) struct Emitter<'a, M: StateMachine, P> {
-    pub(crate) host: &'a mut dyn Host<M, P>,
+/// A host as the rules call it: it wraps a message in [`Message::InCluster`] where that is needed.
+pub(crate) struct Emitter<'a, M: StateMachine> {
+    pub(crate) host: &'a mut dyn Host<M>,
     pub(crate) cluster: ClusterId,
 }
 
@@ -266,27 +260,27 @@ macro_rules! forward {
     ($($method:ident($($argument:ident: $type:ty),*);)*) => {$(
         #[inline]
         #[track_caller]
-        pub(crate) fn $method(&mut self, $($argument: $type,)* why: impl Into<Reason>) {
-            self.host.$method($($argument,)* why.into());
+        pub(crate) fn $method(&mut self, $($argument: $type,)* why: Reason) {
+            self.host.$method($($argument,)* why);
         }
     )*};
 }
 
-impl<M: StateMachine, P> Emitter<'_, M, P> {
+impl<M: StateMachine> Emitter<'_, M> {
     #[inline]
     #[track_caller]
-    pub(crate) fn send(&mut self, to: NodeId, message: MessageOf<P>, why: impl Into<Reason>) {
+    pub(crate) fn send(&mut self, to: NodeId, message: Message<M>, why: Reason) {
         match self.cluster {
-            ClusterId::ORIGINAL => self.host.send(to, message, why.into()),
-            cluster => self.host.send(to, message.in_cluster(cluster), why.into()),
+            ClusterId::ORIGINAL => self.host.send(to, message, why),
+            cluster => self.host.send(to, message.in_cluster(cluster), why),
         }
     }
 
     forward! {
         set_timer(timer: Timer, after_us: u64);
         cancel_timer(timer: Timer);
-        append(record: RecordOf<M, P>);
-        rewrite(records: Vec<RecordOf<M, P>>);
+        append(record: Record<M>);
+        rewrite(records: Vec<Record<M>>);
         sync(sync: SyncId);
         reply(client: ClientId, request: RequestId, answer: Answer<M::Output>);
         note();

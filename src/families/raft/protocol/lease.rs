@@ -9,7 +9,7 @@ use std::collections::VecDeque;
 use lamplight_protocol::NodeId;
 
 use super::state::RoleState;
-use super::{Context, Group, LogPayload, ReadPolicy, Reason, Rule, StateMachine};
+use super::{Context, Group, ReadPolicy, Reason, Rule, StateMachine};
 
 /// How many rounds are remembered. Forgetting an old one can only shorten the lease.
 const ROUNDS_MAX: usize = 64;
@@ -42,16 +42,16 @@ impl Lease {
     }
 }
 
-impl<M: StateMachine, P: LogPayload<M>> Group<M, P> {
+impl<M: StateMachine> Group<M> {
     /// Extends the lease by the rounds that a quorum has acknowledged.
     #[inline]
-    pub(super) fn renew_lease(&mut self, cx: &mut Context<M, P>) {
+    pub(super) fn renew_lease(&mut self, cx: &mut Context<M>) {
         if cx.options.reads == ReadPolicy::Lease {
             self.count_acknowledged_rounds(cx);
         }
     }
 
-    fn count_acknowledged_rounds(&mut self, cx: &mut Context<M, P>) {
+    fn count_acknowledged_rounds(&mut self, cx: &mut Context<M>) {
         let quorums = self.quorums(cx);
         let RoleState::Leader(leadership) = &mut self.role else { return };
         while let Some((round, began_us)) = leadership.lease.rounds.front().copied()
@@ -63,7 +63,7 @@ impl<M: StateMachine, P: LogPayload<M>> Group<M, P> {
     }
 
     /// The time left on the lease, if this leader may serve a read without a round of heartbeats.
-    pub(super) fn lease_remaining_us(&self, cx: &mut Context<M, P>) -> Option<u64> {
+    pub(super) fn lease_remaining_us(&self, cx: &mut Context<M>) -> Option<u64> {
         let expires_us = self.lease_expires_us().filter(|_| self.is_ready())?;
         let remaining_us = expires_us.saturating_sub(cx.surroundings.now_us);
         (remaining_us > 0 || cx.breaks(Rule::ReadAfterLeaseExpiry)).then_some(remaining_us)
@@ -77,7 +77,7 @@ impl<M: StateMachine, P: LogPayload<M>> Group<M, P> {
 
     /// Whether this server must ignore a vote request to honor a lease. That holds even if it has since moved to another
     /// term, and after a restart, when it cannot know whether it acknowledged a round just before.
-    pub(super) fn honors_lease(&self, candidate: NodeId, cx: &mut Context<M, P>) -> bool {
+    pub(super) fn honors_lease(&self, candidate: NodeId, cx: &mut Context<M>) -> bool {
         if cx.options.reads != ReadPolicy::Lease {
             return false;
         }

@@ -5,6 +5,8 @@ use std::sync::Arc;
 use lamplight_protocol::chunked::Chunked;
 use serde::{Deserialize, Serialize};
 
+use super::{Payload, StateMachine};
+
 /// The number of a term (Raft §5.1). Terms begin with 1; 0 stands before the first.
 pub type Term = u64;
 /// The position of an entry in the log. Indexes begin with 1; 0 stands before the first.
@@ -16,27 +18,28 @@ pub const TERM_MAX: Term = 1 << 62;
 pub const INDEX_MAX: Index = 1 << 62;
 
 /// One entry of the log. Its index is where it stands.
-#[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
-pub struct EntryOf<P> {
+#[derive(Clone, PartialEq, Debug, Serialize, Deserialize)]
+#[serde(bound = "")]
+pub struct Entry<M: StateMachine> {
     /// The term in which a leader received it.
     pub term: Term,
     /// What it asks of the state machine.
-    pub payload: P,
+    pub payload: Payload<M>,
 }
 
 /// The log of one node.
 #[derive(Clone, Debug)]
-pub struct LogOf<P> {
+pub struct Log<M: StateMachine> {
     base_index: Index,
     base_term: Term,
-    entries: Chunked<Arc<EntryOf<P>>>,
+    entries: Chunked<Arc<Entry<M>>>,
     /// Every entry from this index on has `tail_term`. Most lookups of a term are for these entries.
     tail_index: Index,
     tail_term: Term,
 }
 
 /// Two logs are the same if they hold the same entries, however these lie in memory.
-impl<P: PartialEq> PartialEq for LogOf<P> {
+impl<M: StateMachine> PartialEq for Log<M> {
     fn eq(&self, other: &Self) -> bool {
         (self.base_index, self.base_term, self.last_index())
             == (other.base_index, other.base_term, other.last_index())
@@ -44,16 +47,16 @@ impl<P: PartialEq> PartialEq for LogOf<P> {
     }
 }
 
-impl<P> Default for LogOf<P> {
+impl<M: StateMachine> Default for Log<M> {
     fn default() -> Self {
         Self::starting_after(0, 0)
     }
 }
 
-impl<P> LogOf<P> {
+impl<M: StateMachine> Log<M> {
     /// An empty log behind an entry that is no longer held.
     pub fn starting_after(index: Index, term: Term) -> Self {
-        LogOf {
+        Log {
             base_index: index,
             base_term: term,
             entries: Chunked::starting_at(index + 1),
@@ -98,17 +101,17 @@ impl<P> LogOf<P> {
     }
 
     /// The entry at an index, if it is held.
-    pub fn get(&self, index: Index) -> Option<&Arc<EntryOf<P>>> {
+    pub fn get(&self, index: Index) -> Option<&Arc<Entry<M>>> {
         if index <= self.base_index || index > self.last_index() { None } else { self.entries.get(index) }
     }
 
     /// All entries held, with their indexes.
-    pub fn iter(&self) -> impl Iterator<Item = (Index, &Arc<EntryOf<P>>)> {
+    pub fn iter(&self) -> impl Iterator<Item = (Index, &Arc<Entry<M>>)> {
         self.iter_from(self.base_index + 1)
     }
 
     /// The entries held from an index on, with their indexes.
-    pub fn iter_from(&self, index: Index) -> impl Iterator<Item = (Index, &Arc<EntryOf<P>>)> {
+    pub fn iter_from(&self, index: Index) -> impl Iterator<Item = (Index, &Arc<Entry<M>>)> {
         let first = index.max(self.base_index + 1);
         (first..).zip(self.entries.iter_from(first))
     }
@@ -131,7 +134,7 @@ impl<P> LogOf<P> {
     }
 
     /// Adds an entry and returns its index.
-    pub fn push(&mut self, entry: Arc<EntryOf<P>>) -> Index {
+    pub fn push(&mut self, entry: Arc<Entry<M>>) -> Index {
         if entry.term != self.tail_term {
             (self.tail_index, self.tail_term) = (self.entries.end(), entry.term);
         }
@@ -162,12 +165,8 @@ mod tests {
     use lamplight_protocol::key_value::Store;
 
     use super::*;
-    use crate::group::Payload;
 
-    type Entry = EntryOf<Payload<Store>>;
-    type Log = LogOf<Payload<Store>>;
-
-    fn log_of(terms: &[Term]) -> Log {
+    fn log_of(terms: &[Term]) -> Log<Store> {
         let mut log = Log::default();
         for term in terms {
             log.push(Arc::new(Entry { term: *term, payload: Payload::NoOp }));

@@ -52,13 +52,11 @@ pub trait StateMachine: Clone + PartialEq + Debug + Default + Serialize + Deseri
     }
 
     /// Whether the client's session has reached this request. Only for the `ignore_sessions` rule.
-    #[doc(hidden)]
     fn is_repeat(&self, _client: ClientId, _request: RequestId) -> bool {
         false
     }
 
     /// Applies a repeated command again. Only for the `ignore_sessions` rule.
-    #[doc(hidden)]
     fn apply_repeat(
         &mut self,
         index: Index,
@@ -69,7 +67,6 @@ pub trait StateMachine: Clone + PartialEq + Debug + Default + Serialize + Deseri
     }
 
     /// The state without its sessions, if it has any. Only for the `snapshot_without_sessions` rule.
-    #[doc(hidden)]
     fn strip_sessions(&self) -> Option<Self> {
         None
     }
@@ -77,7 +74,7 @@ pub trait StateMachine: Clone + PartialEq + Debug + Default + Serialize + Deseri
 
 /// The replicated state: what the applied entries have made of it.
 #[derive(Clone, PartialEq, Eq, Debug, Default, Serialize, Deserialize)]
-pub struct MachineOf<M> {
+pub struct Machine<M> {
     /// The state machine, with its client sessions.
     pub store: M,
     /// Each node that was ever readmitted, with the latest number that it was readmitted under.
@@ -87,13 +84,13 @@ pub struct MachineOf<M> {
 
 /// The state machine after an entry (Raft §7).
 #[derive(Clone, PartialEq, Eq, Debug, Default, Serialize, Deserialize)]
-pub struct SnapshotOf<M> {
+pub struct Snapshot<M> {
     /// The last entry that the state includes; 0 if there is no snapshot.
     pub last_included_index: Index,
     /// The term of that entry.
     pub last_included_term: Term,
     /// The state.
-    pub machine: MachineOf<M>,
+    pub machine: Machine<M>,
 }
 
 impl StateMachine for Store {

@@ -5,19 +5,16 @@ use std::sync::Arc;
 
 use serde::{Deserialize, Serialize, Serializer};
 
-use super::log::{EntryOf, Index, Term};
-use super::{ClusterId, Payload};
+use super::log::{Entry, Index, Term};
+use super::{ClusterId, StateMachine};
 
-/// A message of a group that replicates `M`.
-pub type Message<M> = MessageOf<Payload<M>>;
-
-/// A message whose entries hold `P`. Every kind carries a term (Raft §5.1).
+/// A message of a group that replicates `M`. Every kind carries a term (Raft §5.1).
 #[derive(Clone, PartialEq, Debug, Serialize)]
-#[serde(rename_all = "snake_case")]
+#[serde(rename_all = "snake_case", bound = "")]
 #[non_exhaustive]
 // With a one-byte tag, a move copies the rest from an odd offset, and reading the copy then stalls.
 #[repr(u64)]
-pub enum MessageOf<P> {
+pub enum Message<M: StateMachine> {
     /// Would you vote for me? Asked before the term is raised (thesis §9.6).
     PreVote {
         /// The term that the sender would stand in, one above its own.
@@ -27,7 +24,7 @@ pub enum MessageOf<P> {
         /// The term of that entry.
         last_log_term: Term,
     },
-    /// The answer to [`MessageOf::PreVote`].
+    /// The answer to [`Message::PreVote`].
     PreVoteResponse {
         /// The term asked about if it is a yes, the answering node's own otherwise.
         term: Term,
@@ -45,7 +42,7 @@ pub enum MessageOf<P> {
         /// Whether the leader itself asked for this election, so that nobody protects it (thesis §4.2.3).
         leadership_transfer: bool,
     },
-    /// The answer to [`MessageOf::RequestVote`].
+    /// The answer to [`Message::RequestVote`].
     RequestVoteResponse {
         /// The answering node's term.
         term: Term,
@@ -53,8 +50,8 @@ pub enum MessageOf<P> {
         vote_granted: bool,
     },
     /// A leader replicates entries; without entries it is a heartbeat (Raft §5.3).
-    AppendEntries(AppendEntriesOf<P>),
-    /// The answer to [`MessageOf::AppendEntries`].
+    AppendEntries(AppendEntries<M>),
+    /// The answer to [`Message::AppendEntries`].
     AppendEntriesResponse {
         /// The answering node's term.
         term: Term,
@@ -68,7 +65,7 @@ pub enum MessageOf<P> {
     },
     /// A leader sends a part of a snapshot (Raft §7).
     InstallSnapshot(InstallSnapshot),
-    /// The answer to [`MessageOf::InstallSnapshot`].
+    /// The answer to [`Message::InstallSnapshot`].
     InstallSnapshotResponse {
         /// The answering node's term.
         term: Term,
@@ -118,13 +115,14 @@ pub enum MessageOf<P> {
         /// The sender's cluster.
         cluster: ClusterId,
         /// The message.
-        message: Box<MessageOf<P>>,
+        message: Box<Message<M>>,
     },
 }
 
 /// The AppendEntries RPC (Raft Figure 2).
 #[derive(Clone, PartialEq, Debug, Serialize)]
-pub struct AppendEntriesOf<P> {
+#[serde(bound = "")]
+pub struct AppendEntries<M: StateMachine> {
     /// The leader's term.
     pub term: Term,
     /// The index of the entry before the new ones.
@@ -132,7 +130,7 @@ pub struct AppendEntriesOf<P> {
     /// The term of that entry.
     pub previous_log_term: Term,
     /// The new entries; none in a heartbeat.
-    pub entries: EntriesOf<P>,
+    pub entries: Entries<M>,
     /// The leader's commit index.
     pub leader_commit: Index,
     /// The leader's count of heartbeat rounds, which the answer repeats: it shows that a majority took this
@@ -182,68 +180,68 @@ pub struct InstallSnapshot {
 /// The entries of a message. Copies of a message share them, and a leader sends the same ones to all
 /// followers that stand at the same place.
 #[derive(Clone, PartialEq)]
-pub struct EntriesOf<P>(Entries<P>);
+pub struct Entries<M: StateMachine>(List<M>);
 
 /// Most messages carry one entry or none, and need no list.
 #[derive(Clone, PartialEq)]
-enum Entries<P> {
-    AtMostOne(Option<Arc<EntryOf<P>>>),
-    Several(Arc<[Arc<EntryOf<P>>]>),
+enum List<M: StateMachine> {
+    AtMostOne(Option<Arc<Entry<M>>>),
+    Several(Arc<[Arc<Entry<M>>]>),
 }
 
-impl<P: Serialize> Serialize for EntriesOf<P> {
+impl<M: StateMachine> Serialize for Entries<M> {
     fn serialize<S: Serializer>(&self, serializer: S) -> Result<S::Ok, S::Error> {
         self.non_empty().serialize(serializer)
     }
 }
 
-impl<P: Debug> Debug for EntriesOf<P> {
+impl<M: StateMachine> Debug for Entries<M> {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        f.debug_tuple("EntriesOf").field(&self.non_empty()).finish()
+        f.debug_tuple("Entries").field(&self.non_empty()).finish()
     }
 }
 
-impl<P> Default for EntriesOf<P> {
+impl<M: StateMachine> Default for Entries<M> {
     fn default() -> Self {
         Self::NONE
     }
 }
 
-impl<P> EntriesOf<P> {
+impl<M: StateMachine> Entries<M> {
     /// No entries, which costs nothing.
-    pub const NONE: Self = Self(Entries::AtMostOne(None));
+    pub const NONE: Self = Self(List::AtMostOne(None));
 
     /// These entries.
-    pub fn of(mut entries: Vec<Arc<EntryOf<P>>>) -> Self {
+    pub fn of(mut entries: Vec<Arc<Entry<M>>>) -> Self {
         if entries.len() <= 1 {
             Self::at_most_one(entries.pop())
         } else {
-            Self(Entries::Several(entries.into()))
+            Self(List::Several(entries.into()))
         }
     }
 
-    pub(super) fn at_most_one(entry: Option<Arc<EntryOf<P>>>) -> Self {
-        Self(Entries::AtMostOne(entry))
+    pub(super) fn at_most_one(entry: Option<Arc<Entry<M>>>) -> Self {
+        Self(List::AtMostOne(entry))
     }
 
     /// The entries, in order.
-    pub fn as_slice(&self) -> &[Arc<EntryOf<P>>] {
+    pub fn as_slice(&self) -> &[Arc<Entry<M>>] {
         match &self.0 {
-            Entries::AtMostOne(entry) => entry.as_slice(),
-            Entries::Several(entries) => entries,
+            List::AtMostOne(entry) => entry.as_slice(),
+            List::Several(entries) => entries,
         }
     }
 
     /// The entries in order. A single one is moved out, which spares its reference count two updates.
-    pub(super) fn into_entries(mut self) -> impl Iterator<Item = Arc<EntryOf<P>>> {
+    pub(super) fn into_entries(mut self) -> impl Iterator<Item = Arc<Entry<M>>> {
         (0..).map_while(move |position| match &mut self.0 {
-            Entries::AtMostOne(entry) => entry.take(),
-            Entries::Several(entries) => entries.get(position).cloned(),
+            List::AtMostOne(entry) => entry.take(),
+            List::Several(entries) => entries.get(position).cloned(),
         })
     }
 
     /// The form in which the entries are serialized.
-    fn non_empty(&self) -> Option<&[Arc<EntryOf<P>>]> {
+    fn non_empty(&self) -> Option<&[Arc<Entry<M>>]> {
         (!self.is_empty()).then(|| self.as_slice())
     }
 
@@ -254,11 +252,11 @@ impl<P> EntriesOf<P> {
 
     /// Whether there are none.
     pub fn is_empty(&self) -> bool {
-        matches!(self.0, Entries::AtMostOne(None))
+        matches!(self.0, List::AtMostOne(None))
     }
 }
 
-/// The names of the message kinds, in the order of [`MessageOf::kind`].
+/// The names of the message kinds, in the order of [`Message::kind`].
 pub const MESSAGE_KINDS: &[&str] = &[
     "PreVote",
     "PreVoteResponse",
@@ -275,7 +273,7 @@ pub const MESSAGE_KINDS: &[&str] = &[
     "ReadIndexResponse",
 ];
 
-impl<P> MessageOf<P> {
+impl<M: StateMachine> Message<M> {
     /// The position of its kind in [`MESSAGE_KINDS`]. An AppendEntries without entries is a heartbeat.
     pub fn kind(&self) -> u8 {
         match self {
@@ -316,7 +314,7 @@ impl<P> MessageOf<P> {
     }
 }
 
-/// The responses that may have to wait for the disk (Raft Figure 2). The fields are those of the [`MessageOf`] variants.
+/// The responses that may have to wait for the disk (Raft Figure 2). The fields are those of the [`Message`] variants.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 #[repr(u64)]
 pub(crate) enum Response {
@@ -344,31 +342,17 @@ pub(crate) enum Response {
     },
 }
 
-/// The form in which an observer outside the protocol borrows a value.
-pub(crate) trait Viewed {
-    type View;
-
-    fn view(self) -> Self::View;
-}
-
-/// A response that waits for the disk.
-#[derive(Clone, PartialEq, Debug)]
-pub(crate) struct HeldResponse {
-    pub(crate) response: Response,
-    pub(crate) view: <Response as Viewed>::View,
-}
-
 impl Response {
     // As a call, it writes the message directly where the caller needs it.
     #[inline(never)]
-    pub(crate) fn into_message<P>(self) -> MessageOf<P> {
+    pub(crate) fn into_message<M: StateMachine>(self) -> Message<M> {
         match self {
-            Response::PreVote { term, vote_granted } => MessageOf::PreVoteResponse { term, vote_granted },
+            Response::PreVote { term, vote_granted } => Message::PreVoteResponse { term, vote_granted },
             Response::RequestVote { term, vote_granted } => {
-                MessageOf::RequestVoteResponse { term, vote_granted }
+                Message::RequestVoteResponse { term, vote_granted }
             }
             Response::AppendEntries { term, round, result, counts } => {
-                MessageOf::AppendEntriesResponse { term, round, result, counts }
+                Message::AppendEntriesResponse { term, round, result, counts }
             }
             Response::InstallSnapshot {
                 term,
@@ -377,7 +361,7 @@ impl Response {
                 bytes_received,
                 installed,
                 counts,
-            } => MessageOf::InstallSnapshotResponse {
+            } => Message::InstallSnapshotResponse {
                 term,
                 last_included_index,
                 offset_bytes,
@@ -437,6 +421,7 @@ mod tests {
     use lamplight_protocol::key_value::Store;
 
     use super::*;
+    use crate::protocol::Payload;
 
     #[test]
     fn a_message_stays_small_because_thousands_are_under_way() {
@@ -447,8 +432,8 @@ mod tests {
     fn entries_serialize_as_an_optional_list_whatever_their_number() {
         for count in 0..3 {
             let list: Vec<_> =
-                (0..count).map(|term| Arc::new(EntryOf { term, payload: Payload::<Store>::NoOp })).collect();
-            let entries = EntriesOf::of(list.clone());
+                (0..count).map(|term| Arc::new(Entry { term, payload: Payload::<Store>::NoOp })).collect();
+            let entries = Entries::of(list.clone());
             assert_eq!((entries.as_slice(), entries.is_empty()), (&list[..], count == 0));
             assert_eq!(postcard::to_allocvec(&entries), postcard::to_allocvec(&(count > 0).then_some(list)));
         }

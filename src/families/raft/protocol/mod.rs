@@ -23,7 +23,6 @@
 //! * `monitor`: the properties that the paper proves, checked while it runs.
 
 mod append;
-pub(crate) mod base_reason;
 mod client;
 mod commands;
 mod commit;
@@ -32,45 +31,44 @@ mod disk;
 mod election;
 mod follower_read;
 mod forced_recovery;
+pub mod group;
 mod host;
 mod lease;
-pub(crate) mod log;
+pub mod log;
 mod machine;
-pub(crate) mod message;
-pub(crate) mod monitor;
-pub(crate) mod observed;
-pub(crate) mod options;
+pub mod message;
+pub mod monitor;
+mod options;
 mod payload;
 pub mod progress;
-pub(crate) mod quorum;
+mod quorum;
 mod read_index;
 pub mod readmission;
 mod reason;
 mod reconfiguration;
 mod replication;
-pub(crate) mod server;
+mod server;
 mod snapshot;
 mod state;
-pub(crate) mod storage;
+pub mod storage;
 mod transfer;
 mod watched;
 
 pub use configuration::{Configuration, Tally};
 pub use forced_recovery::ClusterId;
 pub use host::{Answer, Embedded, Event, Host, Input, Operation};
-pub use machine::{MachineOf, SnapshotOf, StateMachine};
-pub use message::{MESSAGE_KINDS, Message, MessageOf, Timer, Unavailable};
+pub use log::{Entry, Index, Log, Term};
+pub use machine::{Machine, Snapshot, StateMachine};
+pub use message::{MESSAGE_KINDS, Message, Timer, Unavailable};
+pub use monitor::{RaftMonitor, Violation};
 pub use options::{BreakRules, Options, ReadPolicy, Rule};
-pub use payload::{LogPayload, Payload, PayloadRef};
-pub use reason::{ChangeStep, Reason, Refusal, VoteFlaw};
+pub use payload::Payload;
+pub use quorum::majority;
+pub use readmission::Membership;
+pub use reason::{ChangeStep, DiskLoss, Reason, Refusal, VoteFlaw};
+pub use server::Server;
 pub use state::Role;
-pub use storage::{Record, RecordOf};
-
-pub(crate) use base_reason::{DiskLoss, Reason as BaseReason};
-pub(crate) use log::{Index, Term};
-pub(crate) use options::AddedRule;
-pub(crate) use readmission::Membership;
-pub(crate) use server::Server;
+pub use storage::Record;
 
 use std::collections::VecDeque;
 
@@ -81,29 +79,27 @@ use client::Request;
 use disk::Disk;
 use follower_read::FollowerRead;
 use host::Emitter;
-use log::{INDEX_MAX, LogOf};
+use log::INDEX_MAX;
 use reconfiguration::{Configurations, Indexed};
 use state::RoleState;
-use storage::PersistentOf;
+use storage::Persistent;
 
-/// One member of a Raft group that replicates the state machine `M`. Leave `P` at its default.
-// `P` is the type of the payloads in the log. It is a parameter because the released `Raft` is a `Group` whose `log()` and
-// messages expose a narrower payload by reference. The rules see it only through `LogPayload`.
+/// One member of a Raft group that replicates the state machine `M`.
 #[derive(Clone, PartialEq, Debug)]
-pub struct Group<M: StateMachine, P = Payload<M>> {
+pub struct Group<M: StateMachine> {
     id: NodeId,
 
     // Durable, or on the way to the disk (Raft Figure 2, "Persistent state on all servers").
     cluster: ClusterId,
     term: Term,
     voted_for: Option<NodeId>,
-    log: LogOf<P>,
-    snapshot: SnapshotOf<M>,
+    log: Log<M>,
+    snapshot: Snapshot<M>,
     configurations: Configurations,
     disk: Disk,
 
     // Volatile on all servers.
-    machine: MachineOf<M>,
+    machine: Machine<M>,
     commit: Index,
     applied: Index,
     role: RoleState<M::Query>,
@@ -118,19 +114,19 @@ pub struct Group<M: StateMachine, P = Payload<M>> {
 }
 
 /// What a rule needs besides the node's own state.
-struct Context<'a, 's, 'r, M: StateMachine, P> {
+struct Context<'a, 's, 'r, M: StateMachine> {
     nodes: u16,
     options: &'a Options,
     surroundings: &'s mut Surroundings<'r>,
-    effects: Emitter<'s, M, P>,
+    effects: Emitter<'s, M>,
 }
 
-impl<'a, 's, 'r, M: StateMachine, P> Context<'a, 's, 'r, M, P> {
+impl<'a, 's, 'r, M: StateMachine> Context<'a, 's, 'r, M> {
     fn new(
         setup: &Setup<'a, Options>,
         cluster: ClusterId,
         surroundings: &'s mut Surroundings<'r>,
-        host: &'s mut dyn Host<M, P>,
+        host: &'s mut dyn Host<M>,
     ) -> Self {
         Context {
             nodes: setup.nodes,
@@ -145,49 +141,43 @@ impl<'a, 's, 'r, M: StateMachine, P> Context<'a, 's, 'r, M, P> {
         self.effects.host.reached(rule);
         self.options.break_rules.breaks(rule)
     }
-
-    fn breaks_added(&mut self, rule: AddedRule) -> bool {
-        self.effects.host.reached_added(rule.index());
-        rule.is_in(self.options.added_rules)
-    }
 }
 
-impl<M: StateMachine, P: LogPayload<M>> Group<M, P> {
+impl<M: StateMachine> Group<M> {
     /// The records to write to a member's empty disk before its very first start. A member that later finds its disk
-    /// empty is quarantined. So is one whose `initial_logs` its payload type cannot represent, for which there are no records.
-    pub fn initial_records(setup: Setup<'_, Options>) -> Vec<RecordOf<M, P>> {
-        let initial = PersistentOf::initial(setup.id, &setup.options.initial_logs);
-        initial.map_or_else(Vec::new, |state| state.group_records(setup.id, None))
+    /// empty is quarantined.
+    pub fn initial_records(setup: Setup<'_, Options>) -> Vec<Record<M>> {
+        Persistent::initial(setup.id, &setup.options.initial_logs).records(setup.id, None)
     }
 
     /// Starts a member from its write-ahead log. `setup.nodes` bounds the node IDs that can ever be members.
     pub fn open(
         setup: Setup<'_, Options>,
-        disk: Recovered<RecordOf<M, P>>,
+        disk: Recovered<Record<M>>,
         surroundings: &mut Surroundings<'_>,
-        host: &mut dyn Host<M, P>,
+        host: &mut dyn Host<M>,
     ) -> Self {
         let mut cx = Context::new(&setup, ClusterId::ORIGINAL, surroundings, host);
-        let cluster = disk.records.iter().rev().find_map(RecordOf::cluster).unwrap_or_default();
+        let cluster = disk.records.iter().rev().find_map(Record::cluster).unwrap_or_default();
         let tail = disk.tail;
         let has_fixed_voters =
-            !setup.options.chooses_members() && !disk.records.iter().any(RecordOf::is_configuration);
-        match storage::recover_group(setup.id, disk) {
+            !setup.options.chooses_members() && !disk.records.iter().any(Record::is_configuration);
+        match storage::recover(setup.id, disk) {
             Ok((found, configuration)) => {
                 cx.effects.cluster = cluster;
                 let mut raft = Self::with(setup.id, found, configuration, Membership::Member, &cx);
-                cx.effects.note(BaseReason::Started { term: raft.term, last_index: raft.log.last_index() });
+                cx.effects.note(Reason::Started { term: raft.term, last_index: raft.log.last_index() });
                 if cx.breaks(Rule::TrustPageCache) {
                     raft.disk = Disk::holding(raft.log.last_index());
                 }
                 if let Tail::Torn { at } = tail {
                     // Whoever opened the log for appending has cut it off there.
-                    cx.effects.note(BaseReason::TornTailCut { at: at as u64 });
+                    cx.effects.note(Reason::TornTailCut { at: at as u64 });
                 }
                 if !raft.may_campaign() {
                     cx.effects.note(Reason::NotAVoter);
                 }
-                raft.reset_election_timer(BaseReason::WaitsForLeader { term: raft.term }, &mut cx);
+                raft.reset_election_timer(Reason::WaitsForLeader { term: raft.term }, &mut cx);
                 raft.finish(&mut cx);
                 raft
             }
@@ -200,9 +190,9 @@ impl<M: StateMachine, P: LogPayload<M>> Group<M, P> {
     pub fn step(
         &mut self,
         setup: Setup<'_, Options>,
-        input: Input<M, P>,
+        input: Input<M>,
         surroundings: &mut Surroundings<'_>,
-        host: &mut dyn Host<M, P>,
+        host: &mut dyn Host<M>,
     ) {
         let cx = &mut Context::new(&setup, self.cluster, surroundings, host);
         self.disk.look_at_the_clock(matches!(input, Input::Synced(_)), cx.surroundings.now_us);
@@ -233,7 +223,7 @@ impl<M: StateMachine, P: LogPayload<M>> Group<M, P> {
         setup: Setup<'_, Options>,
         proposals: impl IntoIterator<Item = (ClientId, RequestId, M::Command)>,
         surroundings: &mut Surroundings<'_>,
-        host: &mut dyn Host<M, P>,
+        host: &mut dyn Host<M>,
     ) {
         let cx = &mut Context::new(&setup, self.cluster, surroundings, host);
         self.disk.look_at_the_clock(false, cx.surroundings.now_us);
@@ -245,7 +235,7 @@ impl<M: StateMachine, P: LogPayload<M>> Group<M, P> {
         self.end_step(could_campaign, cx);
     }
 
-    fn end_step(&mut self, could_campaign: bool, cx: &mut Context<M, P>) {
+    fn end_step(&mut self, could_campaign: bool, cx: &mut Context<M>) {
         self.follow_configuration(could_campaign, cx);
         if !self.follower_reads.is_empty() {
             self.serve_follower_reads(cx);
@@ -255,10 +245,10 @@ impl<M: StateMachine, P: LogPayload<M>> Group<M, P> {
 
     fn with(
         id: NodeId,
-        found: PersistentOf<M, P>,
+        found: Persistent<M>,
         configuration: Option<Indexed>,
         membership: Membership,
-        cx: &Context<M, P>,
+        cx: &Context<M>,
     ) -> Self {
         let configuration = configuration.unwrap_or_else(|| (0, cx.options.initial_configuration(cx.nodes)));
         let covered = found.snapshot.last_included_index;
@@ -288,49 +278,49 @@ impl<M: StateMachine, P: LogPayload<M>> Group<M, P> {
         }
     }
 
-    fn on_message(&mut self, from: NodeId, message: MessageOf<P>, cx: &mut Context<M, P>) {
+    fn on_message(&mut self, from: NodeId, message: Message<M>, cx: &mut Context<M>) {
         if from == self.id || from.0 >= cx.nodes {
             return;
         }
         let (cluster, message) = match message {
-            MessageOf::InCluster { cluster, message } => (cluster, *message),
+            Message::InCluster { cluster, message } => (cluster, *message),
             message => (ClusterId::ORIGINAL, message),
         };
         if message.is_impossible() {
-            cx.effects.note(BaseReason::ImpossibleMessage { from, term: message.term() });
+            cx.effects.note(Reason::ImpossibleMessage { from, term: message.term() });
             return;
         }
         if cluster != self.cluster && !self.admits_other_cluster(from, cluster, &message, cx) {
             return;
         }
         if self.is_out() && !message.is_for_a_node_that_is_out() && !cx.breaks(Rule::VoteWhileOut) {
-            cx.effects.note(BaseReason::KeptOutOfElections { from, term: message.term() });
+            cx.effects.note(Reason::KeptOutOfElections { from, term: message.term() });
             return;
         }
         if self.is_from_removed_server(from, &message) {
-            cx.effects.note(BaseReason::LateAnswer { from, term: message.term() });
+            cx.effects.note(Reason::LateAnswer { from, term: message.term() });
             return;
         }
         match message {
-            MessageOf::PreVote { term, last_log_index, last_log_term } => {
+            Message::PreVote { term, last_log_index, last_log_term } => {
                 self.on_pre_vote(from, term, last_log_index, last_log_term, cx);
             }
-            MessageOf::PreVoteResponse { term, vote_granted } => {
+            Message::PreVoteResponse { term, vote_granted } => {
                 self.on_pre_vote_response(from, term, vote_granted, cx);
             }
-            MessageOf::RequestVote { term, last_log_index, last_log_term, leadership_transfer } => {
+            Message::RequestVote { term, last_log_index, last_log_term, leadership_transfer } => {
                 let asked = election::Ballot { term, last_log_index, last_log_term, leadership_transfer };
                 self.on_request_vote(from, asked, cx);
             }
-            MessageOf::RequestVoteResponse { term, vote_granted } => {
+            Message::RequestVoteResponse { term, vote_granted } => {
                 self.on_request_vote_response(from, term, vote_granted, cx);
             }
-            MessageOf::AppendEntries(append) => self.on_append_entries(from, append, cx),
-            MessageOf::AppendEntriesResponse { term, round, result, counts } => {
+            Message::AppendEntries(append) => self.on_append_entries(from, append, cx),
+            Message::AppendEntriesResponse { term, round, result, counts } => {
                 self.on_append_entries_response(from, term, round, result, counts, cx);
             }
-            MessageOf::InstallSnapshot(install) => self.on_install_snapshot(from, install, cx),
-            MessageOf::InstallSnapshotResponse {
+            Message::InstallSnapshot(install) => self.on_install_snapshot(from, install, cx),
+            Message::InstallSnapshotResponse {
                 term,
                 last_included_index,
                 offset_bytes,
@@ -348,18 +338,18 @@ impl<M: StateMachine, P: LogPayload<M>> Group<M, P> {
                 };
                 self.on_install_snapshot_response(from, answer, cx);
             }
-            MessageOf::TimeoutNow { term } => self.on_timeout_now(from, term, cx),
-            MessageOf::Readmit { term, incarnation } => self.on_readmit(from, term, incarnation, cx),
-            MessageOf::ReadIndex { read, .. } => self.on_read_index(from, read, cx),
-            MessageOf::ReadIndexResponse { term, read, read_index } => {
+            Message::TimeoutNow { term } => self.on_timeout_now(from, term, cx),
+            Message::Readmit { term, incarnation } => self.on_readmit(from, term, incarnation, cx),
+            Message::ReadIndex { read, .. } => self.on_read_index(from, read, cx),
+            Message::ReadIndexResponse { term, read, read_index } => {
                 self.on_read_index_response((from, term), read, read_index, cx);
             }
             // `is_impossible` has refused a second envelope.
-            MessageOf::InCluster { .. } => {}
+            Message::InCluster { .. } => {}
         }
     }
 
-    fn on_timer(&mut self, timer: Timer, cx: &mut Context<M, P>) {
+    fn on_timer(&mut self, timer: Timer, cx: &mut Context<M>) {
         match timer {
             Timer::Election => self.on_election_timeout(cx),
             Timer::Heartbeat => self.on_heartbeat_due(cx),
@@ -370,20 +360,20 @@ impl<M: StateMachine, P: LogPayload<M>> Group<M, P> {
     }
 }
 
-impl<P> MessageOf<P> {
+impl<M: StateMachine> Message<M> {
     /// Whether a node that is kept out may act on it: all but elections, in which it must not take part.
     fn is_for_a_node_that_is_out(&self) -> bool {
-        matches!(self, MessageOf::AppendEntries(_) | MessageOf::InstallSnapshot(_))
+        matches!(self, Message::AppendEntries(_) | Message::InstallSnapshot(_))
     }
 
     /// Whether it names an index that no log can reach, or a second cluster. No node sends such a message.
     fn is_impossible(&self) -> bool {
         match self {
-            MessageOf::AppendEntries(append) => {
+            Message::AppendEntries(append) => {
                 append.previous_log_index > INDEX_MAX || append.entries.len() > INDEX_MAX
             }
-            MessageOf::InstallSnapshot(install) => install.last_included_index > INDEX_MAX,
-            MessageOf::InCluster { .. } => true,
+            Message::InstallSnapshot(install) => install.last_included_index > INDEX_MAX,
+            Message::InCluster { .. } => true,
             _ => false,
         }
     }

@@ -12,14 +12,12 @@ use std::sync::Arc;
 use lamplight_protocol::chunked::Chunked;
 use lamplight_protocol::key_value::Store;
 use lamplight_protocol::sorted::SortedMap;
-use lamplight_protocol::{ClientId, Monitor, NodeId, NodeSet, Observation, RequestId};
+use lamplight_protocol::{ClientId, Effect, EffectBody, Monitor, NodeId, NodeSet, Observation, RequestId};
 use serde::Serialize;
 
 use self::forks::Forks;
-use super::log::{EntryOf, Index, Term};
-use super::observed::{Observed, StepEffects, observed};
-use super::server::Answer;
-use super::{BaseReason, ClusterId, Configuration, Group, LogPayload, Options, Payload, Reason, Server};
+use super::log::{Entry, Index, Term};
+use super::{Answer, ClusterId, Configuration, Options, Reason, Record, Server};
 
 /// A property that does not hold, and the facts that contradict each other.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize)]
@@ -134,9 +132,9 @@ impl Violation {
 
 /// An entry that was seen in some log.
 #[derive(Clone, PartialEq, Debug)]
-struct Known<P> {
+struct Known {
     term_before: Term,
-    entry: Arc<EntryOf<P>>,
+    entry: Arc<Entry<Store>>,
     holder: NodeId,
 }
 
@@ -181,16 +179,16 @@ struct Seen {
 
 /// Checks the properties that the paper proves.
 #[derive(Clone, PartialEq, Debug)]
-pub struct MonitorOf<P> {
+pub struct RaftMonitor {
     /// The latest configuration that some node has committed, with its index.
     configuration: (Index, Configuration),
     seen: Vec<Seen>,
     /// Who was elected in which term, in the order of the terms.
     leaders: Arc<Vec<(Term, NodeId)>>,
     /// The entries seen first at each index.
-    known: Chunked<Known<P>>,
+    known: Chunked<Known>,
     /// Other entries at the same indexes.
-    variants: Arc<SortedMap<(Index, Term), Known<P>>>,
+    variants: Arc<SortedMap<(Index, Term), Known>>,
     committed: Chunked<Committed>,
     /// The last index that a client was told of.
     acknowledged: Index,
@@ -199,23 +197,13 @@ pub struct MonitorOf<P> {
     reads: Arc<SortedMap<(NodeId, ClientId, RequestId), Index>>,
     has_single_server_changes: bool,
     /// The clusters that forced recoveries created. Only the original cluster's monitor has any.
-    forks: Option<Arc<Forks<P>>>,
+    forks: Option<Arc<Forks>>,
 }
 
-impl Monitor<Server> for MonitorOf<Payload<Store>> {
+impl Monitor<Server> for RaftMonitor {
     type Violation = Violation;
 
     fn new(nodes: u16, options: &Options) -> Self {
-        Self::for_cluster(nodes, options)
-    }
-
-    fn observe(&mut self, step: &Observation<'_, Server>) -> Option<Violation> {
-        self.check_step(step.node, step.subject(), observed(step.effects))
-    }
-}
-
-impl<P: LogPayload<Store>> MonitorOf<P> {
-    pub(crate) fn for_cluster(nodes: u16, options: &Options) -> Self {
         Self::starting_with(
             (0, options.initial_configuration(nodes)),
             nodes.into(),
@@ -223,6 +211,16 @@ impl<P: LogPayload<Store>> MonitorOf<P> {
         )
     }
 
+    fn observe(&mut self, step: &Observation<'_, Server>) -> Option<Violation> {
+        let node = step.subject();
+        if self.forks.is_some() || node.is_some_and(|node| node.cluster() != ClusterId::ORIGINAL) {
+            return self.check_among_clusters(step.node, node, step.effects);
+        }
+        self.check_member(step.node, node, step.effects)
+    }
+}
+
+impl RaftMonitor {
     fn starting_with(
         configuration: (Index, Configuration),
         nodes: usize,
@@ -237,7 +235,7 @@ impl<P: LogPayload<Store>> MonitorOf<P> {
             settled: End::default(),
             durable: End::default(),
         };
-        MonitorOf {
+        RaftMonitor {
             configuration,
             seen: vec![seen; nodes],
             leaders: Arc::default(),
@@ -263,25 +261,12 @@ impl<P: LogPayload<Store>> MonitorOf<P> {
         self.committed.get(index).map(|committed| (committed.term, committed.in_term))
     }
 
-    /// Looks at a step of the node `id`, which is `None` if it is down afterwards.
-    pub(crate) fn check_step<'a>(
+    /// Looks at a step of the node `id` of this monitor's own cluster. `node` is `None` if it is down afterwards.
+    fn check_member(
         &mut self,
         id: NodeId,
-        node: Option<&Group<Store, P>>,
-        effects: impl StepEffects<'a, P>,
-    ) -> Option<Violation> {
-        if self.forks.is_some() || node.is_some_and(|node| node.cluster() != ClusterId::ORIGINAL) {
-            return self.check_among_clusters(id, node, effects);
-        }
-        self.check_member(id, node, effects)
-    }
-
-    /// The same for a node of this monitor's own cluster.
-    fn check_member<'a>(
-        &mut self,
-        id: NodeId,
-        node: Option<&Group<Store, P>>,
-        effects: impl StepEffects<'a, P>,
+        node: Option<&Server>,
+        effects: &[Effect<Server>],
     ) -> Option<Violation> {
         let mut seen = *self.seen.get(id.index())?;
         let Some(node) = node else {
@@ -314,11 +299,11 @@ impl<P: LogPayload<Store>> MonitorOf<P> {
         }
     }
 
-    fn look_at<'a>(
+    fn look_at(
         &mut self,
         id: NodeId,
-        node: &Group<Store, P>,
-        effects: impl StepEffects<'a, P>,
+        node: &Server,
+        effects: &[Effect<Server>],
         seen: &mut Seen,
     ) -> Option<Violation> {
         let mut violation = None;
@@ -327,21 +312,22 @@ impl<P: LogPayload<Store>> MonitorOf<P> {
         let mut must_count_holders = has_started;
         // What clients had been told before this step; a read that arrives in it must not miss any of that.
         let acknowledged = self.acknowledged;
-        for (effect, why) in effects {
-            if let Reason::Base(BaseReason::ReadWaitsForRound { client, request }) = why {
+        for effect in effects {
+            let why = effect.why;
+            if let Reason::ReadWaitsForRound { client, request } = why {
                 Arc::make_mut(&mut self.reads).insert((id, client, request), acknowledged);
             }
             if let Reason::AsksForReadIndex { client, request, .. } = why {
                 Arc::make_mut(&mut self.reads).entry((id, client, request)).or_insert(acknowledged);
             }
             let read_at = match why {
-                Reason::Base(BaseReason::ReadConfirmed { applied, .. })
+                Reason::ReadConfirmed { applied, .. }
                 | Reason::LeaseRead { applied, .. }
                 | Reason::FollowerRead { applied, .. } => Some(applied),
                 _ => None,
             };
-            match &effect {
-                Observed::Reply { client, request, answer }
+            match &effect.body {
+                EffectBody::Reply { client, request, answer }
                     if read_at.is_some() || !matches!(answer, Answer::Done(_)) =>
                 {
                     let asked = (id, *client, *request);
@@ -358,7 +344,7 @@ impl<P: LogPayload<Store>> MonitorOf<P> {
                         violation.get_or_insert(Violation::StaleRead { node, applied, acknowledged });
                     }
                 }
-                Observed::AppendEntry { index, entry } => {
+                EffectBody::Append { record: Record::Entry { index, entry } } => {
                     let replaces = *index <= seen.last_index;
                     must_count_holders |= replaces && *index <= self.acknowledged;
                     if replaces && node.is_leader() && seen.leads_in == Some(node.term()) {
@@ -370,11 +356,11 @@ impl<P: LogPayload<Store>> MonitorOf<P> {
                         violation = violation.or(self.register(*index, term_before, entry, id));
                     }
                 }
-                Observed::Rewrite => has_rewritten = true,
-                Observed::Reply { answer: Answer::Done(_), .. } => {
+                EffectBody::Rewrite { .. } => has_rewritten = true,
+                EffectBody::Reply { answer: Answer::Done(_), .. } => {
                     let told_of = match why {
-                        Reason::Base(BaseReason::AppliedAndAnswered { index, .. }) => index,
-                        Reason::Base(BaseReason::AnsweredFromSession { .. }) => node.applied_index(),
+                        Reason::AppliedAndAnswered { index, .. } => index,
+                        Reason::AnsweredFromSession { .. } => node.applied_index(),
                         _ => 0,
                     };
                     if told_of > self.acknowledged {
@@ -412,7 +398,7 @@ impl<P: LogPayload<Store>> MonitorOf<P> {
     }
 
     /// Election Safety: at most one leader in a term.
-    fn check_election(&mut self, node: &Group<Store, P>) -> Option<Violation> {
+    fn check_election(&mut self, node: &Server) -> Option<Violation> {
         let (term, second) = (node.term(), node.id());
         match self.leaders.binary_search_by_key(&term, |(term, _)| *term) {
             Ok(position) => {
@@ -428,7 +414,7 @@ impl<P: LogPayload<Store>> MonitorOf<P> {
 
     /// Leader Completeness: a leader has all that was committed in earlier terms. By Log Matching it is enough
     /// to look at the last of it.
-    fn check_completeness(&self, node: &Group<Store, P>) -> Option<Violation> {
+    fn check_completeness(&self, node: &Server) -> Option<Violation> {
         let mut index = self.committed.end().checked_sub(1)?;
         while self.committed.get(index)?.in_term >= node.term() {
             index -= 1;
@@ -448,7 +434,7 @@ impl<P: LogPayload<Store>> MonitorOf<P> {
         &mut self,
         index: Index,
         term_before: Term,
-        entry: &Arc<EntryOf<P>>,
+        entry: &Arc<Entry<Store>>,
         holder: NodeId,
     ) -> Option<Violation> {
         if let Some(known) = self.find(index, entry.term) {
@@ -466,7 +452,7 @@ impl<P: LogPayload<Store>> MonitorOf<P> {
         None
     }
 
-    fn find(&self, index: Index, term: Term) -> Option<&Known<P>> {
+    fn find(&self, index: Index, term: Term) -> Option<&Known> {
         match self.known.get(index) {
             Some(known) if known.entry.term == term => Some(known),
             Some(_) | None => self.variants.get(&(index, term)),
@@ -474,12 +460,7 @@ impl<P: LogPayload<Store>> MonitorOf<P> {
     }
 
     /// A process has started, or its disk was rewritten: its log may be anything.
-    fn read_whole_log(
-        &mut self,
-        node: &Group<Store, P>,
-        seen: &mut Seen,
-        has_started: bool,
-    ) -> Option<Violation> {
+    fn read_whole_log(&mut self, node: &Server, seen: &mut Seen, has_started: bool) -> Option<Violation> {
         let mut violation = None;
         let mut term_before = node.log().base_term();
         for (index, entry) in node.log().iter() {
@@ -523,7 +504,7 @@ impl<P: LogPayload<Store>> MonitorOf<P> {
     }
 
     /// State Machine Safety: whoever commits an index commits the same entry there.
-    fn check_commits(&mut self, node: &Group<Store, P>, seen: &mut Seen) -> Option<Violation> {
+    fn check_commits(&mut self, node: &Server, seen: &mut Seen) -> Option<Violation> {
         let mut violation = None;
         for index in seen.commit.max(node.log().base_index().saturating_sub(1)) + 1..=node.commit_index() {
             if let Some(term) = node.log().term(index) {
@@ -534,7 +515,7 @@ impl<P: LogPayload<Store>> MonitorOf<P> {
         violation
     }
 
-    fn check_commit(&mut self, index: Index, term: Term, node: &Group<Store, P>) -> Option<Violation> {
+    fn check_commit(&mut self, index: Index, term: Term, node: &Server) -> Option<Violation> {
         match self.committed.get(index) {
             Some(known) if known.term != term => Some(Violation::StateMachineSafety {
                 index,
@@ -553,7 +534,7 @@ impl<P: LogPayload<Store>> MonitorOf<P> {
         }
     }
 
-    fn read_durable(&self, node: &Group<Store, P>, seen: &mut Seen, has_started: bool, was_down: bool) {
+    fn read_durable(&self, node: &Server, seen: &mut Seen, has_started: bool, was_down: bool) {
         let index = node.durable_index();
         // A process that has just started knows of nothing that it is durable. What was, before it died, still is.
         if was_down && index < seen.settled.index {

@@ -1,9 +1,7 @@
 //! What an operator configures.
 
-mod saved;
-
 use lamplight_protocol::sorted::SortedMap;
-use lamplight_protocol::{Invalid, NODES_MAX, NodeSet, Problem, RuleSet, added_rules, rules};
+use lamplight_protocol::{Invalid, NODES_MAX, NodeSet, Problem, rules};
 use serde::{Deserialize, Serialize};
 
 use super::Configuration;
@@ -12,16 +10,15 @@ use super::log::{TERM_MAX, Term};
 /// The longest timeout or interval, in µs: an hour.
 pub(crate) const DURATION_US_MAX: u64 = 3_600_000_000;
 /// The most entries that one node's log may be given at its first start.
-pub const INITIAL_ENTRIES_MAX: usize = 1_000;
+const INITIAL_ENTRIES_MAX: usize = 1_000;
 const MILLION: u64 = 1_000_000;
 const DEFAULT_DRIFT_PPM: u32 = 50_000;
 const DRIFT_PPM_MAX: u32 = 900_000;
 
 /// Options for a Raft cluster. All nodes use the same values.
-#[derive(Clone, PartialEq, Eq, Debug)]
-#[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
-#[cfg_attr(feature = "schema", schemars(rename = "RaftOptions", default, deny_unknown_fields))]
-#[non_exhaustive]
+#[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
+#[cfg_attr(feature = "schema", derive(schemars::JsonSchema), schemars(rename = "RaftOptions"))]
+#[serde(default, deny_unknown_fields)]
 pub struct Options {
     /// Minimum election timeout, in µs (Raft §5.2 suggests 150 ms). With `check_quorum`, a follower also ignores vote requests
     /// for this long after hearing from its leader. The value must be at least twice the heartbeat interval.
@@ -70,31 +67,27 @@ pub struct Options {
     #[cfg_attr(feature = "schema", schemars(inner(length(max = INITIAL_ENTRIES_MAX))))]
     pub initial_logs: Vec<Vec<Term>>,
     /// Rules to break on purpose, to show why each is needed.
-    #[cfg_attr(feature = "schema", schemars(with = "AllRules"))]
     pub break_rules: BreakRules,
-    /// The broken rules that `BreakRules` has no field for. `Participant::break_rule` sets them.
-    #[cfg_attr(feature = "schema", schemars(skip))]
-    pub(crate) added_rules: RuleSet,
     // The fields below are written only when they are set, so that files and links without them keep their checksums.
     /// The voters of the initial configuration. Defaults to all nodes. Other nodes wait until a leader adds them. This option
     /// must stay the same for the life of the cluster.
-    #[cfg_attr(feature = "schema", schemars(skip_serializing_if = "Option::is_none"))]
+    #[serde(skip_serializing_if = "Option::is_none")]
     pub voters: Option<NodeSet>,
     /// Lets followers and learners serve reads after they get a read index from the leader (thesis §6.4).
-    #[cfg_attr(feature = "schema", schemars(skip_serializing_if = "std::ops::Not::not"))]
+    #[serde(skip_serializing_if = "std::ops::Not::not")]
     pub follower_reads: bool,
     /// For lease reads: the most that any clock runs fast or slow, in parts per million. The lease is shortened to allow
     /// for it. A clock that drifts further can cause a stale read (thesis §6.4.1).
-    #[cfg_attr(feature = "schema", schemars(skip_serializing_if = "is_default_drift"))]
+    #[serde(skip_serializing_if = "is_default_drift")]
     #[cfg_attr(feature = "schema", schemars(range(max = DRIFT_PPM_MAX), extend("default" = DEFAULT_DRIFT_PPM)))]
     pub clock_drift_ppm_max: u32,
     /// Adds or removes one voter with a single configuration entry (thesis §4.1). A change of several voters still uses joint
     /// consensus.
-    #[cfg_attr(feature = "schema", schemars(skip_serializing_if = "std::ops::Not::not"))]
+    #[serde(skip_serializing_if = "std::ops::Not::not")]
     pub single_server_changes: bool,
     /// The learners of the initial configuration, which receive the log but do not vote (thesis §4.2.1). Without `voters`,
     /// all other nodes vote. This option must stay the same for the life of the cluster.
-    #[cfg_attr(feature = "schema", schemars(skip_serializing_if = "Option::is_none"))]
+    #[serde(skip_serializing_if = "Option::is_none")]
     pub learners: Option<NodeSet>,
 }
 
@@ -230,9 +223,6 @@ rules! {
     read_after_lease_expiry => ReadAfterLeaseExpiry,
     /// A follower serves a read before it has applied the entries up to the read index (violates thesis §6.4).
     read_before_read_index => ReadBeforeReadIndex,
-}
-
-added_rules! {
     /// With single-server changes, a new leader begins a change before it has committed an entry of its own term (the bug
     /// in thesis §4.1 that Ongaro reported on raft-dev in 2015).
     change_before_own_commit => ChangeBeforeOwnCommit,
@@ -260,7 +250,6 @@ impl Default for Options {
             snapshot_chunk_bytes_max: 4_096,
             initial_logs: Vec::new(),
             break_rules: BreakRules::default(),
-            added_rules: RuleSet::default(),
             voters: None,
             follower_reads: false,
             clock_drift_ppm_max: DEFAULT_DRIFT_PPM,
@@ -271,19 +260,9 @@ impl Default for Options {
 }
 
 impl Options {
-    pub(crate) fn broken_rules(&self) -> RuleSet {
-        RuleSet(self.break_rules.broken().0 | self.added_rules.0)
-    }
-
-    pub(crate) fn break_rule(&mut self, index: u8) {
-        let mut broken = self.broken_rules();
-        broken.insert(index);
-        (self.break_rules, self.added_rules) = AllRules(broken).split();
-    }
-
     #[cfg(feature = "scene")]
-    pub(crate) fn breaks_any(&self) -> bool {
-        self.broken_rules() != RuleSet::default()
+    pub(crate) fn broken_rules(&self) -> lamplight_protocol::RuleSet {
+        self.break_rules.broken()
     }
 
     /// Whether a cluster of `nodes` can be run with these options.
@@ -366,7 +345,6 @@ impl Options {
 
     /// Whether an election can finish before the next one begins (Raft §5.6). It takes a round trip each for PreVote and
     /// RequestVote. Every checker of a system that embeds a group asks this before it expects progress.
-    #[doc(hidden)]
     pub fn can_elect(&self, voters: u16, round_trip_us: u64) -> bool {
         voters == 1 || round_trip_us.saturating_mul(2) <= self.election_timeout_us_max
     }
@@ -422,11 +400,9 @@ mod tests {
     }
 
     #[test]
-    fn released_and_added_rules_share_one_list_in_a_file() {
-        let mut options = Options::default();
-        options.break_rule(Rule::VoteTwice.into());
-        options.break_rule(AddedRule::IgnoreClusterId.index());
-        assert!(options.break_rules.vote_twice && AddedRule::IgnoreClusterId.is_in(options.added_rules));
+    fn only_the_broken_rules_are_saved() {
+        let break_rules = BreakRules { vote_twice: true, ignore_cluster_id: true, ..BreakRules::default() };
+        let options = Options { break_rules, ..Options::default() };
         let saved = serde_json::to_string(&options).unwrap();
         assert!(saved.ends_with(r#""break_rules":{"vote_twice":true,"ignore_cluster_id":true}}"#), "{saved}");
         assert_eq!(serde_json::from_str::<Options>(&saved).unwrap(), options);

@@ -1,9 +1,6 @@
 //! The contents of a log entry.
 
-use std::fmt::Debug;
-
 use lamplight_protocol::{ClientId, NodeId, RequestId};
-use serde::de::DeserializeOwned;
 use serde::{Deserialize, Serialize};
 
 use super::{Configuration, StateMachine};
@@ -37,48 +34,28 @@ pub enum Payload<M: StateMachine> {
     Configuration(Box<Configuration>),
 }
 
-/// A borrowed [`Payload`].
-#[derive(Debug)]
-#[non_exhaustive]
-pub enum PayloadRef<'a, M: StateMachine> {
-    /// A no-op entry.
-    NoOp,
-    /// A command, with the client and request that it came from.
-    Command(Option<(ClientId, RequestId)>, &'a M::Command),
-    /// A readmission: the node and its incarnation.
-    Readmit(NodeId, u64),
-    /// A configuration.
-    Configuration(&'a Configuration),
-}
-
-/// A representation of [`Payload`] in the log: `Payload` itself, or a type with fewer variants.
-///
-/// A leader refuses an entry that the type cannot represent with [`Reason::UnsupportedEntry`](super::Reason). If it cannot
-/// represent configurations, a follower also refuses a snapshot that has one.
-pub trait LogPayload<M: StateMachine>:
-    Clone + PartialEq + Debug + Serialize + DeserializeOwned + 'static
-{
-    /// Borrows the contents.
-    fn view(&self) -> PayloadRef<'_, M>;
-
-    /// Converts a payload, unless this type cannot represent it.
-    fn from_payload(payload: Payload<M>) -> Option<Self>;
-}
-
-impl<M: StateMachine> LogPayload<M> for Payload<M> {
-    fn view(&self) -> PayloadRef<'_, M> {
+impl<M: StateMachine> Payload<M> {
+    /// The command for the state machine, if there is one.
+    pub fn command(&self) -> Option<&M::Command> {
         match self {
-            Payload::NoOp => PayloadRef::NoOp,
-            Payload::Command { client, request, command } => {
-                PayloadRef::Command(Some((*client, *request)), command)
-            }
-            Payload::Readmit { node, incarnation } => PayloadRef::Readmit(*node, *incarnation),
-            Payload::OwnCommand(command) => PayloadRef::Command(None, command),
-            Payload::Configuration(configuration) => PayloadRef::Configuration(configuration),
+            Payload::Command { command, .. } | Payload::OwnCommand(command) => Some(command),
+            Payload::NoOp | Payload::Readmit { .. } | Payload::Configuration(_) => None,
         }
     }
 
-    fn from_payload(payload: Payload<M>) -> Option<Self> {
-        Some(payload)
+    /// The client and request that its command came from, if a client sent it.
+    pub fn origin(&self) -> Option<(ClientId, RequestId)> {
+        match self {
+            Payload::Command { client, request, .. } => Some((*client, *request)),
+            _ => None,
+        }
+    }
+
+    /// The configuration, if it is one.
+    pub fn configuration(&self) -> Option<Configuration> {
+        match self {
+            Payload::Configuration(configuration) => Some(**configuration),
+            _ => None,
+        }
     }
 }

@@ -7,12 +7,12 @@ use lamplight_protocol::{NODES_MAX, NodeId, NodeSet};
 
 use super::client::Proposals;
 use super::lease::Lease;
-use super::log::{EntryOf, Index};
+use super::log::{Entry, Index};
 use super::quorum::majority;
 use super::read_index::WaitingReads;
 use super::reconfiguration::Change;
 use super::snapshot::Outgoing;
-use super::{Configuration, LogPayload, PayloadRef, StateMachine};
+use super::{Configuration, Payload, StateMachine};
 
 /// The most nodes of a cluster whose match indexes are sorted in a small buffer.
 const SMALL_CLUSTER: u16 = 8;
@@ -237,16 +237,14 @@ impl<Q> Leadership<Q> {
     }
 
     /// Learns what earlier leaders left uncommitted, so that a retried command is not appended again.
-    pub(super) fn remember_uncommitted<'a, M: StateMachine, P: LogPayload<M>>(
+    pub(super) fn remember_uncommitted<'a, M: StateMachine>(
         &mut self,
-        entries: impl Iterator<Item = (Index, &'a Arc<EntryOf<P>>)>,
+        entries: impl Iterator<Item = (Index, &'a Arc<Entry<M>>)>,
     ) {
         for (index, entry) in entries {
-            match entry.payload.view() {
-                PayloadRef::Command(Some((client, request)), _) => {
-                    self.proposals.found(client, request, index)
-                }
-                PayloadRef::Readmit(node, incarnation) => self.readmissions.push((node, incarnation)),
+            match entry.payload {
+                Payload::Command { client, request, .. } => self.proposals.found(client, request, index),
+                Payload::Readmit { node, incarnation } => self.readmissions.push((node, incarnation)),
                 _ => {}
             }
         }

@@ -13,7 +13,7 @@ use lamplight_protocol::{ClientId, NodeId, RequestId, deliberate_bug};
 use super::log::Index;
 use super::message::Unavailable;
 use super::state::RoleState;
-use super::{Answer, BaseReason, Context, Group, LogPayload, MessageOf, Reason, Rule, StateMachine};
+use super::{Answer, Context, Group, Message, Reason, Rule, StateMachine};
 
 /// Who waits for a read to be confirmed.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug)]
@@ -73,13 +73,13 @@ impl<Q> WaitingReads<Q> {
     }
 }
 
-impl<M: StateMachine, P: LogPayload<M>> Group<M, P> {
+impl<M: StateMachine> Group<M> {
     pub(super) fn on_read(
         &mut self,
         client: ClientId,
         request: RequestId,
         query: M::Query,
-        cx: &mut Context<M, P>,
+        cx: &mut Context<M>,
     ) {
         if cx.breaks(Rule::ReadWithoutRound) {
             self.answer_read(client, request, &query, 0, self.commit, cx);
@@ -89,7 +89,7 @@ impl<M: StateMachine, P: LogPayload<M>> Group<M, P> {
         let RoleState::Leader(leadership) = &mut self.role else { return };
         let (reads, reader) = (&mut leadership.reads, Reader::Client(client, request));
         if reads.asked.contains(&reader) {
-            cx.effects.note(BaseReason::ReadWaitsAlready { client, request });
+            cx.effects.note(Reason::ReadWaitsAlready { client, request });
             return;
         }
         if let Some(remaining_us) = lease {
@@ -98,12 +98,12 @@ impl<M: StateMachine, P: LogPayload<M>> Group<M, P> {
             return;
         }
         if reads.len() >= cx.options.waiting_reads_max as usize {
-            let why = BaseReason::RefusedTooManyReads { waiting: reads.len() as u64 };
+            let why = Reason::RefusedTooManyReads { waiting: reads.len() as u64 };
             cx.effects.reply(client, request, Answer::Unavailable(Unavailable::Overloaded), why);
             return;
         }
         reads.push(WaitingRead { reader, query: Some(query), round: None });
-        cx.effects.note(BaseReason::ReadWaitsForRound { client, request });
+        cx.effects.note(Reason::ReadWaitsForRound { client, request });
         self.begin_reads(cx);
     }
 
@@ -115,7 +115,7 @@ impl<M: StateMachine, P: LogPayload<M>> Group<M, P> {
     }
 
     /// A follower asks for a read index.
-    pub(super) fn on_read_index(&mut self, follower: NodeId, read: u64, cx: &mut Context<M, P>) {
+    pub(super) fn on_read_index(&mut self, follower: NodeId, read: u64, cx: &mut Context<M>) {
         if self.lease_remaining_us(cx).is_some() {
             return self.send_read_index(follower, read, Some(self.commit), cx);
         }
@@ -136,20 +136,14 @@ impl<M: StateMachine, P: LogPayload<M>> Group<M, P> {
     }
 
     #[track_caller]
-    fn send_read_index(
-        &self,
-        follower: NodeId,
-        read: u64,
-        read_index: Option<Index>,
-        cx: &mut Context<M, P>,
-    ) {
-        let message = MessageOf::ReadIndexResponse { term: self.term, read, read_index };
+    fn send_read_index(&self, follower: NodeId, read: u64, read_index: Option<Index>, cx: &mut Context<M>) {
+        let message = Message::ReadIndexResponse { term: self.term, read, read_index };
         cx.effects.send(follower, message, Reason::ReadIndexSent { follower, read_index });
     }
 
     /// Begins a round for the reads that have none, unless one is under way, or the leader does not yet know
     /// what is committed because no entry of its own term is (thesis §6.4, step 1).
-    pub(super) fn begin_reads(&mut self, cx: &mut Context<M, P>) {
+    pub(super) fn begin_reads(&mut self, cx: &mut Context<M>) {
         let RoleState::Leader(leadership) = &self.role else { return };
         let is_under_way = leadership.reads.first_round().is_some();
         if is_under_way || leadership.reads.len() == 0 {
@@ -165,12 +159,12 @@ impl<M: StateMachine, P: LogPayload<M>> Group<M, P> {
             read.round = Some((round, read_index));
         }
         let reads = leadership.reads.len() as u32;
-        cx.effects.note(BaseReason::ReadRoundBegins { round, read_index, reads });
+        cx.effects.note(Reason::ReadRoundBegins { round, read_index, reads });
         self.confirm_reads(cx);
     }
 
     #[inline]
-    pub(super) fn confirm_reads(&mut self, cx: &mut Context<M, P>) {
+    pub(super) fn confirm_reads(&mut self, cx: &mut Context<M>) {
         if self.waiting_reads() > 0 {
             self.confirm_waiting_reads(cx);
         }
@@ -178,7 +172,7 @@ impl<M: StateMachine, P: LogPayload<M>> Group<M, P> {
 
     /// A leader answers a read once a majority has acknowledged a round of heartbeats that began after the read arrived, and
     /// the state machine has reached the read index (Raft §8; thesis §6.4, steps 3 to 5).
-    fn confirm_waiting_reads(&mut self, cx: &mut Context<M, P>) {
+    fn confirm_waiting_reads(&mut self, cx: &mut Context<M>) {
         let quorums = self.quorums(cx);
         let mut confirmed_round = 0;
         let count_kept_out = false;
@@ -219,15 +213,15 @@ impl<M: StateMachine, P: LogPayload<M>> Group<M, P> {
         query: &M::Query,
         round: u64,
         read_index: Index,
-        cx: &mut Context<M, P>,
+        cx: &mut Context<M>,
     ) {
         let output = self.machine.store.query(query);
-        let why = BaseReason::ReadConfirmed { round, read_index, applied: self.applied };
+        let why = Reason::ReadConfirmed { round, read_index, applied: self.applied };
         cx.effects.reply(client, request, Answer::Done(output), why);
     }
 
     /// A leader that steps down cannot confirm its reads. They changed nothing, so the clients may ask again.
-    pub(super) fn refuse_waiting_reads(&mut self, reads: WaitingReads<M::Query>, cx: &mut Context<M, P>) {
+    pub(super) fn refuse_waiting_reads(&mut self, reads: WaitingReads<M::Query>, cx: &mut Context<M>) {
         for read in reads.queue {
             match read.reader {
                 Reader::Client(client, request) => self.redirect(client, request, cx),

@@ -5,7 +5,7 @@
 //! A node whose disk was lost has forgotten votes that it cast and entries that it acknowledged. Were it to go
 //! on with an empty disk, it could vote a second time in a term, which elects two leaders, or let a candidate
 //! win whose log lacks an entry that was committed with its help. So it votes for nobody and its
-//! acknowledgements do not count. It writes [`Record::KeptOut`](super::RecordOf::KeptOut) to an empty disk and is out after the next restart, too.
+//! acknowledgements do not count. It writes [`Record::KeptOut`](super::Record::KeptOut) to an empty disk and is out after the next restart, too.
 //! A synced record that no longer matches its checksum is the same case: what followed it is unknown. Such a file is
 //! left as it is until the node returns, because what can be read of it may be all that is left of the data; the damage
 //! is found again at each start. (Ongaro's
@@ -17,7 +17,7 @@
 //!
 //! 1. It draws a random number, its *incarnation*. An operator allows its return
 //!    ([`Operation::Readmit`](super::Operation::Readmit)); until then it only listens.
-//! 2. It sends the leader [`Message::Readmit`](super::MessageOf::Readmit). The leader replicates to it, as it always did; answers are
+//! 2. It sends the leader [`Message::Readmit`](super::Message::Readmit). The leader replicates to it, as it always did; answers are
 //!    flagged as not counting, and it keeps what it receives in memory.
 //! 3. The leader appends [`Payload::Readmit`] with the node and its incarnation.
 //!    The entry is committed like any other, by a majority of the full cluster, which the node is not part of.
@@ -63,16 +63,12 @@
 use lamplight_protocol::wal::Tail;
 use lamplight_protocol::{NodeId, NodeSet, SyncId};
 
-use super::base_reason::DiskLoss;
 use super::log::Term;
 use super::message::Timer;
 use super::quorum::majority;
 use super::state::RoleState;
-use super::storage::PersistentOf;
-use super::{
-    BaseReason, Context, Group, LogPayload, MachineOf, MessageOf, Payload, Reason, RecordOf, Rule,
-    StateMachine,
-};
+use super::storage::Persistent;
+use super::{Context, DiskLoss, Group, Machine, Message, Payload, Reason, Record, Rule, StateMachine};
 
 /// Whether a node counts in majorities.
 #[derive(Clone, PartialEq, Eq, Debug)]
@@ -96,13 +92,13 @@ pub struct Out {
     pub returning: Option<SyncId>,
 }
 
-impl<M> MachineOf<M> {
+impl<M> Machine<M> {
     pub(super) fn readmit(&mut self, node: NodeId, incarnation: u64) {
         std::sync::Arc::make_mut(&mut self.readmitted).insert(node, incarnation);
     }
 }
 
-impl<M: StateMachine, P: LogPayload<M>> Group<M, P> {
+impl<M: StateMachine> Group<M> {
     /// Whether it is kept out because its disk was lost or damaged.
     pub fn is_out(&self) -> bool {
         matches!(self.membership, Membership::Out(_))
@@ -121,12 +117,12 @@ impl<M: StateMachine, P: LogPayload<M>> Group<M, P> {
         loss: DiskLoss,
         tail: Tail,
         has_fixed_voters: bool,
-        cx: &mut Context<M, P>,
+        cx: &mut Context<M>,
     ) -> Self {
         let incarnation = cx.surroundings.random.next_u64();
         let out = Out { loss, incarnation, may_ask: false, returning: None };
-        let mut raft = Self::with(id, PersistentOf::default(), None, Membership::Out(out), cx);
-        let why = BaseReason::KeptOut { loss };
+        let mut raft = Self::with(id, Persistent::default(), None, Membership::Out(out), cx);
+        let why = Reason::KeptOut { loss };
         cx.effects.note(why);
         if loss == DiskLoss::Damaged {
             let at = match tail {
@@ -134,12 +130,12 @@ impl<M: StateMachine, P: LogPayload<M>> Group<M, P> {
                 Tail::Clean => 0,
             };
             cx.effects.note(match has_fixed_voters {
-                true => BaseReason::DamagedFileKept { at, needed: majority(cx.nodes) as u16 }.into(),
+                true => Reason::DamagedFileKept { at, needed: majority(cx.nodes) as u16 },
                 false => Reason::DamagedFileHidesVoters { at },
             });
         }
         if loss == DiskLoss::Empty {
-            cx.effects.rewrite(vec![RecordOf::KeptOut], why);
+            cx.effects.rewrite(vec![Record::KeptOut], why);
             raft.disk.sync_of_this_step();
             raft.finish(cx);
         }
@@ -147,20 +143,20 @@ impl<M: StateMachine, P: LogPayload<M>> Group<M, P> {
     }
 
     /// Goes on as a new member although its disk was lost. Only for a rule that is broken on purpose.
-    pub(super) fn as_if_new(id: NodeId, cx: &mut Context<M, P>) -> Self {
-        let mut raft = Self::with(id, PersistentOf::default(), None, Membership::Member, cx);
-        let why = BaseReason::Started { term: 0, last_index: 0 };
-        cx.effects.rewrite(raft.persistent().group_records(id, None), why);
+    pub(super) fn as_if_new(id: NodeId, cx: &mut Context<M>) -> Self {
+        let mut raft = Self::with(id, Persistent::default(), None, Membership::Member, cx);
+        let why = Reason::Started { term: 0, last_index: 0 };
+        cx.effects.rewrite(raft.persistent().records(id, None), why);
         raft.reset_election_timer(why, cx);
         raft.finish(cx);
         raft
     }
 
     /// An operator allows the node to ask.
-    pub(super) fn on_readmission_allowed(&mut self, cx: &mut Context<M, P>) {
+    pub(super) fn on_readmission_allowed(&mut self, cx: &mut Context<M>) {
         let configuration = *self.configuration();
         let Membership::Out(out) = &mut self.membership else {
-            cx.effects.note(BaseReason::IsMember);
+            cx.effects.note(Reason::IsMember);
             return;
         };
         // Where the membership changes, a quarantined node may not know the current configuration, so it asks anyway.
@@ -169,7 +165,7 @@ impl<M: StateMachine, P: LogPayload<M>> Group<M, P> {
             && self.configurations.latest().0 == 0
             && !configuration.is_quorum(others)
         {
-            cx.effects.note(BaseReason::ReadmissionImpossible { nodes: cx.nodes });
+            cx.effects.note(Reason::ReadmissionImpossible { nodes: cx.nodes });
             return;
         }
         out.may_ask = true;
@@ -183,26 +179,26 @@ impl<M: StateMachine, P: LogPayload<M>> Group<M, P> {
         self.ask_for_readmission(cx);
     }
 
-    pub(super) fn on_readmission_retry(&mut self, cx: &mut Context<M, P>) {
+    pub(super) fn on_readmission_retry(&mut self, cx: &mut Context<M>) {
         self.ask_for_readmission(cx);
     }
 
-    fn ask_for_readmission(&mut self, cx: &mut Context<M, P>) {
+    fn ask_for_readmission(&mut self, cx: &mut Context<M>) {
         let Membership::Out(Out { may_ask: true, returning: None, incarnation, .. }) = self.membership else {
             return;
         };
-        let why = BaseReason::AsksForReadmission { leader: self.leader, incarnation };
+        let why = Reason::AsksForReadmission { leader: self.leader, incarnation };
         if let Some(leader) = self.leader {
-            cx.effects.send(leader, MessageOf::Readmit { term: self.term, incarnation }, why);
+            cx.effects.send(leader, Message::Readmit { term: self.term, incarnation }, why);
         }
         cx.effects.set_timer(Timer::Readmit, cx.options.election_timeout_us_max, why);
     }
 
     /// A node asks a leader to be readmitted.
-    pub(super) fn on_readmit(&mut self, from: NodeId, term: Term, incarnation: u64, cx: &mut Context<M, P>) {
+    pub(super) fn on_readmit(&mut self, from: NodeId, term: Term, incarnation: u64, cx: &mut Context<M>) {
         if term > self.term || !self.is_leader() {
             // It will hear from the leader, and ask that one.
-            cx.effects.note(BaseReason::LateAnswer { from, term });
+            cx.effects.note(Reason::LateAnswer { from, term });
             return;
         }
         self.hear_follower(from, false, cx);
@@ -210,20 +206,20 @@ impl<M: StateMachine, P: LogPayload<M>> Group<M, P> {
         let is_readmitted = self.machine.readmitted.get(&from) == Some(&incarnation);
         let RoleState::Leader(leadership) = &mut self.role else { return };
         if is_readmitted || leadership.readmissions.contains(&(from, incarnation)) {
-            cx.effects.note(BaseReason::ReadmissionInLog { node: from, incarnation });
+            cx.effects.note(Reason::ReadmissionInLog { node: from, incarnation });
         } else if leadership.readmissions.len() >= 4 * usize::from(cx.nodes) {
             // It asks again. Without a majority nothing is committed, and each restart of the node draws a new number.
-            cx.effects.note(BaseReason::RefusedTooManyUncommitted { uncommitted });
+            cx.effects.note(Reason::RefusedTooManyUncommitted { uncommitted });
         } else {
             leadership.readmissions.push((from, incarnation));
-            let why = BaseReason::ReadmissionProposed { node: from, incarnation };
+            let why = Reason::ReadmissionProposed { node: from, incarnation };
             self.append_as_leader(Payload::Readmit { node: from, incarnation }, why, cx);
         }
         self.replicate_to_all(cx);
     }
 
     /// Begins the return, if an applied entry or a snapshot readmits this incarnation.
-    pub(super) fn return_if_readmitted(&mut self, cx: &mut Context<M, P>) {
+    pub(super) fn return_if_readmitted(&mut self, cx: &mut Context<M>) {
         let Membership::Out(Out { returning: None, incarnation, .. }) = self.membership else { return };
         let (Some(leader), Some(readmitted)) = (self.leader, self.machine.readmitted.get(&self.id)) else {
             return;
@@ -234,13 +230,13 @@ impl<M: StateMachine, P: LogPayload<M>> Group<M, P> {
         self.begin_return(leader, cx);
     }
 
-    fn begin_return(&mut self, leader: NodeId, cx: &mut Context<M, P>) {
+    fn begin_return(&mut self, leader: NodeId, cx: &mut Context<M>) {
         self.voted_for = if cx.breaks(Rule::ReturnWithoutVote) { None } else { Some(leader) };
         let returning = Some(self.disk.sync_of_hard_state());
         if let Membership::Out(out) = &mut self.membership {
             out.returning = returning;
         }
-        let why = BaseReason::Returns { leader, term: self.term, last_index: self.log.last_index() };
+        let why = Reason::Returns { leader, term: self.term, last_index: self.log.last_index() };
         cx.effects.cancel_timer(Timer::Readmit, why);
         self.rewrite_disk(why, cx);
         if cx.breaks(Rule::ReturnBeforeSync) {
@@ -257,16 +253,16 @@ impl<M: StateMachine, P: LogPayload<M>> Group<M, P> {
     }
 
     /// Ends the return, once everything is on disk.
-    pub(super) fn return_if_durable(&mut self, cx: &mut Context<M, P>) {
+    pub(super) fn return_if_durable(&mut self, cx: &mut Context<M>) {
         let Membership::Out(Out { returning: Some(sync), .. }) = self.membership else { return };
         if self.disk.has_finished(sync) {
             self.end_return(cx);
         }
     }
 
-    fn end_return(&mut self, cx: &mut Context<M, P>) {
+    fn end_return(&mut self, cx: &mut Context<M>) {
         self.membership = Membership::Member;
-        let why = BaseReason::IsMemberAgain { term: self.term, last_index: self.log.last_index() };
+        let why = Reason::IsMemberAgain { term: self.term, last_index: self.log.last_index() };
         cx.effects.note(why);
         self.reset_election_timer(why, cx);
     }

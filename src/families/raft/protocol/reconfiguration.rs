@@ -14,11 +14,11 @@
 
 use lamplight_protocol::{NodeId, NodeSet};
 
-use super::log::{Index, LogOf};
+use super::log::{Index, Log};
 use super::state::RoleState;
 use super::{
-    AddedRule, BaseReason, ChangeStep, Configuration, Context, Group, LogPayload, MessageOf, Operation,
-    Payload, PayloadRef, Reason, Refusal, Rule, StateMachine, Timer,
+    ChangeStep, Configuration, Context, Group, Message, Operation, Payload, Reason, Refusal, Rule,
+    StateMachine, Timer,
 };
 
 /// How many rounds of replication new servers get to catch up (thesis §4.2.1).
@@ -44,16 +44,15 @@ pub(super) struct Configurations {
 
 impl Configurations {
     /// Reads the configurations that follow a snapshot which covers the log up to `applied`.
-    pub(super) fn read<M: StateMachine, P: LogPayload<M>>(
+    pub(super) fn read<M: StateMachine>(
         id: NodeId,
         in_snapshot: Indexed,
-        log: &LogOf<P>,
+        log: &Log<M>,
         applied: Index,
     ) -> Self {
-        let pending = log.iter_from(applied + 1).filter_map(|(index, entry)| match entry.payload.view() {
-            PayloadRef::Configuration(configuration) => Some((index, *configuration)),
-            _ => None,
-        });
+        let pending = log
+            .iter_from(applied + 1)
+            .filter_map(|(index, entry)| Some((index, entry.payload.configuration()?)));
         let mut configurations = Configurations {
             in_snapshot,
             committed: in_snapshot,
@@ -116,9 +115,9 @@ struct CatchUpRound {
     began_us: u64,
 }
 
-impl<M: StateMachine, P: LogPayload<M>> Group<M, P> {
+impl<M: StateMachine> Group<M> {
     /// The configuration in which quorums are counted. It differs from the latest one only if a rule is broken.
-    pub(super) fn quorums(&self, cx: &mut Context<M, P>) -> Configuration {
+    pub(super) fn quorums(&self, cx: &mut Context<M>) -> Configuration {
         let mut configuration = *self.configuration();
         if configuration.is_joint() && cx.breaks(Rule::IgnoreOldMajority) {
             configuration.old_voters = NodeSet::EMPTY;
@@ -143,13 +142,13 @@ impl<M: StateMachine, P: LogPayload<M>> Group<M, P> {
     }
 
     /// A follower has appended a configuration entry.
-    pub(super) fn adopt_configuration(&mut self, (index, configuration): Indexed, cx: &mut Context<M, P>) {
+    pub(super) fn adopt_configuration(&mut self, (index, configuration): Indexed, cx: &mut Context<M>) {
         cx.effects.note(Reason::ConfigurationAdopted { index, joint: configuration.is_joint() });
         self.configurations.append((index, configuration));
     }
 
     /// The entries from `index` on were deleted.
-    pub(super) fn revert_configurations(&mut self, index: Index, cx: &mut Context<M, P>) {
+    pub(super) fn revert_configurations(&mut self, index: Index, cx: &mut Context<M>) {
         if self.configurations.pending.last().is_some_and(|(last, _)| *last >= index)
             && !cx.breaks(Rule::KeepDeletedConfiguration)
         {
@@ -158,7 +157,7 @@ impl<M: StateMachine, P: LogPayload<M>> Group<M, P> {
         }
     }
 
-    pub(super) fn commit_configuration(&mut self, (index, configuration): Indexed, cx: &mut Context<M, P>) {
+    pub(super) fn commit_configuration(&mut self, (index, configuration): Indexed, cx: &mut Context<M>) {
         let (_, before) = self.configurations.committed;
         self.configurations.update(|known| {
             known.committed = (index, configuration);
@@ -182,7 +181,7 @@ impl<M: StateMachine, P: LogPayload<M>> Group<M, P> {
     }
 
     /// Stops replicating to removed servers once they have had an election timeout to learn of their removal.
-    pub(super) fn forget_removed_servers(&mut self, cx: &Context<M, P>) {
+    pub(super) fn forget_removed_servers(&mut self, cx: &Context<M>) {
         let (members, next_index) = (self.configuration().members(), self.log.last_index() + 1);
         let RoleState::Leader(leadership) = &mut self.role else { return };
         if cx.surroundings.now_us >= leadership.leaving_until_us {
@@ -193,13 +192,13 @@ impl<M: StateMachine, P: LogPayload<M>> Group<M, P> {
 
     /// Whether a leader must disregard the higher term in this response. A removed server raises its term with every
     /// election that it starts, and would otherwise depose the leader that tells it of its removal.
-    pub(super) fn is_from_removed_server(&self, from: NodeId, message: &MessageOf<P>) -> bool {
-        matches!(message, MessageOf::AppendEntriesResponse { term, .. } | MessageOf::InstallSnapshotResponse { term, .. } if *term > self.term)
+    pub(super) fn is_from_removed_server(&self, from: NodeId, message: &Message<M>) -> bool {
+        matches!(message, Message::AppendEntriesResponse { term, .. } | Message::InstallSnapshotResponse { term, .. } if *term > self.term)
             && self.is_leader()
             && !self.configuration().members().contains(from)
     }
 
-    pub(super) fn on_change_asked(&mut self, operation: &Operation, cx: &mut Context<M, P>) {
+    pub(super) fn on_change_asked(&mut self, operation: &Operation, cx: &mut Context<M>) {
         let current = *self.configuration();
         let target = self.target_of(operation, cx.nodes);
         let why = match (target, &mut self.role) {
@@ -210,7 +209,6 @@ impl<M: StateMachine, P: LogPayload<M>> Group<M, P> {
                     None => Reason::ChangeRefused { refusal: Refusal::Unchanged },
                 }
             }
-            (Ok(target), _) if !Self::can_log(target) => Reason::UnsupportedEntry,
             (Ok(target), RoleState::Leader(leadership)) => {
                 let now_us = cx.surroundings.now_us;
                 let displaced = leadership.change.filter(|change| change.target != target);
@@ -235,15 +233,10 @@ impl<M: StateMachine, P: LogPayload<M>> Group<M, P> {
         if matches!(why, Reason::ChangeAccepted { .. })
             && cx.options.single_server_changes
             && !self.is_ready()
-            && !cx.breaks_added(AddedRule::ChangeBeforeOwnCommit)
+            && !cx.breaks(Rule::ChangeBeforeOwnCommit)
         {
             cx.effects.note(Reason::ChangeAwaitsOwnCommit { term: self.term });
         }
-    }
-
-    /// Whether the log's payload type can represent this configuration.
-    pub(super) fn can_log(configuration: Configuration) -> bool {
-        P::from_payload(Payload::Configuration(Box::new(configuration))).is_some()
     }
 
     /// The configuration that an operation asks for.
@@ -281,7 +274,7 @@ impl<M: StateMachine, P: LogPayload<M>> Group<M, P> {
 
     /// Runs at the end of every step: a leader takes the next step of a change, and any server starts or stops its election
     /// timer if it became or ceased to be a voter. `could_campaign` is from before the step.
-    pub(super) fn follow_configuration(&mut self, could_campaign: bool, cx: &mut Context<M, P>) {
+    pub(super) fn follow_configuration(&mut self, could_campaign: bool, cx: &mut Context<M>) {
         if let RoleState::Leader(leadership) = &self.role {
             let current = self.configuration();
             if leadership.change.is_some() || current.is_joint() || !current.voters.contains(self.id) {
@@ -295,12 +288,12 @@ impl<M: StateMachine, P: LogPayload<M>> Group<M, P> {
             self.role = RoleState::Follower;
             cx.effects.cancel_timer(Timer::Election, Reason::NotAVoter);
         } else {
-            self.reset_election_timer(BaseReason::WaitsForLeader { term: self.term }, cx);
+            self.reset_election_timer(Reason::WaitsForLeader { term: self.term }, cx);
         }
     }
 
     #[cold]
-    fn continue_change(&mut self, cx: &mut Context<M, P>) {
+    fn continue_change(&mut self, cx: &mut Context<M>) {
         let RoleState::Leader(leadership) = &self.role else { return };
         let current = *self.configuration();
         if !self.configurations.pending.is_empty() {
@@ -311,7 +304,7 @@ impl<M: StateMachine, P: LogPayload<M>> Group<M, P> {
         // changes of the same configuration can have disjoint majorities (Ongaro, raft-dev, 2015).
         let wants_single_change =
             cx.options.single_server_changes && leadership.change.is_some() && current.is_voter(self.id);
-        if !(self.is_ready() || wants_single_change && cx.breaks_added(AddedRule::ChangeBeforeOwnCommit)) {
+        if !(self.is_ready() || wants_single_change && cx.breaks(Rule::ChangeBeforeOwnCommit)) {
             return;
         }
         // A change waits for a transfer. Another entry would leave the target's log too short to win (thesis §3.10), and a
@@ -333,7 +326,7 @@ impl<M: StateMachine, P: LogPayload<M>> Group<M, P> {
     }
 
     /// Appends the next entry on the way to `target`, unless a new voter is still catching up.
-    fn approach(&mut self, target: Configuration, cx: &mut Context<M, P>) {
+    fn approach(&mut self, target: Configuration, cx: &mut Context<M>) {
         let current = *self.configuration();
         let newcomers = target.voters.without(current.voters);
         if !newcomers.without(current.learners).is_empty() {
@@ -365,7 +358,7 @@ impl<M: StateMachine, P: LogPayload<M>> Group<M, P> {
     /// Whether the target's voters completed a round of replication within an election timeout (thesis §4.2.1). Joint
     /// consensus cannot be undone, so it must not begin while a majority of them is down, quarantined or far behind.
     /// Abandons the change after too many slow rounds.
-    fn can_take_over(&mut self, target: &Configuration, newcomers: NodeSet, cx: &mut Context<M, P>) -> bool {
+    fn can_take_over(&mut self, target: &Configuration, newcomers: NodeSet, cx: &mut Context<M>) -> bool {
         let (now_us, index) = (cx.surroundings.now_us, self.log.last_index());
         loop {
             let RoleState::Leader(leadership) = &mut self.role else { return false };
@@ -395,12 +388,7 @@ impl<M: StateMachine, P: LogPayload<M>> Group<M, P> {
     }
 
     #[track_caller]
-    fn append_configuration(
-        &mut self,
-        configuration: Configuration,
-        step: ChangeStep,
-        cx: &mut Context<M, P>,
-    ) {
+    fn append_configuration(&mut self, configuration: Configuration, step: ChangeStep, cx: &mut Context<M>) {
         let index = self.log.last_index() + 1;
         let added = configuration.members().without(self.recipients());
         if let RoleState::Leader(leadership) = &mut self.role {
@@ -410,17 +398,16 @@ impl<M: StateMachine, P: LogPayload<M>> Group<M, P> {
             cx.effects.note(Reason::ChangedBeforeOwnCommit { index, term: self.term });
         }
         let why = Reason::ConfigurationAppended { index, step };
-        if self.append_as_leader(Payload::Configuration(Box::new(configuration)), why, cx) {
-            self.configurations.append((index, configuration));
-            self.replicate_to_all(cx);
-            // A round of heartbeats may already have a quorum of the new configuration.
-            self.confirm_reads(cx);
-        }
+        self.append_as_leader(Payload::Configuration(Box::new(configuration)), why, cx);
+        self.configurations.append((index, configuration));
+        self.replicate_to_all(cx);
+        // A round of heartbeats may already have a quorum of the new configuration.
+        self.confirm_reads(cx);
     }
 
     /// Announces the commit and tells the most up-to-date voter to start an election, so that the cluster need not wait
     /// for a timeout (thesis §4.2.2, §3.10).
-    fn step_down_after_removal(&mut self, cx: &mut Context<M, P>) {
+    fn step_down_after_removal(&mut self, cx: &mut Context<M>) {
         self.send_heartbeats(cx);
         let voters = self.configuration().voters.iter();
         let known = voters
@@ -430,7 +417,7 @@ impl<M: StateMachine, P: LogPayload<M>> Group<M, P> {
         let why = Reason::RemovedLeaderStepsDown { successor };
         cx.effects.note(why);
         if let Some(to) = successor {
-            cx.effects.send(to, MessageOf::TimeoutNow { term: self.term }, why);
+            cx.effects.send(to, Message::TimeoutNow { term: self.term }, why);
         }
         self.become_follower(self.term, None, why, cx);
     }

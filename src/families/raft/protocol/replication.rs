@@ -4,41 +4,28 @@ use std::sync::Arc;
 
 use lamplight_protocol::NodeId;
 
-use super::log::{EntryOf, Index, Term};
-use super::message::{AppendEntriesOf, AppendResult, EntriesOf, Timer};
+use super::log::{Entry, Index, Term};
+use super::message::{AppendEntries, AppendResult, Entries, Timer};
 use super::progress::ProgressState;
 use super::state::RoleState;
-use super::{
-    BaseReason, Context, Group, LogPayload, MessageOf, Payload, ReadPolicy, Reason, Rule, StateMachine,
-};
+use super::{Context, Group, Message, Payload, ReadPolicy, Reason, Rule, StateMachine};
 
 /// A batch that was made for one follower and fits the next one that stands at the same place.
-struct Batch<P> {
+struct Batch<M: StateMachine> {
     next_index: Index,
-    entries: EntriesOf<P>,
+    entries: Entries<M>,
 }
 
-impl<M: StateMachine, P: LogPayload<M>> Group<M, P> {
-    /// Appends an entry of its own to a leader's log. It counts as the leader's copy once it is on disk. Returns
-    /// false, and reports it, if the log cannot represent the payload.
+impl<M: StateMachine> Group<M> {
+    /// Appends an entry of its own to a leader's log. It counts as the leader's copy once it is on disk.
     #[inline(always)]
     #[track_caller]
-    pub(super) fn append_as_leader(
-        &mut self,
-        payload: Payload<M>,
-        why: impl Into<Reason> + Copy,
-        cx: &mut Context<M, P>,
-    ) -> bool {
-        let Some(payload) = P::from_payload(payload) else {
-            cx.effects.note(Reason::UnsupportedEntry);
-            return false;
-        };
-        self.append_entry(Arc::new(EntryOf { term: self.term, payload }), why, cx);
-        true
+    pub(super) fn append_as_leader(&mut self, payload: Payload<M>, why: Reason, cx: &mut Context<M>) {
+        self.append_entry(Arc::new(Entry { term: self.term, payload }), why, cx);
     }
 
     /// Sends each follower what it lacks, as far as its window allows.
-    pub(super) fn replicate_to_all(&mut self, cx: &mut Context<M, P>) {
+    pub(super) fn replicate_to_all(&mut self, cx: &mut Context<M>) {
         let mut batch = None;
         for to in self.recipients().iter() {
             self.replicate(to, &mut batch, cx);
@@ -46,7 +33,7 @@ impl<M: StateMachine, P: LogPayload<M>> Group<M, P> {
     }
 
     #[inline]
-    pub(super) fn replicate_to(&mut self, to: NodeId, cx: &mut Context<M, P>) {
+    pub(super) fn replicate_to(&mut self, to: NodeId, cx: &mut Context<M>) {
         if self.may_send_entries(to, cx) && self.recipients().contains(to) {
             self.replicate(to, &mut None, cx);
         }
@@ -54,7 +41,7 @@ impl<M: StateMachine, P: LogPayload<M>> Group<M, P> {
 
     /// Whether an AppendEntries is due for this follower, and its window has room.
     #[inline]
-    fn may_send_entries(&self, to: NodeId, cx: &Context<M, P>) -> bool {
+    fn may_send_entries(&self, to: NodeId, cx: &Context<M>) -> bool {
         let RoleState::Leader(leadership) = &self.role else { return false };
         leadership.progress.get(to.index()).is_some_and(|progress| match &progress.state {
             ProgressState::Probe { waiting } => !waiting,
@@ -66,7 +53,7 @@ impl<M: StateMachine, P: LogPayload<M>> Group<M, P> {
         })
     }
 
-    fn replicate(&mut self, to: NodeId, batch: &mut Option<Batch<P>>, cx: &mut Context<M, P>) {
+    fn replicate(&mut self, to: NodeId, batch: &mut Option<Batch<M>>, cx: &mut Context<M>) {
         let last_index = self.log.last_index();
         while self.may_send_entries(to, cx) {
             let RoleState::Leader(leadership) = &mut self.role else { return };
@@ -84,20 +71,20 @@ impl<M: StateMachine, P: LogPayload<M>> Group<M, P> {
                 ProgressState::Pipeline { in_flight } => {
                     progress.next_index += count;
                     in_flight.push_back(previous_log_index + count);
-                    BaseReason::Replicates { to, first_index: next_index, count: count as u32 }
+                    Reason::Replicates { to, first_index: next_index, count: count as u32 }
                 }
                 ProgressState::Probe { waiting } => {
                     *waiting = true;
-                    BaseReason::Probes { to, previous_log_index, count: count as u32 }
+                    Reason::Probes { to, previous_log_index, count: count as u32 }
                 }
                 ProgressState::Snapshot(_) => return,
             };
             let entries = match count {
-                0 => EntriesOf::NONE,
-                1 => EntriesOf::at_most_one(self.log.get(next_index).cloned()),
+                0 => Entries::NONE,
+                1 => Entries::at_most_one(self.log.get(next_index).cloned()),
                 _ => self.batch_from(next_index, count, batch),
             };
-            let message = AppendEntriesOf {
+            let message = AppendEntries {
                 term: self.term,
                 previous_log_index,
                 previous_log_term,
@@ -105,32 +92,32 @@ impl<M: StateMachine, P: LogPayload<M>> Group<M, P> {
                 leader_commit,
                 round,
             };
-            cx.effects.send(to, MessageOf::AppendEntries(message), why);
+            cx.effects.send(to, Message::AppendEntries(message), why);
         }
     }
 
     /// The `count` entries from `next_index` on. Consecutive followers at the same index share them through `batch`.
-    fn batch_from(&self, next_index: Index, count: u64, batch: &mut Option<Batch<P>>) -> EntriesOf<P> {
+    fn batch_from(&self, next_index: Index, count: u64, batch: &mut Option<Batch<M>>) -> Entries<M> {
         let made = batch.take().filter(|made| made.next_index == next_index).unwrap_or_else(|| {
             let wanted = self.log.iter_from(next_index).take(count as usize).map(|(_, entry)| entry.clone());
-            Batch { next_index, entries: EntriesOf::of(wanted.collect()) }
+            Batch { next_index, entries: Entries::of(wanted.collect()) }
         });
         batch.insert(made).entries.clone()
     }
 
-    pub(super) fn on_heartbeat_due(&mut self, cx: &mut Context<M, P>) {
+    pub(super) fn on_heartbeat_due(&mut self, cx: &mut Context<M>) {
         let RoleState::Leader(leadership) = &mut self.role else { return };
         for progress in &mut leadership.progress {
             progress.abandoned = 0;
         }
-        let why = BaseReason::HeartbeatDue { term: self.term };
+        let why = Reason::HeartbeatDue { term: self.term };
         cx.effects.set_timer(Timer::Heartbeat, cx.options.heartbeat_interval_us, why);
         self.forget_removed_servers(cx);
         self.send_heartbeats(cx);
     }
 
     /// Begins a round of heartbeats and returns its number.
-    pub(super) fn send_heartbeats(&mut self, cx: &mut Context<M, P>) -> u64 {
+    pub(super) fn send_heartbeats(&mut self, cx: &mut Context<M>) -> u64 {
         let RoleState::Leader(leadership) = &mut self.role else { return 0 };
         leadership.round += 1;
         let round = leadership.round;
@@ -145,25 +132,25 @@ impl<M: StateMachine, P: LogPayload<M>> Group<M, P> {
     }
 
     /// A heartbeat is an AppendEntries without entries (Raft §5.2).
-    fn send_heartbeat(&mut self, to: NodeId, round: u64, cx: &mut Context<M, P>) {
+    fn send_heartbeat(&mut self, to: NodeId, round: u64, cx: &mut Context<M>) {
         let RoleState::Leader(leadership) = &mut self.role else { return };
         let Some(progress) = leadership.progress.get_mut(to.index()) else { return };
         let (asks_about, is_needed) = progress.heartbeat_asks_about();
         // What was compacted cannot be asked about; index 0 matches in every log, and shows nothing.
         let known = self.log.term(asks_about);
         let (previous_log_index, previous_log_term) = known.map_or((0, 0), |term| (asks_about, term));
-        let message = AppendEntriesOf {
+        let message = AppendEntries {
             term: self.term,
             previous_log_index,
             previous_log_term,
-            entries: EntriesOf::NONE,
+            entries: Entries::NONE,
             leader_commit: self.commit,
             round,
         };
         cx.effects.send(
             to,
-            MessageOf::AppendEntries(message),
-            BaseReason::KeepsAuthority { to, term: self.term, round },
+            Message::AppendEntries(message),
+            Reason::KeepsAuthority { to, term: self.term, round },
         );
         if known.is_none() && is_needed {
             // Whether the follower has that entry cannot be found out any more.
@@ -178,14 +165,14 @@ impl<M: StateMachine, P: LogPayload<M>> Group<M, P> {
         round: u64,
         result: AppendResult,
         counts: bool,
-        cx: &mut Context<M, P>,
+        cx: &mut Context<M>,
     ) {
         if term > self.term {
-            self.become_follower(term, None, BaseReason::HigherTerm { from, term, old_term: self.term }, cx);
+            self.become_follower(term, None, Reason::HigherTerm { from, term, old_term: self.term }, cx);
             return;
         }
         if term < self.term || !self.is_leader() {
-            cx.effects.note(BaseReason::LateAnswer { from, term });
+            cx.effects.note(Reason::LateAnswer { from, term });
             return;
         }
         if !self.hear_follower(from, counts, cx) {
@@ -201,19 +188,19 @@ impl<M: StateMachine, P: LogPayload<M>> Group<M, P> {
         match result {
             AppendResult::OldTerm => {
                 // It answers a message from another term of this leader, so it tells nothing of the logs.
-                cx.effects.note(BaseReason::LateAnswer { from, term });
+                cx.effects.note(Reason::LateAnswer { from, term });
                 self.confirm_reads(cx);
                 return;
             }
             AppendResult::Matched { match_index } if match_index > self.log.last_index() => {
-                cx.effects.note(BaseReason::ImpossibleMessage { from, term });
+                cx.effects.note(Reason::ImpossibleMessage { from, term });
                 return;
             }
             AppendResult::Matched { match_index } => {
                 if progress.matched(match_index, counts) {
-                    cx.effects.note(BaseReason::MatchAdvanced { node: from, match_index });
+                    cx.effects.note(Reason::MatchAdvanced { node: from, match_index });
                 } else {
-                    cx.effects.note(BaseReason::HeartbeatAnswered { node: from, round });
+                    cx.effects.note(Reason::HeartbeatAnswered { node: from, round });
                 }
                 self.advance_commit(cx);
             }
@@ -230,7 +217,7 @@ impl<M: StateMachine, P: LogPayload<M>> Group<M, P> {
     }
 
     /// Takes note of a sign of life. Returns whether there is a leadership to go on with.
-    pub(super) fn hear_follower(&mut self, from: NodeId, counts: bool, cx: &mut Context<M, P>) -> bool {
+    pub(super) fn hear_follower(&mut self, from: NodeId, counts: bool, cx: &mut Context<M>) -> bool {
         let RoleState::Leader(leadership) = &mut self.role else { return false };
         if counts {
             leadership.heard(from);
@@ -238,7 +225,7 @@ impl<M: StateMachine, P: LogPayload<M>> Group<M, P> {
         let Some(progress) = leadership.progress.get_mut(from.index()) else { return false };
         if progress.counts && !counts {
             progress.stop_counting();
-            cx.effects.note(BaseReason::DoesNotCount { node: from });
+            cx.effects.note(Reason::DoesNotCount { node: from });
         } else if counts && !progress.counts {
             progress.count_again();
         }
@@ -255,13 +242,13 @@ impl<M: StateMachine, P: LogPayload<M>> Group<M, P> {
         previous_log_index: Index,
         hint_index: Index,
         hint_term: Term,
-        cx: &mut Context<M, P>,
+        cx: &mut Context<M>,
     ) {
         let RoleState::Leader(leadership) = &mut self.role else { return };
         let Some(progress) = leadership.progress.get_mut(from.index()) else { return };
         // A late or repeated rejection must not lower nextIndex again.
         if !progress.is_current_rejection(previous_log_index) {
-            cx.effects.note(BaseReason::LateAnswer { from, term: self.term });
+            cx.effects.note(Reason::LateAnswer { from, term: self.term });
             return;
         }
         // The logs can match only below the rejected index, at or below the hint, and in no term above the hint's.
@@ -277,10 +264,6 @@ impl<M: StateMachine, P: LogPayload<M>> Group<M, P> {
             // at once would repeat forever at the speed of the network, so the next heartbeat retries.
             progress.state = ProgressState::Probe { waiting: true };
         }
-        cx.effects.note(BaseReason::Backtracks {
-            node: from,
-            rejected_index: previous_log_index,
-            next_index,
-        });
+        cx.effects.note(Reason::Backtracks { node: from, rejected_index: previous_log_index, next_index });
     }
 }

@@ -6,61 +6,12 @@ use lamplight_protocol::{
     ClientId, Disposition, Effects, Input, Invalid, NodeId, Participant, RequestId, RuleName, Setup,
     Surroundings, SyncId,
 };
-use serde::Serialize;
 
-use super::monitor::MonitorOf;
-use super::options::AllRules;
-use super::{
-    Group, Host, MESSAGE_KINDS, Message, Operation, Options, Payload, Reason, Record, Rule, Timer,
-    Unavailable,
-};
+use super::monitor::RaftMonitor;
+use super::{Answer, Group, Host, MESSAGE_KINDS, Message, Operation, Options, Reason, Record, Rule, Timer};
 
-/// One node of a replicated key-value store, with membership changes, lease reads and follower reads. This is the protocol
-/// `raft` of the page and the command line.
+/// One node of a replicated key-value store. This is the protocol `raft` of the page and the command line.
 pub type Server = Group<Store>;
-
-/// What a client is told.
-#[derive(Clone, PartialEq, Eq, Debug, Serialize)]
-#[serde(rename_all = "snake_case")]
-pub enum Answer {
-    /// The command was committed and applied, or the read was confirmed.
-    Done(Outcome),
-    /// Only a leader serves clients; ask this node if one is named.
-    NotLeader {
-        /// Whom the node takes for the leader.
-        hint: Option<NodeId>,
-    },
-    /// The node did nothing with the request, and will not; an earlier attempt with the same number may still take
-    /// effect.
-    Unavailable(Unavailable),
-    /// The command stands in the log of this node, which leads no more: a later leader commits it or removes it.
-    /// Who asks again with the same number, learns what became of it.
-    OutcomeUnknown {
-        /// Whom the node takes for the leader.
-        hint: Option<NodeId>,
-    },
-}
-
-impl Answer {
-    pub(crate) fn of(answer: super::Answer<Outcome>) -> Answer {
-        match answer {
-            super::Answer::Done(outcome) => Answer::Done(outcome),
-            super::Answer::NotLeader { hint } => Answer::NotLeader { hint },
-            super::Answer::Unavailable(cause) => Answer::Unavailable(cause),
-            super::Answer::OutcomeUnknown { hint } => Answer::OutcomeUnknown { hint },
-        }
-    }
-}
-
-impl<P> super::Input<Store, P> {
-    /// A get is a read, and every other command goes through the log.
-    pub(crate) fn request(client: ClientId, request: RequestId, command: Command) -> Self {
-        match command {
-            Command::Get { key } => Self::Read { client, request, query: key },
-            command => Self::Propose { client, request, command },
-        }
-    }
-}
 
 impl Participant for Server {
     type Options = Options;
@@ -68,22 +19,22 @@ impl Participant for Server {
     type Timer = Timer;
     type Record = Record<Store>;
     type Command = Command;
-    type Answer = Answer;
+    type Answer = Answer<Outcome>;
     type Operation = Operation;
     type Reason = Reason;
-    type Monitor = MonitorOf<Payload<Store>>;
+    type Monitor = RaftMonitor;
 
     const NAME: &'static str = "raft";
     const MESSAGE_KINDS: &'static [&'static str] = MESSAGE_KINDS;
     const TIMERS: &'static [&'static str] = Timer::NAMES;
-    const RULES: &'static [RuleName] = AllRules::NAMES;
+    const RULES: &'static [RuleName] = Rule::NAMES;
 
     fn validate(options: &Options, nodes: u16) -> Result<(), Vec<Invalid>> {
         options.validate(nodes)
     }
 
     fn break_rule(options: &mut Options, index: u8) {
-        options.break_rule(index);
+        options.break_rules.break_rule(index);
     }
 
     fn format(setup: Setup<'_, Options>) -> Vec<Record<Store>> {
@@ -109,7 +60,10 @@ impl Participant for Server {
         let input = match input {
             Input::Message { from, message } => super::Input::Message { from, message },
             Input::Timer(timer) => super::Input::Timer(timer),
-            Input::Request { client, request, command } => super::Input::request(client, request, command),
+            Input::Request { client, request, command: Command::Get { key } } => {
+                super::Input::Read { client, request, query: key }
+            }
+            Input::Request { client, request, command } => super::Input::Propose { client, request, command },
             Input::Synced(sync) => super::Input::Synced(sync),
             Input::Operation(operation) => super::Input::Operation(operation),
         };
@@ -124,7 +78,7 @@ impl Participant for Server {
         timer.position()
     }
 
-    fn disposition(answer: &Answer) -> Disposition {
+    fn disposition(answer: &Answer<Outcome>) -> Disposition {
         match answer {
             Answer::Done(_) => Disposition::Done,
             Answer::NotLeader { hint: Some(leader) } | Answer::OutcomeUnknown { hint: Some(leader) } => {
@@ -165,8 +119,8 @@ impl Host<Store> for Direct<'_> {
         self.0.sync(sync, why);
     }
 
-    fn reply(&mut self, client: ClientId, request: RequestId, answer: super::Answer<Outcome>, why: Reason) {
-        self.0.reply(client, request, Answer::of(answer), why);
+    fn reply(&mut self, client: ClientId, request: RequestId, answer: Answer<Outcome>, why: Reason) {
+        self.0.reply(client, request, answer, why);
     }
 
     fn note(&mut self, why: Reason) {
@@ -175,9 +129,5 @@ impl Host<Store> for Direct<'_> {
 
     fn reached(&mut self, rule: Rule) {
         self.0.reached(rule);
-    }
-
-    fn reached_added(&mut self, index: u8) {
-        self.0.reached(index);
     }
 }

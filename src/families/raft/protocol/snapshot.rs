@@ -5,14 +5,12 @@ use std::sync::Arc;
 
 use lamplight_protocol::{NodeId, deliberate_bug};
 
-use super::log::{Index, LogOf, Term};
+use super::log::{Index, Log, Term};
 use super::message::{InstallSnapshot, Response};
 use super::progress::ProgressState;
 use super::reconfiguration::{Configurations, Indexed};
 use super::state::RoleState;
-use super::{
-    BaseReason, Context, Group, LogPayload, MachineOf, MessageOf, Options, Rule, SnapshotOf, StateMachine,
-};
+use super::{Context, Group, Machine, Message, Options, Reason, Rule, Snapshot, StateMachine};
 
 /// The longest snapshot that is sent or taken in, in bytes.
 const SNAPSHOT_BYTES_MAX: u32 = 64 * 1024 * 1024;
@@ -44,7 +42,7 @@ impl Outgoing {
         self.bytes.len() as u32
     }
 
-    fn is_same_as<M>(&self, other: &SnapshotOf<M>) -> bool {
+    fn is_same_as<M>(&self, other: &Snapshot<M>) -> bool {
         self.last_included_index == other.last_included_index
             && self.last_included_term == other.last_included_term
     }
@@ -79,7 +77,7 @@ pub(super) struct Receipt {
 
 /// The bytes of a snapshot in transit: the state, followed by the configuration unless that is the initial one.
 fn encode<M: StateMachine>(
-    machine: &MachineOf<M>,
+    machine: &Machine<M>,
     configuration: Option<Indexed>,
 ) -> postcard::Result<Vec<u8>> {
     let mut bytes = postcard::to_allocvec(machine)?;
@@ -89,15 +87,15 @@ fn encode<M: StateMachine>(
     Ok(bytes)
 }
 
-fn decode<M: StateMachine>(bytes: &[u8]) -> postcard::Result<(MachineOf<M>, Option<Indexed>)> {
+fn decode<M: StateMachine>(bytes: &[u8]) -> postcard::Result<(Machine<M>, Option<Indexed>)> {
     let (machine, rest) = postcard::take_from_bytes(bytes)?;
     Ok((machine, if rest.is_empty() { None } else { Some(postcard::from_bytes(rest)?) }))
 }
 
-impl<M: StateMachine, P: LogPayload<M>> Group<M, P> {
+impl<M: StateMachine> Group<M> {
     /// Takes a snapshot when enough was applied since the last, and compacts the log behind it. A tail of
     /// entries stays for followers that are a little behind.
-    pub(super) fn snapshot_if_due(&mut self, cx: &mut Context<M, P>) {
+    pub(super) fn snapshot_if_due(&mut self, cx: &mut Context<M>) {
         let every = u64::from(cx.options.snapshot_every_entries);
         if every > 0 && self.applied.saturating_sub(self.snapshot.last_included_index) >= every {
             self.take_snapshot(cx);
@@ -105,7 +103,7 @@ impl<M: StateMachine, P: LogPayload<M>> Group<M, P> {
     }
 
     #[cold]
-    fn take_snapshot(&mut self, cx: &mut Context<M, P>) {
+    fn take_snapshot(&mut self, cx: &mut Context<M>) {
         let Some(term) = self.log.term(self.applied) else { return };
         let mut machine = self.machine.clone();
         if let Some(stripped) = machine.store.strip_sessions()
@@ -116,7 +114,7 @@ impl<M: StateMachine, P: LogPayload<M>> Group<M, P> {
         if self.configurations.committed().0 > 0 && !cx.breaks(Rule::SnapshotWithoutConfiguration) {
             self.configurations.in_snapshot = *self.configurations.committed();
         }
-        self.snapshot = SnapshotOf { last_included_index: self.applied, last_included_term: term, machine };
+        self.snapshot = Snapshot { last_included_index: self.applied, last_included_term: term, machine };
         let behind_tail = self.applied.saturating_sub(u64::from(cx.options.log_tail_entries));
         if let RoleState::Leader(leadership) = &mut self.role {
             for progress in
@@ -126,8 +124,7 @@ impl<M: StateMachine, P: LogPayload<M>> Group<M, P> {
             }
         }
         self.log.compact(self.first_needed(behind_tail, cx.options));
-        let why =
-            BaseReason::TookSnapshot { last_included_index: self.applied, log_base: self.log.base_index() };
+        let why = Reason::TookSnapshot { last_included_index: self.applied, log_base: self.log.base_index() };
         cx.effects.note(why);
         // What is on the disk holds all of that, too. It is compacted with the next snapshot if it is busy with an earlier one.
         if !self.disk.is_being_replaced() {
@@ -156,7 +153,7 @@ impl<M: StateMachine, P: LogPayload<M>> Group<M, P> {
     }
 
     /// The follower needs an entry that was compacted.
-    pub(super) fn begin_snapshot(&mut self, to: NodeId, cx: &mut Context<M, P>) {
+    pub(super) fn begin_snapshot(&mut self, to: NodeId, cx: &mut Context<M>) {
         let RoleState::Leader(leadership) = &mut self.role else { return };
         // Followers that need the same snapshot share its bytes.
         let shared = leadership.progress.iter().find_map(|progress| match &progress.state {
@@ -182,7 +179,7 @@ impl<M: StateMachine, P: LogPayload<M>> Group<M, P> {
             sent_in_round: 0,
         });
         let last_included_index = self.snapshot.last_included_index;
-        cx.effects.note(BaseReason::NeedsSnapshot {
+        cx.effects.note(Reason::NeedsSnapshot {
             node: to,
             next_index: progress.next_index,
             log_base: self.log.base_index(),
@@ -191,7 +188,7 @@ impl<M: StateMachine, P: LogPayload<M>> Group<M, P> {
         self.send_snapshot_chunk(to, cx);
     }
 
-    fn send_snapshot_chunk(&mut self, to: NodeId, cx: &mut Context<M, P>) {
+    fn send_snapshot_chunk(&mut self, to: NodeId, cx: &mut Context<M>) {
         let RoleState::Leader(leadership) = &mut self.role else { return };
         let round = leadership.round;
         let Some(progress) = leadership.progress.get_mut(to.index()) else { return };
@@ -216,13 +213,13 @@ impl<M: StateMachine, P: LogPayload<M>> Group<M, P> {
             total_bytes,
             data,
         };
-        let why = BaseReason::SendsSnapshotChunk { to, offset_bytes, total_bytes };
-        cx.effects.send(to, MessageOf::InstallSnapshot(message), why);
+        let why = Reason::SendsSnapshotChunk { to, offset_bytes, total_bytes };
+        cx.effects.send(to, Message::InstallSnapshot(message), why);
     }
 
     /// A chunk, or its answer, was probably lost when a heartbeat of a later round has been answered and it
     /// has not.
-    pub(super) fn resend_snapshot_chunk(&mut self, to: NodeId, answered_round: u64, cx: &mut Context<M, P>) {
+    pub(super) fn resend_snapshot_chunk(&mut self, to: NodeId, answered_round: u64, cx: &mut Context<M>) {
         let RoleState::Leader(leadership) = &self.role else { return };
         let Some(progress) = leadership.progress.get(to.index()) else { return };
         if let ProgressState::Snapshot(outgoing) = &progress.state
@@ -237,7 +234,7 @@ impl<M: StateMachine, P: LogPayload<M>> Group<M, P> {
         &mut self,
         from: NodeId,
         install: InstallSnapshot,
-        cx: &mut Context<M, P>,
+        cx: &mut Context<M>,
     ) {
         let InstallSnapshot { term, last_included_index, last_included_term, offset_bytes, .. } = install;
         let response = |term, bytes_received, installed, counts| Response::InstallSnapshot {
@@ -259,7 +256,7 @@ impl<M: StateMachine, P: LogPayload<M>> Group<M, P> {
             // It may be a late part of one that was installed long ago, while a newer one arrives.
             let commit = self.commit;
             self.incoming_snapshot.take_if(|incoming| incoming.last_included_index <= commit);
-            let why = BaseReason::SnapshotNotNeeded { last_included_index, commit: self.commit };
+            let why = Reason::SnapshotNotNeeded { last_included_index, commit: self.commit };
             // What this node has instead must be durable before it counts.
             let message = response(term, install.total_bytes, true, !self.is_out());
             self.respond_when_durable(from, message, why, cx);
@@ -268,31 +265,20 @@ impl<M: StateMachine, P: LogPayload<M>> Group<M, P> {
         let received = self.receive_chunk(&install);
         let counts = !self.is_out();
         if received < install.total_bytes {
-            let why = BaseReason::ReceivedSnapshotChunk {
-                bytes_received: received,
-                total_bytes: install.total_bytes,
-            };
+            let why =
+                Reason::ReceivedSnapshotChunk { bytes_received: received, total_bytes: install.total_bytes };
             self.respond(from, response(term, received, false, counts), why, cx);
             return;
         }
         let Some(incoming) = self.incoming_snapshot.take() else { return };
-        // A node whose log cannot hold configurations could not follow the group that such a snapshot comes from.
-        let decoded = decode(&incoming.bytes)
-            .ok()
-            .filter(|(_, indexed)| indexed.is_none_or(|(_, configuration)| Self::can_log(configuration)));
-        let Some((machine, configuration)) = decoded else {
+        let Ok((machine, configuration)) = decode(&incoming.bytes) else {
             // Begins anew; the answer says that nothing was received.
-            self.respond(from, response(term, 0, false, counts), BaseReason::SnapshotUnreadable, cx);
+            self.respond(from, response(term, 0, false, counts), Reason::SnapshotUnreadable, cx);
             return;
         };
         let configuration = configuration.unwrap_or_else(|| (0, cx.options.initial_configuration(cx.nodes)));
-        self.install(
-            SnapshotOf { last_included_index, last_included_term, machine },
-            configuration,
-            from,
-            cx,
-        );
-        let why = BaseReason::InstalledSnapshot { leader: from, last_included_index, last_included_term };
+        self.install(Snapshot { last_included_index, last_included_term, machine }, configuration, from, cx);
+        let why = Reason::InstalledSnapshot { leader: from, last_included_index, last_included_term };
         let message = response(term, install.total_bytes, true, counts);
         deliberate_bug!(counts && cx.breaks(Rule::SnapshotBeforeSync)
             => return cx.effects.send(from, message.into_message(), why));
@@ -328,20 +314,14 @@ impl<M: StateMachine, P: LogPayload<M>> Group<M, P> {
 
     /// Replaces the state by a snapshot. Entries behind it stay if the log holds the one that it ends with;
     /// otherwise the whole log goes (Raft Figure 13, steps 6 and 7).
-    fn install(
-        &mut self,
-        snapshot: SnapshotOf<M>,
-        configuration: Indexed,
-        from: NodeId,
-        cx: &mut Context<M, P>,
-    ) {
+    fn install(&mut self, snapshot: Snapshot<M>, configuration: Indexed, from: NodeId, cx: &mut Context<M>) {
         let (index, term) = (snapshot.last_included_index, snapshot.last_included_term);
         let fits = self.log.term(index) == Some(term);
         if fits || (self.log.last_index() > index && cx.breaks(Rule::KeepLogBehindSnapshot)) {
             self.log.compact(index);
         } else {
             self.truncate_log(self.commit + 1, cx);
-            self.log = LogOf::starting_after(index, term);
+            self.log = Log::starting_after(index, term);
         }
         self.machine = snapshot.machine.clone();
         self.snapshot = snapshot;
@@ -349,11 +329,8 @@ impl<M: StateMachine, P: LogPayload<M>> Group<M, P> {
         self.applied = index;
         self.configurations = Configurations::read(self.id, configuration, &self.log, index);
         cx.effects.host.restored(index);
-        let why = BaseReason::InstalledSnapshot {
-            leader: from,
-            last_included_index: index,
-            last_included_term: term,
-        };
+        let why =
+            Reason::InstalledSnapshot { leader: from, last_included_index: index, last_included_term: term };
         cx.effects.note(why);
         self.rewrite_disk(why, cx);
         self.return_if_readmitted(cx);
@@ -363,33 +340,33 @@ impl<M: StateMachine, P: LogPayload<M>> Group<M, P> {
         &mut self,
         from: NodeId,
         receipt: Receipt,
-        cx: &mut Context<M, P>,
+        cx: &mut Context<M>,
     ) {
         let Receipt { term, last_included_index, offset_bytes, bytes_received, installed, counts } = receipt;
         if term > self.term {
-            self.become_follower(term, None, BaseReason::HigherTerm { from, term, old_term: self.term }, cx);
+            self.become_follower(term, None, Reason::HigherTerm { from, term, old_term: self.term }, cx);
             return;
         }
         if term < self.term || !self.hear_follower(from, counts, cx) {
-            cx.effects.note(BaseReason::LateAnswer { from, term });
+            cx.effects.note(Reason::LateAnswer { from, term });
             return;
         }
         let RoleState::Leader(leadership) = &mut self.role else { return };
         let Some(progress) = leadership.progress.get_mut(from.index()) else { return };
         let ProgressState::Snapshot(outgoing) = &mut progress.state else {
-            cx.effects.note(BaseReason::LateAnswer { from, term });
+            cx.effects.note(Reason::LateAnswer { from, term });
             self.replicate_to(from, cx);
             return;
         };
         if outgoing.last_included_index != last_included_index {
-            cx.effects.note(BaseReason::LateAnswer { from, term });
+            cx.effects.note(Reason::LateAnswer { from, term });
             return;
         }
         if installed {
             progress.installed_bytes = outgoing.total_bytes();
             progress.state = ProgressState::Probe { waiting: false };
             progress.matched(last_included_index, counts);
-            cx.effects.note(BaseReason::MatchAdvanced { node: from, match_index: last_included_index });
+            cx.effects.note(Reason::MatchAdvanced { node: from, match_index: last_included_index });
             self.advance_commit(cx);
             self.replicate_to(from, cx);
             self.continue_transfer(from, cx);
@@ -399,10 +376,10 @@ impl<M: StateMachine, P: LogPayload<M>> Group<M, P> {
             || (offset_bytes == outgoing.bytes_confirmed && bytes_received < outgoing.bytes_confirmed)
         {
             outgoing.bytes_confirmed = bytes_received;
-            cx.effects.note(BaseReason::SnapshotChunkConfirmed { node: from, bytes_received });
+            cx.effects.note(Reason::SnapshotChunkConfirmed { node: from, bytes_received });
             self.send_snapshot_chunk(from, cx);
         } else {
-            cx.effects.note(BaseReason::LateAnswer { from, term });
+            cx.effects.note(Reason::LateAnswer { from, term });
         }
     }
 }

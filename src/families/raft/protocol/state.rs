@@ -4,12 +4,11 @@ use lamplight_protocol::key_value::Store;
 use lamplight_protocol::{NodeId, NodeSet};
 use serde::{Deserialize, Serialize};
 
-use super::log::{Index, LogOf, Term};
-use super::message::HeldResponse;
+use super::log::{Index, Log, Term};
 use super::progress::{Leadership, Progress};
 use super::readmission::Membership;
-use super::storage::PersistentOf;
-use super::{Configuration, Group, LogPayload, MachineOf, SnapshotOf, StateMachine};
+use super::storage::Persistent;
+use super::{Configuration, Group, Machine, Snapshot, StateMachine};
 
 /// The role of a node (Raft §5.1, Figure 4).
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug, Serialize, Deserialize)]
@@ -57,14 +56,14 @@ impl Votes {
     }
 }
 
-impl<P: LogPayload<Store>> Group<Store, P> {
+impl Group<Store> {
     /// Its key-value store.
     pub fn store(&self) -> &Store {
         &self.machine.store
     }
 }
 
-impl<M: StateMachine, P: LogPayload<M>> Group<M, P> {
+impl<M: StateMachine> Group<M> {
     /// Who this node is.
     pub fn id(&self) -> NodeId {
         self.id
@@ -131,7 +130,8 @@ impl<M: StateMachine, P: LogPayload<M>> Group<M, P> {
     }
 
     /// What it has decided to say and holds back until its disk has finished: to whom, and what.
-    pub(crate) fn held_responses(&self) -> impl Iterator<Item = (NodeId, &HeldResponse)> {
+    #[cfg(feature = "scene")]
+    pub(crate) fn held_responses(&self) -> impl Iterator<Item = (NodeId, super::message::Response)> {
         self.disk.held_responses()
     }
 
@@ -141,12 +141,12 @@ impl<M: StateMachine, P: LogPayload<M>> Group<M, P> {
     }
 
     /// Its log.
-    pub fn log(&self) -> &LogOf<P> {
+    pub fn log(&self) -> &Log<M> {
         &self.log
     }
 
     /// Its latest snapshot; index 0 if it has none.
-    pub fn snapshot(&self) -> &SnapshotOf<M> {
+    pub fn snapshot(&self) -> &Snapshot<M> {
         &self.snapshot
     }
 
@@ -188,7 +188,7 @@ impl<M: StateMachine, P: LogPayload<M>> Group<M, P> {
     }
 
     /// The replicated state, the store included.
-    pub fn machine(&self) -> &MachineOf<M> {
+    pub fn machine(&self) -> &Machine<M> {
         &self.machine
     }
 
@@ -240,8 +240,8 @@ impl<M: StateMachine, P: LogPayload<M>> Group<M, P> {
     }
 
     /// All that its disk has to hold, once it has finished writing.
-    pub fn persistent(&self) -> PersistentOf<M, P> {
-        PersistentOf {
+    pub fn persistent(&self) -> Persistent<M> {
+        Persistent {
             term: self.term,
             voted_for: self.voted_for,
             snapshot: self.snapshot.clone(),

@@ -5,9 +5,9 @@ use std::mem::discriminant;
 use lamplight_protocol::{Lane, Standing, Watched};
 
 use super::state::RoleState;
-use super::{Group, LogPayload, Membership, Reason, Server, StateMachine};
+use super::{Group, Membership, Reason, Server, StateMachine};
 
-impl<M: StateMachine, P: LogPayload<M>> Group<M, P> {
+impl<M: StateMachine> Group<M> {
     /// Its standing and term, for [`Watched::lane`].
     pub fn lane(&self) -> Lane {
         let standing = match (&self.membership, &self.role) {
@@ -32,7 +32,6 @@ impl Watched for Server {
     fn is_same_milestone(first: &Reason, second: &Reason) -> bool {
         use Reason as R;
         match (*first, *second) {
-            (R::Base(first), R::Base(second)) => discriminant(&first) == discriminant(&second),
             (
                 R::ConfigurationAppended { index: first, .. },
                 R::ConfigurationAppended { index: second, .. },

@@ -6,7 +6,7 @@ use lamplight_scene::{Lang, word};
 use lamplight_sim::LinkOptions;
 
 use super::{Act, Setup, at, crash, from_leader, group, preset, put, slow_clock};
-use crate::group::{Options, Server};
+use crate::protocol::{Options, Server};
 
 pub(super) fn figure_16() -> Preset<Server> {
     preset(

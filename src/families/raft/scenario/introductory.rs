@@ -5,7 +5,7 @@ use lamplight_scene::scenario::preset::Preset;
 use lamplight_scene::word;
 
 use super::{ELECTED_US, Setup, at, crash, from_leader, preset, put};
-use crate::group::{Options, Server};
+use crate::protocol::{Options, Server};
 
 pub(super) fn presets() -> [Preset<Server>; 3] {
     [

@@ -6,7 +6,7 @@ use lamplight_scene::word;
 
 use super::{Act, Setup, at, from_leader, group, preset, put};
 use crate::Server;
-use crate::group::{BreakRules, Operation, Options};
+use crate::protocol::{BreakRules, Operation, Options};
 
 const SEED: u64 = 7;
 

@@ -17,7 +17,7 @@ use lamplight_sim::{
     Unsynced, Workload,
 };
 
-use crate::group::{BreakRules, Operation, Options, Server};
+use crate::protocol::{BreakRules, Operation, Options, Server};
 
 type Setup = ClusterSetup<Server>;
 type Act = InterventionOf<Server>;

@@ -8,7 +8,7 @@ use lamplight_sim::{DiskOptions, LinkOptions, Scripted};
 
 use super::{Act, Setup, at, crash, group, preset, put, restart};
 use crate::Server;
-use crate::group::{AddedRule, Operation, Options};
+use crate::protocol::{Operation, Options, Rule};
 
 /// It makes n1 the first leader.
 const SEED: u64 = 7;
@@ -52,7 +52,7 @@ pub(super) fn presets() -> [Preset<Server>; 7] {
                 )
             },
             SEED,
-            || competing_changes(Some(AddedRule::ChangeBeforeOwnCommit)),
+            || competing_changes(Some(Rule::ChangeBeforeOwnCommit)),
         ),
         preset(
             "election-timer",
@@ -78,7 +78,7 @@ pub(super) fn presets() -> [Preset<Server>; 7] {
                 )
             },
             SEED,
-            || election_timer(Some(AddedRule::ResetTimerOnEveryRequest)),
+            || election_timer(Some(Rule::ResetTimerOnEveryRequest)),
         ),
         preset(
             "forced-recovery",
@@ -117,9 +117,9 @@ fn drift(at_us: u64, node: u16, drift_ppm: i32) -> Scripted<Act> {
     at(at_us, Act::Clock { node: NodeId(node), skew_us: 0, drift_ppm })
 }
 
-fn breaking(rule: Option<AddedRule>, mut options: Options) -> Options {
+fn breaking(rule: Option<Rule>, mut options: Options) -> Options {
     if let Some(rule) = rule {
-        options.break_rule(rule.index());
+        options.break_rules.break_rule(rule.into());
     }
     options
 }
@@ -136,7 +136,7 @@ fn single_server_change() -> Setup {
 }
 
 /// Two leaders each remove a server, as in Ongaro's report of 2015. Latencies are fixed and timeouts close, so that the moments fit any seed.
-fn competing_changes(rule: Option<AddedRule>) -> Setup {
+fn competing_changes(rule: Option<Rule>) -> Setup {
     let options = Options {
         election_timeout_us_min: 150_000,
         election_timeout_us_max: 150_500,
@@ -171,7 +171,7 @@ fn competing_changes(rule: Option<AddedRule>) -> Setup {
 }
 
 /// n3 misses a write, and its fast clock makes even its longest timeout shorter than n2's shortest.
-fn election_timer(rule: Option<AddedRule>) -> Setup {
+fn election_timer(rule: Option<Rule>) -> Setup {
     let options = Options { election_timeout_us_max: 200_000, check_quorum: false, ..Options::default() };
     let script = vec![
         at(240_000, Act::Partition { groups: group(&[2]) }),

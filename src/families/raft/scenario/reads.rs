@@ -8,7 +8,7 @@ use lamplight_sim::ClientOptions;
 
 use super::{Act, Setup, at, from_leader, group, preset, put};
 use crate::Server;
-use crate::group::{Options, ReadPolicy};
+use crate::protocol::{Options, ReadPolicy};
 
 pub(super) fn presets() -> [Preset<Server>; 3] {
     [

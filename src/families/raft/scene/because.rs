@@ -5,17 +5,79 @@ use lamplight_scene::playback::Decision;
 use lamplight_scene::say;
 
 use super::broken_reasons;
-use crate::group::{BaseReason, ChangeStep, Reason, Server, Tally};
+use crate::protocol::{ChangeStep, Reason, Server, Tally};
 
 pub(super) fn of(decision: &Decision<'_, Server>) -> Option<Because> {
-    let (why, who, lang) = (decision.why, decision.who, decision.lang);
-    if let Some(bug) = bug(decision) {
-        return Some(bug);
-    }
+    bug(decision).or_else(|| clause(decision.why, decision))
+}
+
+fn clause(why: &Reason, decision: &Decision<'_, Server>) -> Option<Because> {
+    let (who, lang) = (decision.who, decision.lang);
     let (s, is, has) = (who.s(), who.either("is", "are"), who.either("has", "have"));
     let is_majority = |tally: Tally| tally.count >= tally.needed();
     Some(match *why {
-        Reason::Base(why) => return base(why, decision),
+        Reason::ElectionTimedOut { .. }
+        | Reason::AsksForPreVote { .. }
+        | Reason::StandsForElection { .. }
+            if decision.is_timeout =>
+        {
+            Own(say!(lang, "{who} time{s} out without a heartbeat", "{who} 等待心跳超时"))
+        }
+        Reason::BecameLeader { votes, nodes, .. } if votes > nodes / 2 => {
+            Own(say!(lang, "{who} {has} a majority", "{who} 获得多数票"))
+        }
+        Reason::ElectionLost { .. } => Fact(say!(lang, "Too many nodes have refused", "拒绝的节点太多")),
+        Reason::LostQuorum { .. } => {
+            Own(say!(lang, "{who} no longer hear{s} from a majority", "{who} 联系不上多数派"))
+        }
+        Reason::SteppedDown { .. } => {
+            let is_cause =
+                |why: &&Reason| matches!(why, Reason::HigherTerm { .. } | Reason::LostQuorum { .. });
+            return clause(decision.reasons.iter().find(is_cause)?, decision);
+        }
+        Reason::HigherTerm { term, .. } => {
+            Own(say!(lang, "{who} see{s} the higher term {term}", "{who} 发现了更高的任期 {term}"))
+        }
+        Reason::RefusedVotedAlready { term, .. } => {
+            Own(say!(lang, "{who} already voted in term {term}", "{who} 在任期 {term} 已投过票"))
+        }
+        Reason::RefusedOldTerm { own_term, .. } => {
+            Own(say!(lang, "{who} {is} already in term {own_term}", "{who} 已进入任期 {own_term}"))
+        }
+        Reason::RefusedOlderLastTerm { .. } | Reason::RefusedShorterLog { .. } => {
+            Own(say!(lang, "{who} {has} a more up-to-date log", "{who} 的日志比候选人的新"))
+        }
+        Reason::IgnoredLeaderAlive { leader, .. } if leader == decision.node => {
+            Own(say!(lang, "{who} {is} still the leader", "{who} 仍是领导者"))
+        }
+        Reason::IgnoredLeaderAlive { leader, .. } => {
+            let leader = decision.name(leader);
+            Own(say!(
+                lang,
+                "{who} recently heard from leader {leader}",
+                "{who} 刚收到过领导者 {leader} 的消息"
+            ))
+        }
+        Reason::AnsweredFromSession { .. } => {
+            Own(say!(lang, "{who} already applied this request", "{who} 已经执行过该请求"))
+        }
+        Reason::RemovedConflict { .. } => {
+            Fact(say!(lang, "The leader's log takes precedence", "日志以领导者为准"))
+        }
+        Reason::Committed { .. } => Fact(say!(lang, "A majority stores it", "多数派已有副本")),
+        Reason::NotCommittedByCounting { index, .. } => {
+            Fact(say!(lang, "Entry {index} is from an earlier term", "条目 {index} 属于旧任期"))
+        }
+        Reason::ReadConfirmed { .. } => {
+            Fact(say!(lang, "A majority confirms the leader", "多数派确认了领导权"))
+        }
+        Reason::ToldToTimeOutNow { .. } => {
+            Fact(say!(lang, "The leader is handing over", "领导者正在移交领导权"))
+        }
+        Reason::OnlyLeaderServes { .. } => Own(say!(lang, "{who} {is} not the leader", "{who} 不是领导者")),
+        Reason::InstalledSnapshot { .. } => {
+            Fact(say!(lang, "The leader has compacted the missing entries", "缺少的条目已被领导者压缩"))
+        }
         Reason::JointElected { old, new, .. } if is_majority(old) && is_majority(new) => Own(say!(
             lang,
             "{who} {has} a majority of both old and new voters",
@@ -61,7 +123,7 @@ pub(super) fn of(decision: &Decision<'_, Server>) -> Option<Because> {
             Own(say!(lang, "{who} {is} in another cluster", "{who} 属于另一个集群"))
         }
         Reason::ConfigurationCommitted { .. } => {
-            let is_commit = |why: &&Reason| matches!(why, Reason::Base(BaseReason::Committed { .. }));
+            let is_commit = |why: &&Reason| matches!(why, Reason::Committed { .. });
             decision.reasons.iter().find(is_commit)?;
             Fact(say!(lang, "A majority stores it", "多数派已有副本"))
         }
@@ -80,12 +142,12 @@ fn bug(decision: &Decision<'_, Server>) -> Option<Because> {
         return Some(Narration);
     }
     Some(match *why {
-        Reason::Base(BaseReason::Committed { term, own_term, .. }) if term != own_term => Own(say!(
+        Reason::Committed { term, own_term, .. } if term != own_term => Own(say!(
             lang,
             "{who} wrongly count{s} copies of an earlier term's entry",
             "{who} 误以为旧任期的条目可按副本数提交"
         )),
-        Reason::Base(BaseReason::ReadConfirmed { round: 0, .. }) => {
+        Reason::ReadConfirmed { round: 0, .. } => {
             Own(say!(lang, "{who} wrongly skip{s} the leadership check", "{who} 误以为不必确认领导权"))
         }
         Reason::LeaseRead { remaining_us: 0, .. } => {
@@ -105,76 +167,6 @@ fn bug(decision: &Decision<'_, Server>) -> Option<Because> {
             "{who} 误把任何请求都当作心跳"
         )),
         Reason::FollowerRead { read_index, applied } if applied < read_index => Narration,
-        _ => return None,
-    })
-}
-
-fn base(why: BaseReason, decision: &Decision<'_, Server>) -> Option<Because> {
-    use BaseReason as R;
-    let (who, lang) = (decision.who, decision.lang);
-    let (s, is, has) = (who.s(), who.either("is", "are"), who.either("has", "have"));
-    let mut others = decision.reasons.iter().filter_map(|why| match why {
-        Reason::Base(why) => Some(*why),
-        _ => None,
-    });
-    Some(match why {
-        R::ElectionTimedOut { .. } | R::AsksForPreVote { .. } | R::StandsForElection { .. }
-            if decision.is_timeout =>
-        {
-            Own(say!(lang, "{who} time{s} out without a heartbeat", "{who} 等待心跳超时"))
-        }
-        R::BecameLeader { votes, nodes, .. } if votes > nodes / 2 => {
-            Own(say!(lang, "{who} {has} a majority", "{who} 获得多数票"))
-        }
-        R::ElectionLost { .. } => Fact(say!(lang, "Too many nodes have refused", "拒绝的节点太多")),
-        R::LostQuorum { .. } => {
-            Own(say!(lang, "{who} no longer hear{s} from a majority", "{who} 联系不上多数派"))
-        }
-        R::SteppedDown { .. } => {
-            return base(
-                others.find(|why| matches!(why, R::HigherTerm { .. } | R::LostQuorum { .. }))?,
-                decision,
-            );
-        }
-        R::HigherTerm { term, .. } => {
-            Own(say!(lang, "{who} see{s} the higher term {term}", "{who} 发现了更高的任期 {term}"))
-        }
-        R::RefusedVotedAlready { term, .. } => {
-            Own(say!(lang, "{who} already voted in term {term}", "{who} 在任期 {term} 已投过票"))
-        }
-        R::RefusedOldTerm { own_term, .. } => {
-            Own(say!(lang, "{who} {is} already in term {own_term}", "{who} 已进入任期 {own_term}"))
-        }
-        R::RefusedOlderLastTerm { .. } | R::RefusedShorterLog { .. } => {
-            Own(say!(lang, "{who} {has} a more up-to-date log", "{who} 的日志比候选人的新"))
-        }
-        R::IgnoredLeaderAlive { leader, .. } if leader == decision.node => {
-            Own(say!(lang, "{who} {is} still the leader", "{who} 仍是领导者"))
-        }
-        R::IgnoredLeaderAlive { leader, .. } => {
-            let leader = decision.name(leader);
-            Own(say!(
-                lang,
-                "{who} recently heard from leader {leader}",
-                "{who} 刚收到过领导者 {leader} 的消息"
-            ))
-        }
-        R::AnsweredFromSession { .. } => {
-            Own(say!(lang, "{who} already applied this request", "{who} 已经执行过该请求"))
-        }
-        R::RemovedConflict { .. } => {
-            Fact(say!(lang, "The leader's log takes precedence", "日志以领导者为准"))
-        }
-        R::Committed { .. } => Fact(say!(lang, "A majority stores it", "多数派已有副本")),
-        R::NotCommittedByCounting { index, .. } => {
-            Fact(say!(lang, "Entry {index} is from an earlier term", "条目 {index} 属于旧任期"))
-        }
-        R::ReadConfirmed { .. } => Fact(say!(lang, "A majority confirms the leader", "多数派确认了领导权")),
-        R::ToldToTimeOutNow { .. } => Fact(say!(lang, "The leader is handing over", "领导者正在移交领导权")),
-        R::OnlyLeaderServes { .. } => Own(say!(lang, "{who} {is} not the leader", "{who} 不是领导者")),
-        R::InstalledSnapshot { .. } => {
-            Fact(say!(lang, "The leader has compacted the missing entries", "缺少的条目已被领导者压缩"))
-        }
         _ => return None,
     })
 }

@@ -6,7 +6,7 @@
 use lamplight_protocol::{NodeId, RuleSet};
 use lamplight_scene::{Lang, say};
 
-use crate::group::{BaseReason, ChangeStep, Reason, Rule};
+use crate::protocol::{ChangeStep, Reason, Rule};
 
 /// With one of these, a node can forget a vote that it has cast.
 const FORGETS_VOTES: &[Rule] = &[
@@ -32,7 +32,6 @@ pub(super) fn text(why: &Reason, node: NodeId, broken: RuleSet, lang: Lang) -> O
     let breaks =
         |rules: &[Rule]| broken.iter().any(|index| rules.iter().any(|rule| u8::from(*rule) == index));
     Some(match *why {
-        Reason::Base(why) => return base_text(why, node, &breaks, lang),
         Reason::ConfigurationAppended { index, step: ChangeStep::Joint }
             if breaks(&[Rule::IgnoreOldMajority]) =>
         {
@@ -51,44 +50,37 @@ pub(super) fn text(why: &Reason, node: NodeId, broken: RuleSet, lang: Lang) -> O
                 "{node} 在索引 {index} 追加一个只改变学习者的配置，而它把学习者当作投票成员来计数。"
             )
         }
-        _ => return None,
-    })
-}
-
-fn base_text(why: BaseReason, node: NodeId, breaks: &dyn Fn(&[Rule]) -> bool, lang: Lang) -> Option<String> {
-    use BaseReason as R;
-    Some(match why {
-        R::VoteGranted { candidate, term } if breaks(FORGETS_VOTES) => say!(
+        Reason::VoteGranted { candidate, term } if breaks(FORGETS_VOTES) => say!(
             lang,
             "{node} grants its vote to {candidate}: it has no record of another vote in term {term}, and the candidate's log is at least as up-to-date.",
             "{node} 投票给 {candidate}：它没有在任期 {term} 投票给其他节点的记录，且候选人的日志至少和自己的一样新。"
         ),
-        R::ToldToTimeOutNow { leader, .. } if breaks(&[Rule::TransferWithoutElection]) => say!(
+        Reason::ToldToTimeOutNow { leader, .. } if breaks(&[Rule::TransferWithoutElection]) => say!(
             lang,
             "{node} receives TimeoutNow from {leader} and becomes leader without an election.",
             "{node} 收到 {leader} 的 TimeoutNow，不经选举就成为领导者。"
         ),
-        R::HasQuorum { heard, needed, .. } if heard < needed => say!(
+        Reason::HasQuorum { heard, needed, .. } if heard < needed => say!(
             lang,
             "{node} remains leader although CheckQuorum finds only {heard} of the {needed} active nodes that a quorum needs.",
             "CheckQuorum 只发现 {heard} 个活跃节点，法定人数为 {needed}，{node} 却继续担任领导者。"
         ),
-        R::Appended { leader, index, term } if breaks(ACKNOWLEDGES_EARLY) => say!(
+        Reason::Appended { leader, index, term } if breaks(ACKNOWLEDGES_EARLY) => say!(
             lang,
             "{node} appends entry {index} (term {term}) from {leader}'s AppendEntries and does not wait for fsync.",
             "{node} 追加 {leader} 通过 AppendEntries 发来的条目 {index}（任期 {term}），不等待 fsync。"
         ),
-        R::Acknowledges { match_index } if breaks(ACKNOWLEDGES_EARLY) => say!(
+        Reason::Acknowledges { match_index } if breaks(ACKNOWLEDGES_EARLY) => say!(
             lang,
             "{node} acknowledges the entries up to index {match_index}, whether or not they are durable.",
             "{node} 确认索引 {match_index} 及之前的条目，无论它们是否已持久化。"
         ),
-        R::Durable { last_index } if breaks(&[Rule::AnswerBeforeSync]) => say!(
+        Reason::Durable { last_index } if breaks(&[Rule::AnswerBeforeSync]) => say!(
             lang,
             "{node} treats its log as durable up to index {last_index}, whether or not fsync has completed.",
             "{node} 把截至索引 {last_index} 的日志视为已持久化，无论 fsync 是否完成。"
         ),
-        R::Committed { index, term, own_term, nodes }
+        Reason::Committed { index, term, own_term, nodes }
             if term == own_term && (breaks(ACKNOWLEDGES_EARLY) || breaks(&[Rule::LeaderCountsUnsynced])) =>
         {
             say!(
@@ -97,17 +89,17 @@ fn base_text(why: BaseReason, node: NodeId, breaks: &dyn Fn(&[Rule]) -> bool, la
                 "{node} 将 commitIndex 推进到 {index}：它在 {nodes} 个节点中的多数派上统计到该条目的副本，尚未持久化的也计算在内。"
             )
         }
-        R::CommitLearned { leader, commit } if breaks(&[Rule::ApplyUncommitted]) => say!(
+        Reason::CommitLearned { leader, commit } if breaks(&[Rule::ApplyUncommitted]) => say!(
             lang,
             "{node} applies the entries up to index {commit}, whether or not {leader} has committed them.",
             "{node} 应用索引 {commit} 及之前的条目，无论 {leader} 是否已提交它们。"
         ),
-        R::AppliedAndAnswered { index, .. } if breaks(&[Rule::AnswerBeforeCommit]) => say!(
+        Reason::AppliedAndAnswered { index, .. } if breaks(&[Rule::AnswerBeforeCommit]) => say!(
             lang,
             "{node} replies to the client with the result of entry {index}, whether or not that entry is committed.",
             "{node} 用条目 {index} 的结果响应客户端，无论该条目是否已提交。"
         ),
-        R::ReadConfirmed { round: 0, applied, .. }
+        Reason::ReadConfirmed { round: 0, applied, .. }
             if breaks(&[Rule::ReadAtFollower]) && !breaks(&[Rule::ReadWithoutRound]) =>
         {
             say!(
@@ -116,25 +108,25 @@ fn base_text(why: BaseReason, node: NodeId, breaks: &dyn Fn(&[Rule]) -> bool, la
                 "{node} 不是领导者，却用本地状态（lastApplied {applied}）响应读请求。"
             )
         }
-        R::ReadConfirmed { round: 1.., applied, .. } if breaks(MISCOUNTS_ROUNDS) => say!(
+        Reason::ReadConfirmed { round: 1.., applied, .. } if breaks(MISCOUNTS_ROUNDS) => say!(
             lang,
             "{node} considers its leadership confirmed and serves the read from local state (lastApplied {applied}).",
             "{node} 认为自己的领导权已获确认，用本地状态（lastApplied {applied}）响应读请求。"
         ),
-        R::LateAnswer { from, .. } if breaks(&[Rule::CountOldRounds]) => {
+        Reason::LateAnswer { from, .. } if breaks(&[Rule::CountOldRounds]) => {
             say!(lang, "{node} receives a stale message from {from}.", "{node} 收到 {from} 发来的过时消息。")
         }
-        R::DoesNotCount { node: other } if breaks(&[Rule::CountKeptOut]) => say!(
+        Reason::DoesNotCount { node: other } if breaks(&[Rule::CountKeptOut]) => say!(
             lang,
             "{node} learns that {other} lost its disk data and has not been readmitted, but keeps counting it toward a quorum.",
             "{node} 得知 {other} 丢失了磁盘数据且尚未被重新接纳，却仍把它计入法定人数。"
         ),
-        R::Returns { term, .. } if breaks(&[Rule::ReturnWithoutEntry, Rule::IgnoreIncarnation]) => say!(
+        Reason::Returns { term, .. } if breaks(&[Rule::ReturnWithoutEntry, Rule::IgnoreIncarnation]) => say!(
             lang,
             "{node} begins to rejoin in term {term} without checking that a committed entry readmits it after this disk loss.",
             "{node} 在任期 {term} 开始重新加入，却不检查是否有针对这次磁盘丢失的重新接纳条目已提交。"
         ),
-        R::InstalledSnapshot { leader, last_included_index: index, .. }
+        Reason::InstalledSnapshot { leader, last_included_index: index, .. }
             if breaks(&[Rule::KeepLogBehindSnapshot]) =>
         {
             say!(
@@ -143,12 +135,12 @@ fn base_text(why: BaseReason, node: NodeId, breaks: &dyn Fn(&[Rule]) -> bool, la
                 "{node} 安装 {leader} 截至索引 {index} 的快照。如果它在该处有冲突的条目，就会保留那个任期，从而拒绝之后的所有条目。"
             )
         }
-        R::Returns { term, .. } if breaks(&[Rule::ReturnBeforeSync]) => say!(
+        Reason::Returns { term, .. } if breaks(&[Rule::ReturnBeforeSync]) => say!(
             lang,
             "{node}'s readmission is committed. It rejoins in term {term} before its state is durable.",
             "重新接纳 {node} 的条目已提交。它在状态持久化之前就在任期 {term} 重新加入。"
         ),
-        R::Returns { leader, term, .. } if breaks(&[Rule::ReturnWithoutVote]) => say!(
+        Reason::Returns { leader, term, .. } if breaks(&[Rule::ReturnWithoutVote]) => say!(
             lang,
             "{node}'s readmission is committed. It persists its log and term {term}, but no vote for {leader}.",
             "重新接纳 {node} 的条目已提交。它持久化日志和任期 {term}，却不记录投给 {leader} 的选票。"

@@ -7,10 +7,9 @@ use lamplight_scene::names::Names;
 use lamplight_scene::{say, word};
 use lamplight_sim::Address;
 
-use crate::group::{Group, LogPayload};
-use lamplight_protocol::key_value::Store;
+use crate::protocol::Server;
 
-use crate::group::progress::ProgressState;
+use crate::protocol::progress::ProgressState;
 
 /// With more followers than this, those of whom the leader knows the same share a field.
 const APART_MAX: usize = 12;
@@ -19,10 +18,7 @@ const APART_MAX: usize = 12;
 const KEY: &str = "progress ";
 
 /// A field for each follower.
-pub(super) fn fields<P: LogPayload<Store>>(
-    node: &Group<Store, P>,
-    names: &dyn Names,
-) -> impl Iterator<Item = Field> {
+pub(super) fn fields(node: &Server, names: &dyn Names) -> impl Iterator<Item = Field> {
     let lang = names.lang();
     (0..100).map(NodeId).filter_map(move |follower| {
         let progress = node.progress(follower)?;
@@ -48,12 +44,11 @@ pub(super) fn fields<P: LogPayload<Store>>(
 }
 
 /// The latest leader's nextIndex and matchIndex for each follower, beside each node's own commitIndex and snapshot.
-pub(super) fn table<P: LogPayload<Store>>(nodes: &[Option<Group<Store, P>>], lang: Lang) -> Table {
+pub(super) fn table(nodes: &[Option<Server>], lang: Lang) -> Table {
     let all = || (0..).map(NodeId).zip(nodes);
     let leaders = all().filter_map(|(id, node)| Some((id, node.as_ref().filter(|node| node.is_leader())?)));
     let leader = leaders.max_by_key(|(_, node)| node.term());
-    let snapshot =
-        |node: &Group<Store, P>| Some(node.snapshot().last_included_index).filter(|index| *index > 0);
+    let snapshot = |node: &Server| Some(node.snapshot().last_included_index).filter(|index| *index > 0);
     let mut columns = ["nextIndex", "matchIndex", "commitIndex"].map(str::to_owned).to_vec();
     if nodes.iter().flatten().any(|node| snapshot(node).is_some()) {
         columns.push(word!(lang, "snapshot", "快照").to_owned());
@@ -70,7 +65,7 @@ pub(super) fn table<P: LogPayload<Store>>(nodes: &[Option<Group<Store, P>>], lan
         let indexes = [
             progress.map(|progress| progress.next_index),
             progress.map(|progress| progress.match_index),
-            node.as_ref().map(Group::commit_index),
+            node.as_ref().map(Server::commit_index),
             node.as_ref().and_then(snapshot),
         ];
         Row {

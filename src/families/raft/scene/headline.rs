@@ -1,15 +1,15 @@
 //! How things stand in a cluster of Raft, as facts and as a line.
 
-use lamplight_protocol::key_value::Store;
-use lamplight_protocol::{NodeId, NodeSet, Participant};
+use lamplight_protocol::{NodeId, NodeSet};
 use lamplight_scene::{Lang, telling};
 use lamplight_scene::{say, word};
 use lamplight_sim::Cluster;
 
 use super::membership::listed;
-use crate::group::{Group, LogPayload, Options, Role, Server, Tally};
+use crate::protocol::{Role, Server, Tally};
 
-/// How things stand. A node that is paused does nothing, so it neither leads nor stands here.
+/// How things stand. A node that is paused does nothing, so it neither leads nor stands here. The numbers of nodes count
+/// voters only.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub enum Headline {
     /// The nodes are just starting.
@@ -47,14 +47,6 @@ pub enum Headline {
     },
     /// Nobody leads, and nobody wants to yet.
     NoLeader,
-}
-
-/// The headline of a [`crate::Server`] cluster. In [`Headline`], the numbers of nodes count voters only.
-#[derive(Clone, PartialEq, Eq, Debug)]
-#[non_exhaustive]
-pub enum ServerHeadline {
-    /// Joint consensus does not affect the summary.
-    Simple(Headline),
     /// The only leader uses a joint configuration.
     LeadsJoint {
         /// The leader.
@@ -89,46 +81,38 @@ pub enum ServerHeadline {
     },
 }
 
-impl From<Headline> for ServerHeadline {
-    fn from(headline: Headline) -> ServerHeadline {
-        ServerHeadline::Simple(headline)
-    }
-}
-
 /// How things stand in this cluster.
-pub(super) fn of(cluster: &Cluster<Server>) -> ServerHeadline {
+pub(super) fn of(cluster: &Cluster<Server>) -> Headline {
     let leaders = || cluster.nodes().iter().flatten().filter(|node| node.is_leader());
     let rank = |node: &&Server| (node.cluster(), node.term());
     if let Some(new) = leaders().max_by_key(rank)
         && let Some(old) = leaders().filter(|node| node.cluster() != new.cluster()).max_by_key(rank)
     {
-        return ServerHeadline::TwoClusters { old: old.id(), new: new.id() };
+        return Headline::TwoClusters { old: old.id(), new: new.id() };
     }
-    let headline = simple(cluster, &cluster.setup().options);
-    during_change(cluster, &headline).unwrap_or(ServerHeadline::Simple(headline))
+    let headline = simple(cluster);
+    during_change(cluster, &headline).unwrap_or(headline)
 }
 
 /// What replaces the headline if the node that it names is in the middle of a membership change.
-fn during_change(cluster: &Cluster<Server>, headline: &Headline) -> Option<ServerHeadline> {
+fn during_change(cluster: &Cluster<Server>, headline: &Headline) -> Option<Headline> {
     match *headline {
         Headline::Leads { leader, ref former, .. } if former.is_empty() => {
             let configuration = cluster.node(leader)?.configuration();
             let (old, new) = (configuration.old_voters, configuration.voters);
-            configuration.is_joint().then_some(ServerHeadline::LeadsJoint { leader, old, new })
+            configuration.is_joint().then_some(Headline::LeadsJoint { leader, old, new })
         }
         Headline::Stands { candidate, in_advance: pre_vote, .. } => {
             let node = cluster.node(candidate)?;
             let (configuration, granted) = (node.configuration(), node.votes()?.granted);
             match configuration.old_tally(granted) {
-                Some(old) => Some(ServerHeadline::StandsJoint {
+                Some(old) => Some(Headline::StandsJoint {
                     candidate,
                     pre_vote,
                     old,
                     new: configuration.tally(granted),
                 }),
-                None if !configuration.is_voter(candidate) => {
-                    Some(ServerHeadline::StandsAsNonVoter { candidate })
-                }
+                None if !configuration.is_voter(candidate) => Some(Headline::StandsAsNonVoter { candidate }),
                 None => None,
             }
         }
@@ -137,16 +121,13 @@ fn during_change(cluster: &Cluster<Server>, headline: &Headline) -> Option<Serve
 }
 
 /// The headline without the details of a membership change.
-pub(crate) fn simple<P: LogPayload<Store>>(cluster: &Cluster<Group<Store, P>>, options: &Options) -> Headline
-where
-    Group<Store, P>: Participant,
-{
+fn simple(cluster: &Cluster<Server>) -> Headline {
     let is_paused = |node: NodeId| cluster.host(node).is_some_and(|host| host.paused);
     let able = || cluster.nodes().iter().flatten().filter(|node| !node.is_out() && !is_paused(node.id()));
-    let running: NodeSet = able().map(Group::id).collect();
+    let running: NodeSet = able().map(Server::id).collect();
     // The node with the most up-to-date log has the configuration that is most likely to prevail.
     let newest = able().max_by_key(|node| (node.log().last_term(), node.log().last_index()));
-    let initial = || options.initial_configuration(cluster.setup().nodes);
+    let initial = || cluster.setup().options.initial_configuration(cluster.setup().nodes);
     let configuration = newest.map_or_else(initial, |node| *node.configuration());
     if !able().any(|node| node.configuration().is_quorum(running)) {
         if cluster.now_us() == 0 {
@@ -159,11 +140,11 @@ where
     }
     let leaders = || able().filter(|node| node.is_leader());
     if let Some(leader) = leaders().max_by_key(|node| node.term()) {
-        let former: Vec<NodeId> = leaders().map(Group::id).filter(|other| *other != leader.id()).collect();
+        let former: Vec<NodeId> = leaders().map(Server::id).filter(|other| *other != leader.id()).collect();
         let (term, commit) = (leader.term(), leader.commit_index());
         return Headline::Leads { leader: leader.id(), term, commit, former };
     }
-    let stands = |node: &&Group<Store, P>| matches!(node.role(), Role::Candidate | Role::PreCandidate);
+    let stands = |node: &&Server| matches!(node.role(), Role::Candidate | Role::PreCandidate);
     let Some(node) = able().filter(stands).max_by_key(|node| (node.term(), node.role())) else {
         return Headline::NoLeader;
     };
@@ -187,10 +168,9 @@ fn majority_of(voters: NodeSet, lang: Lang) -> String {
 }
 
 /// The same as a line.
-pub(super) fn text(headline: &ServerHeadline, lang: Lang) -> String {
+pub(super) fn text(headline: &Headline, lang: Lang) -> String {
     match headline {
-        ServerHeadline::Simple(headline) => simple_text(headline, lang),
-        ServerHeadline::LeadsJoint { leader, old, new } => {
+        Headline::LeadsJoint { leader, old, new } => {
             let (old, new) = (majority_of(*old, lang), majority_of(*new, lang));
             say!(
                 lang,
@@ -198,17 +178,17 @@ pub(super) fn text(headline: &ServerHeadline, lang: Lang) -> String {
                 "联合共识：{leader} 需要 {old}以及 {new}。"
             )
         }
-        ServerHeadline::TwoClusters { old, new } => say!(
+        Headline::TwoClusters { old, new } => say!(
             lang,
             "After a forced recovery, {old} and {new} lead separate clusters.",
             "强制恢复之后，{old} 和 {new} 各自领导一个集群。"
         ),
-        ServerHeadline::StandsAsNonVoter { candidate } => say!(
+        Headline::StandsAsNonVoter { candidate } => say!(
             lang,
             "No leader. {candidate} is seeking election, but its own vote does not count.",
             "没有领导者。{candidate} 正在竞选，但它自己的选票不计入。"
         ),
-        ServerHeadline::StandsJoint { candidate, pre_vote, old, new } => {
+        Headline::StandsJoint { candidate, pre_vote, old, new } => {
             let votes = if *pre_vote {
                 word!(lang, "pre-votes", "预选票")
             } else {
@@ -221,11 +201,6 @@ pub(super) fn text(headline: &ServerHeadline, lang: Lang) -> String {
                 "没有领导者。{candidate} 在旧、新配置中各有 {a}、{c} 张{votes}，分别需要 {b}、{d} 张。"
             )
         }
-    }
-}
-
-fn simple_text(headline: &Headline, lang: Lang) -> String {
-    match headline {
         Headline::Starting => word!(lang, "The nodes are starting.", "节点正在启动。").to_owned(),
         Headline::TooFew { able, nodes, majority } => say!(
             lang,

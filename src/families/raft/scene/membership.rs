@@ -1,6 +1,5 @@
 //! Configurations on the stage and in the inspector, and the operator commands that change them.
 
-use lamplight_protocol::key_value::Store;
 use lamplight_protocol::{NodeId, NodeSet};
 use lamplight_scene::model::{Cell, Field, Prompt, Quorum, Tone};
 use lamplight_scene::names::Names;
@@ -8,7 +7,7 @@ use lamplight_scene::{Lang, say, word};
 use lamplight_sim::Address;
 
 use super::recovery;
-use crate::group::{Configuration, Group, LogPayload, Operation, Server, Tally};
+use crate::protocol::{Configuration, Operation, Server, Tally};
 
 const OLD: Tone = Tone::Contender;
 const NEW: Tone = Tone::Good;
@@ -36,10 +35,7 @@ pub(super) fn configuration_text(configuration: &Configuration, names: &dyn Name
 }
 
 /// The role of a follower that is not a voter, according to its own configuration.
-pub(super) fn nonvoting_role<P: LogPayload<Store>>(
-    node: &Group<Store, P>,
-    lang: Lang,
-) -> Option<(&'static str, Tone)> {
+pub(super) fn nonvoting_role(node: &Server, lang: Lang) -> Option<(&'static str, Tone)> {
     match node.configuration() {
         configuration if configuration.is_voter(node.id()) => None,
         configuration if configuration.learners.contains(node.id()) => {
@@ -50,7 +46,7 @@ pub(super) fn nonvoting_role<P: LogPayload<Store>>(
 }
 
 /// During joint consensus, the sides on which a node votes.
-pub(crate) fn badge<P: LogPayload<Store>>(node: &Group<Store, P>, lang: Lang) -> Option<Cell> {
+pub(super) fn badge(node: &Server, lang: Lang) -> Option<Cell> {
     let configuration = Some(node.configuration()).filter(|configuration| configuration.is_joint())?;
     let (text, tone) =
         match (configuration.old_voters.contains(node.id()), configuration.voters.contains(node.id())) {
@@ -70,7 +66,7 @@ pub(crate) fn badge<P: LogPayload<Store>>(node: &Group<Store, P>, lang: Lang) ->
 }
 
 /// During joint consensus, the old and the new majority: a candidate's votes, or the replicas of a leader's C_old,new entry.
-pub(crate) fn quorums<P: LogPayload<Store>>(nodes: &[Option<Group<Store, P>>]) -> Vec<Quorum> {
+pub(super) fn quorums(nodes: &[Option<Server>]) -> Vec<Quorum> {
     let mut quorums = Vec::new();
     for node in nodes.iter().flatten().filter(|node| node.configuration().is_joint()) {
         let (configuration, index) = (node.configuration(), node.configuration_index());
@@ -104,11 +100,7 @@ pub(super) fn quorum_name(tone: Tone, lang: Lang) -> Option<&'static str> {
 }
 
 /// The inspector's fields, once the cluster has spare nodes or has changed its configuration.
-pub(super) fn fields<P: LogPayload<Store>>(
-    node: &Group<Store, P>,
-    has_spares: bool,
-    names: &dyn Names,
-) -> Vec<Field> {
+pub(super) fn fields(node: &Server, has_spares: bool, names: &dyn Names) -> Vec<Field> {
     let lang = names.lang();
     let mut fields = Vec::new();
     if has_spares || node.configuration_index() > 0 {
@@ -146,7 +138,7 @@ pub(super) fn operation_text(operation: &Operation) -> String {
     }
 }
 
-pub(crate) fn parse_operation(text: &str) -> Option<Operation> {
+pub(super) fn parse_operation(text: &str) -> Option<Operation> {
     let mut words =
         text.split(|letter: char| letter.is_whitespace() || letter == ',').filter(|word| !word.is_empty());
     let verb = words.next()?;
@@ -200,7 +192,7 @@ pub(super) fn operations_on(nodes: &[Option<Server>], node: NodeId, lang: Lang) 
 }
 
 /// What an operator can ask of this node now.
-pub(crate) fn prompts<P: LogPayload<Store>>(node: &Group<Store, P>, nodes: u16, lang: Lang) -> Vec<Prompt> {
+pub(super) fn prompts(node: &Server, nodes: u16, lang: Lang) -> Vec<Prompt> {
     let mut prompts = Vec::new();
     let mut offer = |label: String, operation: Operation| {
         prompts.push(Prompt { label, example: operation_text(&operation) });

@@ -7,26 +7,25 @@ use lamplight_scene::{say, word};
 
 use super::payload_text;
 use super::recovery::cluster_text;
-use crate::group::message::AppendResult;
-use crate::group::{LogPayload, MESSAGE_KINDS, MessageOf};
+use crate::protocol::message::AppendResult;
+use crate::protocol::{MESSAGE_KINDS, Message};
 
-fn kind<P: LogPayload<Store>>(message: &MessageOf<P>) -> &'static str {
+fn kind(message: &Message<Store>) -> &'static str {
     MESSAGE_KINDS.get(usize::from(message.kind())).copied().unwrap_or_default()
 }
 
-pub(crate) fn text<P: LogPayload<Store>>(message: &MessageOf<P>, lang: Lang) -> String {
+pub(super) fn text(message: &Message<Store>, lang: Lang) -> String {
     let (kind, term) = (kind(message), message.term());
     let granted = |granted: bool| match granted {
         true => word!(lang, "yes", "同意"),
         false => word!(lang, "no", "拒绝"),
     };
     match message.content() {
-        MessageOf::PreVoteResponse { vote_granted, .. }
-        | MessageOf::RequestVoteResponse { vote_granted, .. } => {
+        Message::PreVoteResponse { vote_granted, .. } | Message::RequestVoteResponse { vote_granted, .. } => {
             let answer = granted(*vote_granted);
             say!(lang, "{kind}: {answer} (term {term})", "{kind}：{answer}（任期 {term}）")
         }
-        MessageOf::AppendEntries(append) if !append.entries.is_empty() => {
+        Message::AppendEntries(append) if !append.entries.is_empty() => {
             let (count, after) = (append.entries.len(), append.previous_log_index);
             say!(
                 lang,
@@ -34,7 +33,7 @@ pub(crate) fn text<P: LogPayload<Store>>(message: &MessageOf<P>, lang: Lang) -> 
                 "{kind}：索引 {after} 之后 {count} 条（任期 {term}）"
             )
         }
-        MessageOf::AppendEntriesResponse { result, .. } => match result {
+        Message::AppendEntriesResponse { result, .. } => match result {
             AppendResult::Matched { match_index } => {
                 say!(
                     lang,
@@ -55,7 +54,7 @@ pub(crate) fn text<P: LogPayload<Store>>(message: &MessageOf<P>, lang: Lang) -> 
                 "{kind}：索引 {previous_log_index} 处不匹配（任期 {term}）"
             ),
         },
-        MessageOf::InstallSnapshot(install) => {
+        Message::InstallSnapshot(install) => {
             let (to, from, all) = (install.last_included_index, install.offset_bytes, install.total_bytes);
             say!(
                 lang,
@@ -63,7 +62,7 @@ pub(crate) fn text<P: LogPayload<Store>>(message: &MessageOf<P>, lang: Lang) -> 
                 "{kind}：至索引 {to}，第 {from} / {all} 字节（任期 {term}）"
             )
         }
-        MessageOf::ReadIndexResponse { read_index, .. } => {
+        Message::ReadIndexResponse { read_index, .. } => {
             let answer = read_index.map_or_else(|| granted(false).to_owned(), |index| index.to_string());
             say!(lang, "{kind}: {answer} (term {term})", "{kind}：{answer}（任期 {term}）")
         }
@@ -71,7 +70,7 @@ pub(crate) fn text<P: LogPayload<Store>>(message: &MessageOf<P>, lang: Lang) -> 
     }
 }
 
-pub(crate) fn fields<P: LogPayload<Store>>(message: &MessageOf<P>, lang: Lang) -> Vec<Field> {
+pub(super) fn fields(message: &Message<Store>, lang: Lang) -> Vec<Field> {
     let mut fields = vec![Field::shown(word!(lang, "term", "任期"), message.term().to_string())];
     let mut put = |name: &str, value: String| fields.push(Field::shown(name, value));
     let yes_no = |yes: bool| match yes {
@@ -79,19 +78,18 @@ pub(crate) fn fields<P: LogPayload<Store>>(message: &MessageOf<P>, lang: Lang) -
         false => word!(lang, "no", "否").to_owned(),
     };
     match message {
-        MessageOf::PreVote { last_log_index, last_log_term, .. }
-        | MessageOf::RequestVote { last_log_index, last_log_term, .. } => {
+        Message::PreVote { last_log_index, last_log_term, .. }
+        | Message::RequestVote { last_log_index, last_log_term, .. } => {
             put(word!(lang, "lastLogIndex", "lastLogIndex"), last_log_index.to_string());
             put(word!(lang, "lastLogTerm", "lastLogTerm"), last_log_term.to_string());
-            if let MessageOf::RequestVote { leadership_transfer: true, .. } = message {
+            if let Message::RequestVote { leadership_transfer: true, .. } = message {
                 put(word!(lang, "leader transfer", "领导权移交"), yes_no(true));
             }
         }
-        MessageOf::PreVoteResponse { vote_granted, .. }
-        | MessageOf::RequestVoteResponse { vote_granted, .. } => {
+        Message::PreVoteResponse { vote_granted, .. } | Message::RequestVoteResponse { vote_granted, .. } => {
             put(word!(lang, "voteGranted", "voteGranted"), yes_no(*vote_granted));
         }
-        MessageOf::AppendEntries(append) => {
+        Message::AppendEntries(append) => {
             put(word!(lang, "prevLogIndex", "prevLogIndex"), append.previous_log_index.to_string());
             put(word!(lang, "prevLogTerm", "prevLogTerm"), append.previous_log_term.to_string());
             put(word!(lang, "leaderCommit", "leaderCommit"), append.leader_commit.to_string());
@@ -105,7 +103,7 @@ pub(crate) fn fields<P: LogPayload<Store>>(message: &MessageOf<P>, lang: Lang) -
                 );
             }
         }
-        MessageOf::AppendEntriesResponse { round, result, counts, .. } => {
+        Message::AppendEntriesResponse { round, result, counts, .. } => {
             match result {
                 AppendResult::Matched { match_index } => {
                     put(word!(lang, "matchIndex", "matchIndex"), match_index.to_string());
@@ -122,7 +120,7 @@ pub(crate) fn fields<P: LogPayload<Store>>(message: &MessageOf<P>, lang: Lang) -
             put(word!(lang, "round", "轮次"), round.to_string());
             put(word!(lang, "counts in quorum", "计入法定人数"), yes_no(*counts));
         }
-        MessageOf::InstallSnapshot(install) => {
+        Message::InstallSnapshot(install) => {
             put(
                 word!(lang, "lastIncludedIndex", "lastIncludedIndex"),
                 install.last_included_index.to_string(),
@@ -131,7 +129,7 @@ pub(crate) fn fields<P: LogPayload<Store>>(message: &MessageOf<P>, lang: Lang) -
             put(word!(lang, "offset", "offset"), install.offset_bytes.to_string());
             put(word!(lang, "total bytes", "总字节数"), install.total_bytes.to_string());
         }
-        MessageOf::InstallSnapshotResponse {
+        Message::InstallSnapshotResponse {
             last_included_index,
             offset_bytes,
             bytes_received,
@@ -145,20 +143,20 @@ pub(crate) fn fields<P: LogPayload<Store>>(message: &MessageOf<P>, lang: Lang) -
             put(word!(lang, "installed", "已安装"), yes_no(*installed));
             put(word!(lang, "counts in quorum", "计入法定人数"), yes_no(*counts));
         }
-        MessageOf::TimeoutNow { .. } => {}
-        MessageOf::InCluster { cluster, message } => {
+        Message::TimeoutNow { .. } => {}
+        Message::InCluster { cluster, message } => {
             put(word!(lang, "cluster", "集群"), cluster_text(*cluster, &lang));
             fields.extend(self::fields(message, lang).into_iter().skip(1));
         }
-        MessageOf::ReadIndex { read, .. } => put(word!(lang, "read ID", "读请求编号"), read.to_string()),
-        MessageOf::ReadIndexResponse { read, read_index, .. } => {
+        Message::ReadIndex { read, .. } => put(word!(lang, "read ID", "读请求编号"), read.to_string()),
+        Message::ReadIndexResponse { read, read_index, .. } => {
             put(word!(lang, "read ID", "读请求编号"), read.to_string());
             put(
                 word!(lang, "read index", "读索引"),
                 read_index.map_or_else(|| "–".to_owned(), |index| index.to_string()),
             );
         }
-        MessageOf::Readmit { incarnation, .. } => {
+        Message::Readmit { incarnation, .. } => {
             put(word!(lang, "incarnation", "实例编号"), incarnation.to_string());
         }
     }

@@ -6,10 +6,9 @@ mod broken_reasons;
 mod conclusion;
 mod facts;
 mod followers;
-mod group_reasons;
 pub mod headline;
-pub(crate) mod membership;
-pub(crate) mod messages;
+mod membership;
+mod messages;
 mod option_labels;
 mod picture;
 mod properties;
@@ -19,11 +18,13 @@ mod recovery;
 mod rule_groups;
 mod story;
 mod tables;
-pub(crate) mod trace;
+mod trace;
+mod violations;
 mod warnings;
+mod weights;
 
 use lamplight_check::replay::{RunChecker, findings};
-use lamplight_protocol::key_value::Store;
+use lamplight_protocol::key_value::{Outcome, Store};
 use lamplight_protocol::{NodeId, RuleSet};
 use lamplight_scene::circle::Circle;
 use lamplight_scene::conclusion::{Conclusion, Move};
@@ -49,12 +50,11 @@ use lamplight_sim::step::Body;
 use lamplight_sim::{Cluster, ClusterSetup, Intervention, InterventionOf};
 use serde_json::Value;
 
-use self::headline::ServerHeadline;
-use crate::group::log::EntryOf;
-use crate::group::server::Answer;
-use crate::group::{
-    BaseReason, DiskLoss, Group, LogPayload, MESSAGE_KINDS, Membership, Message, Operation, Options,
-    PayloadRef, Reason, Record, RecordOf, Role, Server, Timer, Unavailable,
+use self::headline::Headline;
+use crate::protocol::log::Entry;
+use crate::protocol::{
+    Answer, DiskLoss, MESSAGE_KINDS, Membership, Message, Operation, Options, Payload, Reason, Record, Role,
+    Server, Timer, Unavailable,
 };
 
 /// How many cells of a log are drawn beside its node.
@@ -83,35 +83,33 @@ fn loss_text(loss: DiskLoss, lang: Lang) -> &'static str {
     }
 }
 
-pub(super) fn payload_text<P: LogPayload<Store>>(payload: &P, names: &dyn Names) -> String {
+pub(super) fn payload_text(payload: &Payload<Store>, names: &dyn Names) -> String {
     let lang = names.lang();
-    match payload.view() {
-        PayloadRef::NoOp => word!(lang, "no-op", "空操作").to_owned(),
-        PayloadRef::Command(Some((client, _)), command) => {
-            format!("{}: {}", names.party(client.into()), key_value::named_command(command, names))
+    match payload {
+        Payload::NoOp => word!(lang, "no-op", "空操作").to_owned(),
+        Payload::Command { client, command, .. } => {
+            format!("{}: {}", names.party((*client).into()), key_value::named_command(command, names))
         }
-        PayloadRef::Command(None, command) => key_value::named_command(command, names),
-        PayloadRef::Readmit(node, _) => say!(lang, "readmit {}", "重新接纳 {}", names.of(node)),
-        PayloadRef::Configuration(configuration) => membership::configuration_text(configuration, names),
+        Payload::OwnCommand(command) => key_value::named_command(command, names),
+        Payload::Readmit { node, .. } => say!(lang, "readmit {}", "重新接纳 {}", names.of(*node)),
+        Payload::Configuration(configuration) => membership::configuration_text(configuration, names),
     }
 }
 
 /// The text in an entry's cell: its term, or a letter for a configuration.
-pub(super) fn entry_text<P: LogPayload<Store>>(entry: &EntryOf<P>) -> String {
-    match entry.payload.view() {
-        PayloadRef::Configuration(configuration) => {
-            if configuration.is_joint() { "J" } else { "C" }.to_owned()
-        }
+pub(super) fn entry_text(entry: &Entry<Store>) -> String {
+    match &entry.payload {
+        Payload::Configuration(configuration) => if configuration.is_joint() { "J" } else { "C" }.to_owned(),
         _ => entry.term.to_string(),
     }
 }
 
 impl Portray for Server {
-    type Headline = ServerHeadline;
+    type Headline = Headline;
 
-    const FACTS: &'static [FactOf<Self>] = Self::NODE_FACTS;
+    const FACTS: &'static [FactOf<Self>] = facts::NODE_FACTS;
     const FACTS_IN_CLUSTER: &'static [FactInCluster<Self>] =
-        &[facts::LIVE_LEADER, Self::NEXT_INDEX, Self::MATCH_INDEX];
+        &[facts::LIVE_LEADER, facts::NEXT_INDEX, facts::MATCH_INDEX];
     const CLUSTER_FACTS: &'static [lamplight_scene::facts::ClusterFactOf<Self>] = recovery::CLUSTER_FACTS;
     const VERBS: &'static [Verb] = facts::VERBS;
     const CHECKER: Option<RunChecker<Self>> = Some(findings);
@@ -152,7 +150,7 @@ impl Portray for Server {
             ("single_server_changes", SettingValue::Switch(false)),
             (
                 "clock_drift_ppm_max",
-                SettingValue::Figure(crate::group::Options::default().clock_drift_ppm_max.into()),
+                SettingValue::Figure(crate::protocol::Options::default().clock_drift_ppm_max.into()),
             ),
         ];
         let rule_groups = rule_groups::all(lang);
@@ -225,7 +223,31 @@ impl Portray for Server {
     }
 
     fn portrait(&self, _: NodeId, _: &Options, lang: Lang) -> Portrait {
-        portrait(self, lang)
+        let term = self.term();
+        let (role, tone) = match (self.membership(), self.role()) {
+            (Membership::Out(_), _) => (word!(lang, "quarantined", "已停用"), Tone::Bad),
+            (_, role @ Role::Follower) => {
+                membership::nonvoting_role(self, lang).unwrap_or((role_text(role, lang), Tone::Member))
+            }
+            (_, role @ (Role::PreCandidate | Role::Candidate)) => (role_text(role, lang), Tone::Contender),
+            (_, role @ Role::Leader) => (role_text(role, lang), Tone::Leader),
+        };
+        let first = self.log().last_index().saturating_sub(TAIL_CELLS - 1).max(1);
+        let tail = self
+            .log()
+            .iter_from(first)
+            .map(|(index, entry)| {
+                let committed = index <= self.commit_index();
+                Cell {
+                    text: entry_text(entry),
+                    tone: Tone::Era(entry.term),
+                    settled: committed,
+                    changed: false,
+                    hint: entry_hint(index, entry.term, &entry.payload, committed, &lang),
+                }
+            })
+            .collect();
+        Portrait { role: role.to_owned(), figure: say!(lang, "term {term}", "任期 {term}"), tone, tail }
     }
 
     fn badge(&self, lang: Lang) -> Option<Cell> {
@@ -240,11 +262,11 @@ impl Portray for Server {
         membership::quorum_name(tone, lang)
     }
 
-    fn headline(cluster: &Cluster<Self>) -> ServerHeadline {
+    fn headline(cluster: &Cluster<Self>) -> Headline {
         headline::of(cluster)
     }
 
-    fn headline_text(headline: &ServerHeadline, lang: Lang) -> String {
+    fn headline_text(headline: &Headline, lang: Lang) -> String {
         headline::text(headline, lang)
     }
 
@@ -298,7 +320,7 @@ impl Portray for Server {
     }
 
     fn reason_text(why: &Reason, node: NodeId, lang: Lang) -> String {
-        group_reasons::text(why, node, lang)
+        reasons::text(why, node, lang)
     }
 
     fn named_reason(why: &Reason, node: NodeId, names: &dyn Names) -> String {
@@ -316,7 +338,7 @@ impl Portray for Server {
             return Some(text);
         }
         // The reason has the timeout that was set, which has not elapsed if the timer was fired.
-        let Reason::Base(BaseReason::ElectionTimedOut { .. }) = leading_effect(&detail.effects)?.why else {
+        let Reason::ElectionTimedOut { .. } = leading_effect(&detail.effects)?.why else {
             return None;
         };
         let node = names.party(detail.party.filter(|_| detail.chosen)?);
@@ -336,7 +358,7 @@ impl Portray for Server {
     }
 
     fn reason_weight(why: &Reason) -> u8 {
-        group_reasons::weight(why)
+        weights::weight(why)
     }
 
     fn fields(&self, options: &Options, lang: Lang) -> Vec<Field> {
@@ -352,15 +374,34 @@ impl Portray for Server {
     }
 
     fn tables(nodes: &[Option<Self>], _: &Options, lang: Lang) -> Vec<Table> {
-        tables(nodes, lang)
+        let stores: Vec<_> = nodes.iter().map(|node| node.as_ref().map(Server::store)).collect();
+        vec![tables::logs(nodes, lang), key_value::store_table(&stores, lang)]
     }
 
     fn extra_tables(nodes: &[Option<Self>], _: &Options, _: Option<&Circle>, lang: Lang) -> Vec<Table> {
-        extra_tables(nodes, lang)
+        vec![followers::table(nodes, lang)]
     }
 
     fn record_text(record: &Record<Store>, lang: Lang) -> String {
-        record_text(record, lang)
+        match record {
+            Record::Configuration { configuration, .. } => {
+                membership::configuration_text(configuration, &lang)
+            }
+            Record::Formatted { node } => say!(lang, "{node}'s disk", "{node} 的磁盘"),
+            Record::Cluster(cluster) => {
+                say!(lang, "cluster: {}", "集群：{}", recovery::cluster_text(*cluster, &lang))
+            }
+            Record::KeptOut => word!(lang, "quarantined", "已停用").to_owned(),
+            Record::HardState { term, voted_for } => match voted_for {
+                Some(node) => say!(lang, "term {term}, vote {node}", "任期 {term}，票 {node}"),
+                None => say!(lang, "term {term}", "任期 {term}"),
+            },
+            Record::Snapshot(snapshot) => {
+                say!(lang, "snapshot to {}", "快照至 {}", snapshot.last_included_index)
+            }
+            Record::LogStart { index, .. } => say!(lang, "log after {index}", "日志起于 {index} 之后"),
+            Record::Entry { index, entry } => format!("{index}: {}", payload_text(&entry.payload, &lang)),
+        }
     }
 
     fn command_text(command: &Self::Command) -> String {
@@ -379,20 +420,20 @@ impl Portray for Server {
         key_value::prompts(lang)
     }
 
-    fn answer_text(answer: &Answer, lang: Lang) -> String {
+    fn answer_text(answer: &Answer<Outcome>, lang: Lang) -> String {
         Self::named_answer(answer, &lang)
     }
 
-    fn is_success(answer: &Answer) -> bool {
+    fn is_success(answer: &Answer<Outcome>) -> bool {
         matches!(answer, Answer::Done(outcome) if outcome.is_success())
     }
 
-    fn answer_outcome(answer: &Answer, names: &dyn Names) -> Option<String> {
+    fn answer_outcome(answer: &Answer<Outcome>, names: &dyn Names) -> Option<String> {
         let Answer::Done(outcome) = answer else { return None };
         key_value::short_outcome_text(outcome, names.lang())
     }
 
-    fn named_answer(answer: &Answer, names: &dyn Names) -> String {
+    fn named_answer(answer: &Answer<Outcome>, names: &dyn Names) -> String {
         let lang = names.lang();
         match answer {
             Answer::Done(outcome) => key_value::named_outcome(outcome, names),
@@ -420,15 +461,12 @@ impl Portray for Server {
         matches!(
             why,
             Reason::ChangeRefused { .. }
-                | Reason::UnsupportedEntry
                 | Reason::NothingToRecover
-                | Reason::Base(
-                    BaseReason::TransferNeedsLeader { .. }
-                        | BaseReason::TransferImpossible { .. }
-                        | BaseReason::NoLaterTerm { .. }
-                        | BaseReason::IsMember
-                        | BaseReason::ReadmissionImpossible { .. }
-                )
+                | Reason::TransferNeedsLeader { .. }
+                | Reason::TransferImpossible { .. }
+                | Reason::NoLaterTerm { .. }
+                | Reason::IsMember
+                | Reason::ReadmissionImpossible { .. }
         )
     }
 
@@ -462,7 +500,7 @@ impl Portray for Server {
     }
 
     fn violation_text(violation: &ViolationOf<Self>, lang: Lang) -> (String, String) {
-        reasons::violation(violation, lang)
+        violations::violation(violation, lang)
     }
 
     fn trace_state(&self, before: Option<&Self>) -> Value {
@@ -474,39 +512,7 @@ impl Portray for Server {
     }
 }
 
-pub(crate) fn portrait<P: LogPayload<Store>>(node: &Group<Store, P>, lang: Lang) -> Portrait {
-    let term = node.term();
-    let (role, tone) = match (node.membership(), node.role()) {
-        (Membership::Out(_), _) => (word!(lang, "quarantined", "已停用"), Tone::Bad),
-        (_, role @ Role::Follower) => {
-            membership::nonvoting_role(node, lang).unwrap_or((role_text(role, lang), Tone::Member))
-        }
-        (_, role @ (Role::PreCandidate | Role::Candidate)) => (role_text(role, lang), Tone::Contender),
-        (_, role @ Role::Leader) => (role_text(role, lang), Tone::Leader),
-    };
-    let first = node.log().last_index().saturating_sub(TAIL_CELLS - 1).max(1);
-    let tail = node
-        .log()
-        .iter_from(first)
-        .map(|(index, entry)| {
-            let committed = index <= node.commit_index();
-            Cell {
-                text: entry_text(entry),
-                tone: Tone::Era(entry.term),
-                settled: committed,
-                changed: false,
-                hint: entry_hint(index, entry.term, &entry.payload, committed, &lang),
-            }
-        })
-        .collect();
-    Portrait { role: role.to_owned(), figure: say!(lang, "term {term}", "任期 {term}"), tone, tail }
-}
-
-pub(crate) fn fields<P: LogPayload<Store>>(
-    node: &Group<Store, P>,
-    options: &Options,
-    names: &dyn Names,
-) -> Vec<Field> {
+fn fields(node: &Server, options: &Options, names: &dyn Names) -> Vec<Field> {
     let lang = names.lang();
     let or_none = |node: Option<NodeId>| node.map_or_else(|| "–".to_owned(), |node| names.of(node));
     let mut fields = vec![
@@ -589,42 +595,10 @@ pub(crate) fn fields<P: LogPayload<Store>>(
     fields
 }
 
-pub(crate) fn tables<P: LogPayload<Store>>(nodes: &[Option<Group<Store, P>>], lang: Lang) -> Vec<Table> {
-    let stores: Vec<_> = nodes.iter().map(|node| node.as_ref().map(Group::store)).collect();
-    vec![tables::logs(nodes, lang), key_value::store_table(&stores, lang)]
-}
-
-pub(crate) fn extra_tables<P: LogPayload<Store>>(
-    nodes: &[Option<Group<Store, P>>],
-    lang: Lang,
-) -> Vec<Table> {
-    vec![followers::table(nodes, lang)]
-}
-
-pub(crate) fn record_text<P: LogPayload<Store>>(record: &RecordOf<Store, P>, lang: Lang) -> String {
-    match record {
-        RecordOf::Configuration { configuration, .. } => membership::configuration_text(configuration, &lang),
-        RecordOf::Formatted { node } => say!(lang, "{node}'s disk", "{node} 的磁盘"),
-        RecordOf::Cluster(cluster) => {
-            say!(lang, "cluster: {}", "集群：{}", recovery::cluster_text(*cluster, &lang))
-        }
-        RecordOf::KeptOut => word!(lang, "quarantined", "已停用").to_owned(),
-        RecordOf::HardState { term, voted_for } => match voted_for {
-            Some(node) => say!(lang, "term {term}, vote {node}", "任期 {term}，票 {node}"),
-            None => say!(lang, "term {term}", "任期 {term}"),
-        },
-        RecordOf::Snapshot(snapshot) => {
-            say!(lang, "snapshot to {}", "快照至 {}", snapshot.last_included_index)
-        }
-        RecordOf::LogStart { index, .. } => say!(lang, "log after {index}", "日志起于 {index} 之后"),
-        RecordOf::Entry { index, entry } => format!("{index}: {}", payload_text(&entry.payload, &lang)),
-    }
-}
-
-pub(super) fn entry_hint<P: LogPayload<Store>>(
+pub(super) fn entry_hint(
     index: u64,
     term: u64,
-    payload: &P,
+    payload: &Payload<Store>,
     committed: bool,
     names: &dyn Names,
 ) -> String {

@@ -5,7 +5,7 @@ use lamplight_scene::model::Prompt;
 use lamplight_scene::property::Property;
 use lamplight_scene::{Lang, word};
 
-use crate::group::{Options, ReadPolicy};
+use crate::protocol::{Options, ReadPolicy};
 
 pub(super) fn list(options: &Options, lang: Lang) -> Vec<Property> {
     let uses_leases = options.reads == ReadPolicy::Lease;

@@ -7,7 +7,7 @@ use lamplight_scene::{Lang, say, word};
 use lamplight_sim::{Happening, InputKind};
 
 use super::membership::listed;
-use crate::group::{BaseReason, Operation, Reason, Server};
+use crate::protocol::{Operation, Reason, Server};
 
 /// `None` if the reason's own sentence says it all.
 pub(super) fn text(why: &Reason, step: &Detail<Server>, names: &dyn Names) -> Option<String> {
@@ -16,7 +16,7 @@ pub(super) fn text(why: &Reason, step: &Detail<Server>, names: &dyn Names) -> Op
     let node = state.id();
     Some(match *why {
         Reason::ChangeAccepted { newcomers } => return waiting_change(state, newcomers, names),
-        Reason::Base(BaseReason::TransferImpossible { to }) => {
+        Reason::TransferImpossible { to } => {
             let cause = transfer_obstacle(state, to, lang);
             say!(
                 lang,
@@ -24,7 +24,7 @@ pub(super) fn text(why: &Reason, step: &Detail<Server>, names: &dyn Names) -> Op
                 "{node} 无法把领导权移交给 {to}，因为 {to} {cause}。"
             )
         }
-        Reason::Base(BaseReason::TransferGivenUp { to, .. }) => match step.happening {
+        Reason::TransferGivenUp { to, .. } => match step.happening {
             Happening::Input { kind: InputKind::Operation, .. } => say!(
                 lang,
                 "{node} cancels the leadership transfer to {to}, because the operator has named {node} itself.",
@@ -36,14 +36,14 @@ pub(super) fn text(why: &Reason, step: &Detail<Server>, names: &dyn Names) -> Op
                 "直到移交定时器触发，{to} 仍未接任，因此 {node} 中止移交领导权。"
             ),
         },
-        Reason::Base(BaseReason::Durable { .. }) if state.is_replacing_log_file() => {
+        Reason::Durable { .. } if state.is_replacing_log_file() => {
             say!(
                 lang,
                 "{node}'s fsync of its previous log file completes. It still waits for the fsync of the new file.",
                 "{node} 旧日志文件的 fsync 完成，它仍在等待新文件的 fsync。"
             )
         }
-        Reason::Base(BaseReason::AppendedForClient { client, index, .. })
+        Reason::AppendedForClient { client, index, .. }
             if state.configuration().members() == NodeSet::of(node) =>
         {
             say!(

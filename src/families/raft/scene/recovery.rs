@@ -6,7 +6,7 @@ use lamplight_scene::lang::Caption;
 use lamplight_scene::names::Names;
 use lamplight_scene::{Lang, say, word};
 
-use crate::group::{ClusterId, Server};
+use crate::protocol::{ClusterId, Server};
 
 pub(super) fn cluster_text(cluster: ClusterId, names: &dyn Names) -> String {
     let lang = names.lang();

@@ -4,19 +4,22 @@ use lamplight_scene::names::Names;
 use lamplight_scene::story::{Clue, Harm, Kind, Topic, missed_write};
 
 use crate::Server;
-use crate::group::monitor::Violation as V;
-use crate::group::server::Answer;
-use crate::group::{BaseReason as B, Reason as R};
+use crate::protocol::Answer;
+use crate::protocol::Reason as R;
+use crate::protocol::monitor::Violation as V;
 
 pub(super) fn topics(clue: Clue<'_, Server>) -> Vec<Topic> {
     match clue {
-        Clue::Reason(R::Base(
-            B::AppendedForClient { index, .. }
-            | B::Committed { index, .. }
-            | B::RemovedConflict { index, .. }
-            | B::AppliedAndAnswered { index, .. },
-        )) => vec![Kind::Index.of(&index)],
-        Clue::Reason(R::Base(B::VoteGranted { term, .. } | B::BecameLeader { term, .. })) => {
+        Clue::Reason(
+            R::AppendedForClient { index, .. }
+            | R::Committed { index, .. }
+            | R::RemovedConflict { index, .. }
+            | R::AppliedAndAnswered { index, .. }
+            | R::CommittedWithoutMajority { index, .. }
+            | R::JointCommitted { index, .. }
+            | R::ConfigurationAppended { index, .. },
+        ) => vec![Kind::Index.of(&index)],
+        Clue::Reason(R::VoteGranted { term, .. } | R::BecameLeader { term, .. }) => {
             vec![Kind::Term.of(&term)]
         }
         Clue::Violation(V::ElectionSafety { term, .. }) => vec![Kind::Term.of(term)],
@@ -28,11 +31,6 @@ pub(super) fn topics(clue: Clue<'_, Server>) -> Vec<Topic> {
             | V::Durability { index, .. }
             | V::StaleRead { acknowledged: index, .. },
         ) => vec![Kind::Index.of(index)],
-        Clue::Reason(
-            R::CommittedWithoutMajority { index, .. }
-            | R::JointCommitted { index, .. }
-            | R::ConfigurationAppended { index, .. },
-        ) => vec![Kind::Index.of(&index)],
         Clue::Command(command) => vec![Kind::Key.of(command.key())],
         _ => Vec::new(),
     }

@@ -7,14 +7,14 @@ use lamplight_scene::word;
 use lamplight_sim::Address;
 
 use super::{entry_hint, entry_text};
-use crate::group::log::EntryOf;
-use crate::group::{Group, LogPayload};
+use crate::protocol::Server;
+use crate::protocol::log::Entry;
 use lamplight_protocol::key_value::Store;
 
 /// The most columns that are shown: the end of the longest log.
 const COLUMNS_MAX: u64 = 20;
 
-pub(super) fn logs<P: LogPayload<Store>>(nodes: &[Option<Group<Store, P>>], lang: Lang) -> Table {
+pub(super) fn logs(nodes: &[Option<Server>], lang: Lang) -> Table {
     let last = nodes.iter().flatten().map(|node| node.log().last_index()).max().unwrap_or(0);
     let first = last.saturating_sub(COLUMNS_MAX - 1).max(1);
     let mut hints = Hints { columns: (first..=last).map(|_| None).collect(), first, lang };
@@ -52,14 +52,14 @@ pub(super) fn logs<P: LogPayload<Store>>(nodes: &[Option<Group<Store, P>>], lang
 
 /// What the cells of a column mean. Nearly all nodes hold the same entry there (Log Matching, §5.3), so its words are
 /// put together once and not for every node.
-struct Hints<'a, P> {
-    columns: Vec<Option<(&'a EntryOf<P>, bool, String)>>,
+struct Hints<'a> {
+    columns: Vec<Option<(&'a Entry<Store>, bool, String)>>,
     first: u64,
     lang: Lang,
 }
 
-impl<'a, P: LogPayload<Store>> Hints<'a, P> {
-    fn of(&mut self, index: u64, entry: &'a EntryOf<P>, committed: bool) -> String {
+impl<'a> Hints<'a> {
+    fn of(&mut self, index: u64, entry: &'a Entry<Store>, committed: bool) -> String {
         let hint = || entry_hint(index, entry.term, &entry.payload, committed, &self.lang);
         let column = self.columns.get_mut((index - self.first) as usize);
         match column {
@@ -72,11 +72,7 @@ impl<'a, P: LogPayload<Store>> Hints<'a, P> {
     }
 }
 
-fn cell<'a, P: LogPayload<Store>>(
-    node: &'a Group<Store, P>,
-    index: u64,
-    hints: &mut Hints<'a, P>,
-) -> Option<Cell> {
+fn cell<'a>(node: &'a Server, index: u64, hints: &mut Hints<'a>) -> Option<Cell> {
     if index <= node.log().base_index() {
         // Compaction removed the entry; the snapshot holds what it did.
         return Some(Cell {

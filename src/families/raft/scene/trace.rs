@@ -3,18 +3,18 @@
 use lamplight_scene::trace;
 use serde_json::{Value, json};
 
-use crate::group::log::EntryOf;
-use crate::group::{Group, LogPayload, Membership, Role, Server};
+use crate::protocol::log::Entry;
+use crate::protocol::{Membership, Role, Server};
 use lamplight_protocol::key_value::Store;
 
-fn entry_json<P: LogPayload<Store>>(index: u64, entry: &EntryOf<P>) -> Value {
+fn entry_json(index: u64, entry: &Entry<Store>) -> Value {
     json!({ "index": index, "term": entry.term, "payload": entry.payload })
 }
 
 /// Role, term, vote, leader, commit, applied, both ends of the log, each entry that the step added or removed, and
 /// what waits for the disk. A node that has just started tells its whole log as added: what it recovered, or what it
 /// was given to begin with.
-pub(crate) fn state<P: LogPayload<Store>>(node: &Group<Store, P>, before: Option<&Group<Store, P>>) -> Value {
+pub(super) fn state(node: &Server, before: Option<&Server>) -> Value {
     let (mut added, mut removed) = (Vec::new(), Vec::new());
     if let Some(before) = before {
         // Logs that agree at an index agree before it (Raft §5.3), so the comparison goes backwards.
@@ -33,7 +33,7 @@ pub(crate) fn state<P: LogPayload<Store>>(node: &Group<Store, P>, before: Option
     // What was decided and is not said yet, because the disk has not finished.
     let held: Vec<Value> = node
         .held_responses()
-        .map(|(to, held)| trace::held::<Server>(to, &held.response.into_message()))
+        .map(|(to, response)| trace::held::<Server>(to, &response.into_message()))
         .collect();
     let mut state = json!({
         "role": match node.role() {

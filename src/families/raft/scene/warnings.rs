@@ -4,7 +4,7 @@ use lamplight_protocol::sorted::SortedMap;
 use lamplight_scene::{Lang, say};
 use lamplight_sim::ClusterSetup;
 
-use crate::group::Server;
+use crate::protocol::Server;
 
 pub(super) fn of_setup(setup: &ClusterSetup<Server>, lang: Lang) -> Vec<String> {
     term_with_two_starts(setup, lang).into_iter().chain(slow_network(setup, lang)).collect()

@@ -7,10 +7,10 @@ use std::sync::Arc;
 
 use lamplight_check::range::check;
 use lamplight_check::run::{Plan, Subject};
-use lamplight_protocol::key_value::Command;
+use lamplight_protocol::key_value::{Command, Store};
 use lamplight_protocol::{ClientId, NodeId};
 use lamplight_raft::protocol::{
-    BreakRules, DiskLoss, Membership, Message, Operation, Options, Raft, Reason, Violation,
+    BreakRules, DiskLoss, Membership, Message, Operation, Options, Reason, Server, Violation,
 };
 use lamplight_scene::scenario::{Scenario, json};
 use lamplight_sim::step::{Body, Envelope, Event};
@@ -23,11 +23,11 @@ fn file(name: &str) -> String {
     std::fs::read_to_string(format!("tests/field/{name}.json")).unwrap()
 }
 
-fn scenario(name: &str) -> Scenario<Raft> {
+fn scenario(name: &str) -> Scenario<Server> {
     json::read(&file(name)).unwrap()
 }
 
-fn setup_of(name: &str) -> ClusterSetup<Raft> {
+fn setup_of(name: &str) -> ClusterSetup<Server> {
     (*scenario(name).setup).clone()
 }
 
@@ -38,12 +38,12 @@ struct Log {
     reasons: Vec<Reason>,
 }
 
-impl Watcher<Raft> for Log {
+impl Watcher<Server> for Log {
     fn wants_details(&self) -> bool {
         true
     }
 
-    fn step(&mut self, _: &Cluster<Raft>, step: &Step<'_, Raft>) {
+    fn step(&mut self, _: &Cluster<Server>, step: &Step<'_, Server>) {
         self.violations.extend(step.violation.copied());
         self.reasons.extend(step.effects.iter().map(|effect| effect.why));
     }
@@ -52,13 +52,13 @@ impl Watcher<Raft> for Log {
 type Act = Intervention<Command, Operation>;
 
 struct Story {
-    cluster: Cluster<Raft>,
-    scratch: Scratch<Raft>,
+    cluster: Cluster<Server>,
+    scratch: Scratch<Server>,
     log: Log,
 }
 
 impl Story {
-    fn of(setup: ClusterSetup<Raft>, seed: u64) -> Story {
+    fn of(setup: ClusterSetup<Server>, seed: u64) -> Story {
         setup.validate().unwrap();
         Story {
             cluster: Cluster::new(Arc::new(setup), seed),
@@ -82,7 +82,7 @@ impl Story {
         }
     }
 
-    fn until(&mut self, what: &str, mut is_so: impl FnMut(&Cluster<Raft>) -> bool) {
+    fn until(&mut self, what: &str, mut is_so: impl FnMut(&Cluster<Server>) -> bool) {
         for _ in 0..200_000 {
             if is_so(&self.cluster) {
                 return;
@@ -100,7 +100,7 @@ impl Story {
     }
 
     /// A message on its way, the latest of those that fit.
-    fn pending(&self, fits: impl Fn(&Envelope<Raft>, &Message) -> bool) -> Option<EventId> {
+    fn pending(&self, fits: impl Fn(&Envelope<Server>, &Message<Store>) -> bool) -> Option<EventId> {
         let entries = self.cluster.queue().in_order();
         let found = entries.into_iter().rev().find(|entry| match &entry.event {
             Event::Message(envelope @ Envelope { body: Body::Peer(message), .. }) => fits(envelope, message),
@@ -113,7 +113,7 @@ impl Story {
         self.cluster.clients()[usize::from(client)].done
     }
 
-    fn node(&self, node: NodeId) -> &Raft {
+    fn node(&self, node: NodeId) -> &Server {
         self.cluster.node(node).unwrap()
     }
 
@@ -178,7 +178,7 @@ fn a_readmitted_node_sets_off_no_storm() {
     let mut story = Story::of((*scenario.setup).clone(), 1);
     story.cluster = recording.head().clone();
     story.until("the node is back", |cluster| {
-        let is_out = |node: &Raft| node.is_out();
+        let is_out = |node: &Server| node.is_out();
         !cluster.nodes().iter().flatten().any(is_out) || cluster.now_us() > 20_000_000
     });
     story.go_on_for(1_000_000);
@@ -187,7 +187,7 @@ fn a_readmitted_node_sets_off_no_storm() {
     let steps = story.cluster.steps() - before;
     assert!(steps < 20_000, "{steps} steps in a second");
     let out: Vec<NodeId> =
-        story.cluster.nodes().iter().flatten().filter(|node| node.is_out()).map(Raft::id).collect();
+        story.cluster.nodes().iter().flatten().filter(|node| node.is_out()).map(Server::id).collect();
     if out.is_empty() {
         story.act(Intervention::Crash { node: NodeId(1), unsynced: Unsynced::Lost, unsent: 0 });
         story.go_on_for(2_000_000);
@@ -209,7 +209,7 @@ fn a_snapshot_goes_on_when_its_receiver_was_restarted_and_got_an_old_chunk() {
     story.act(Intervention::Crash { node: behind, unsynced: Unsynced::Lost, unsent: 0 });
     story.go_on_for(3_000_000);
     story.act(Intervention::Restart { node: behind });
-    let is_first_chunk = |envelope: &Envelope<Raft>, message: &Message| {
+    let is_first_chunk = |envelope: &Envelope<Server>, message: &Message<Store>| {
         envelope.to == Address::Node(behind)
             && matches!(message, Message::InstallSnapshot(install) if install.offset_bytes == 0)
     };
@@ -219,7 +219,10 @@ fn a_snapshot_goes_on_when_its_receiver_was_restarted_and_got_an_old_chunk() {
     });
     story.act(Intervention::Duplicate { event: first.unwrap(), after_us: 60_000 });
     story.until("a part of the snapshot has arrived", |cluster| {
-        cluster.node(behind).and_then(Raft::incoming_snapshot).is_some_and(|(_, received, _)| received >= 64)
+        cluster
+            .node(behind)
+            .and_then(Server::incoming_snapshot)
+            .is_some_and(|(_, received, _)| received >= 64)
     });
     story.act(Intervention::Crash { node: behind, unsynced: Unsynced::Lost, unsent: 0 });
     story.act(Intervention::Restart { node: behind });
@@ -232,7 +235,7 @@ fn a_snapshot_goes_on_when_its_receiver_was_restarted_and_got_an_old_chunk() {
 
 #[test]
 fn election_timeouts_that_are_equal_are_refused_with_the_reason() {
-    let error = json::read::<Raft>(&file("equal-timeouts")).map(|_| ()).unwrap_err().to_string();
+    let error = json::read::<Server>(&file("equal-timeouts")).map(|_| ()).unwrap_err().to_string();
     assert!(error.contains("election_timeout_us_max") && error.contains("split the vote"), "{error}");
 }
 
@@ -267,7 +270,7 @@ fn a_node_with_a_damaged_file_is_readmitted() {
 #[test]
 fn histories_with_many_unanswered_commands_are_decided() {
     let setup = setup_of("undecided-histories");
-    let plan = Plan { steps: 20_000, ..Plan::of::<Raft>() };
+    let plan = Plan { steps: 20_000, ..Plan::of::<Server>() };
     let report = check(&Subject::Setup(Box::new(setup)), 0..40, plan, 1);
     assert_eq!(
         (report.failures.len(), report.undecided()),
@@ -308,8 +311,8 @@ fn what_an_earlier_life_left_in_the_page_cache_is_not_durable() {
 #[test]
 fn a_read_whose_copy_was_refused_is_as_old_as_its_first_request() {
     for (nodes, seed) in [(3, 95_305_524), (5, 95_501_986)] {
-        let subject: Subject<Raft> = Subject::Protocol { nodes, adjust: |_| {}, broken: None };
-        let failure = lamplight_testkit::rules::rerun(&subject, seed, Plan::of::<Raft>());
+        let subject: Subject<Server> = Subject::Protocol { nodes, adjust: |_| {}, broken: None };
+        let failure = lamplight_testkit::rules::rerun(&subject, seed, Plan::of::<Server>());
         assert_eq!(failure.map(|failure| failure.finding), None);
     }
 }
@@ -321,7 +324,7 @@ fn damage_in_front_of_a_torn_tail_is_no_torn_tail() {
     let scenario = scenario("damage-before-zeros");
     let mut story = Story::of((*scenario.setup).clone(), scenario.seed);
     story.go_on_for(7_000_000);
-    let is_out = |node: &Raft| matches!(node.membership(), Membership::Out(_));
+    let is_out = |node: &Server| matches!(node.membership(), Membership::Out(_));
     assert!(story.cluster.nodes().iter().flatten().any(is_out));
     assert!(story.log.violations.is_empty(), "{:?}", story.log.violations);
 }
@@ -342,7 +345,7 @@ fn a_node_returns_although_snapshots_come_faster_than_its_disk_writes() {
 fn a_leader_is_elected_although_disks_are_slow() {
     for sync_us in [200_000, 400_000, 800_000] {
         let text = file("slow-disks-no-leader").replace("200000", &sync_us.to_string());
-        let scenario: Scenario<Raft> = json::read(&text).unwrap();
+        let scenario: Scenario<Server> = json::read(&text).unwrap();
         let mut story = Story::of((*scenario.setup).clone(), 1);
         story.go_on_for(9_000_000);
         story.until_led_by(None);
@@ -366,7 +369,7 @@ fn a_leader_is_elected_although_the_disk_of_one_voter_is_slow() {
     let since_us = story.cluster.now_us();
     let others: Vec<NodeId> = (0..3).map(NodeId).filter(|node| *node != leader).collect();
     story.until("another leader", |cluster| {
-        others.iter().any(|node| cluster.node(*node).is_some_and(Raft::is_leader))
+        others.iter().any(|node| cluster.node(*node).is_some_and(Server::is_leader))
     });
     assert!(story.cluster.now_us() < since_us + 10_000_000);
     assert!(story.log.violations.is_empty());
@@ -381,7 +384,7 @@ fn a_leader_whose_disk_hangs_makes_way() {
     let old = story.until_led_by(None);
     let others: Vec<NodeId> = (0..3).map(NodeId).filter(|node| *node != old).collect();
     story.until("another leader", |cluster| {
-        others.iter().any(|node| cluster.node(*node).is_some_and(Raft::is_leader))
+        others.iter().any(|node| cluster.node(*node).is_some_and(Server::is_leader))
     });
     assert!(story.cluster.now_us() < 6_000_000, "{}", story.cluster.now_us());
     assert!(story.log.violations.is_empty());
@@ -423,15 +426,15 @@ fn a_follower_catches_up_while_clients_write() {
 
 #[test]
 fn a_second_membership_change_does_not_displace_one_that_is_making_progress() {
-    lamplight_testkit::field::passes::<lamplight_raft::Server>(include_str!("field/second-change.lamp"));
+    lamplight_testkit::field::passes::<Server>(include_str!("field/second-change.lamp"));
 }
 
 #[test]
 fn a_second_membership_change_replaces_one_that_is_stuck() {
-    lamplight_testkit::field::passes::<lamplight_raft::Server>(include_str!("field/stuck-change.lamp"));
+    lamplight_testkit::field::passes::<Server>(include_str!("field/stuck-change.lamp"));
 }
 
 #[test]
 fn repeating_a_stuck_membership_change_does_not_protect_it() {
-    lamplight_testkit::field::passes::<lamplight_raft::Server>(include_str!("field/repeated-change.lamp"));
+    lamplight_testkit::field::passes::<Server>(include_str!("field/repeated-change.lamp"));
 }

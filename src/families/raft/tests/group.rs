@@ -5,9 +5,9 @@ use std::collections::VecDeque;
 use lamplight_protocol::wal::{Recovered, Tail};
 use lamplight_protocol::{ClientId, Effects, NodeId, NodeSet, RequestId, Setup, Surroundings, SyncId};
 use lamplight_raft::Server;
-use lamplight_raft::group::{
+use lamplight_raft::protocol::group::{
     Answer, Embedded, Group, Host, Input, Message, Operation, Options, Reason, Record, Rule, StateMachine,
-    Timer,
+    Timer, Unavailable,
 };
 use rand::SeedableRng;
 use rand_pcg::Pcg64Mcg;
@@ -99,8 +99,7 @@ pub(crate) fn set(nodes: &[u16]) -> NodeSet {
 impl Net {
     /// A cluster whose first voter leads.
     pub(crate) fn new(voters: &[u16], adjust: impl FnOnce(&mut Options)) -> Net {
-        let mut options = Options::default();
-        options.voters = Some(set(voters));
+        let mut options = Options { voters: Some(set(voters)), ..Options::default() };
         adjust(&mut options);
         options.validate(NODES).unwrap();
         let (random, in_flight, isolated) = (Pcg64Mcg::seed_from_u64(1), VecDeque::new(), NodeSet::EMPTY);
@@ -239,8 +238,7 @@ fn a_host_learns_that_a_snapshot_replaced_the_state() {
 #[test]
 fn invalid_options_name_the_field() {
     let fields = |voters: &[u16], drift| {
-        let mut options = Options::default();
-        (options.voters, options.clock_drift_ppm_max) = (Some(set(voters)), drift);
+        let options = Options { voters: Some(set(voters)), clock_drift_ppm_max: drift, ..Options::default() };
         options.validate(3).unwrap_err().into_iter().map(|invalid| invalid.field).collect::<Vec<_>>()
     };
     assert_eq!(fields(&[], 0), ["voters"]);
@@ -279,8 +277,8 @@ fn a_damaged_file_gives_a_number_of_voters_only_if_nothing_shows_that_they_chang
         let mut net = Net::new(&[0, 1, 2, 3, 4, 5], |options| {
             (options.snapshot_every_entries, options.log_tail_entries) = (snapshot_every, 0);
         });
-        let fixed = lamplight_raft::protocol::Reason::DamagedFileKept { at: 99, needed: 4 };
-        assert_eq!(last_note(&net.hosts[1].disk, None), fixed.into());
+        let fixed = Reason::DamagedFileKept { at: 99, needed: 4 };
+        assert_eq!(last_note(&net.hosts[1].disk, None), fixed);
         assert_eq!(last_note(&net.hosts[1].disk, Some(set(&[0, 1, 2]))), unknown);
         net.run(0, Input::Operation(Operation::ChangeVoters { voters: set(&[0, 1, 2]).iter().collect() }));
         net.heartbeat(0);
@@ -302,7 +300,7 @@ fn proposals_that_are_handled_together_share_one_message_and_keep_their_checks()
     assert_eq!((net.hosts[0].outbox.len(), net.node(0).syncs_outstanding()), (2, 1));
     let sync = net.hosts[0].sync.take().unwrap();
     net.run(0, Input::Synced(sync));
-    let refused = Answer::Unavailable(lamplight_raft::group::Unavailable::Overloaded);
+    let refused = Answer::Unavailable(Unavailable::Overloaded);
     assert_eq!(net.hosts[0].answers, [refused, Answer::Done(1), Answer::Done(3), Answer::Done(7)]);
     assert_eq!(net.hosts[1].answers, vec![Answer::NotLeader { hint: Some(NodeId(0)) }; 5]);
 }

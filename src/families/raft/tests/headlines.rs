@@ -5,11 +5,10 @@ use std::sync::Arc;
 
 use lamplight_protocol::key_value::Store;
 use lamplight_protocol::{NodeId, NodeSet};
-use lamplight_raft::group::ClusterId;
+use lamplight_raft::Server;
 use lamplight_raft::protocol::message::AppendResult;
-use lamplight_raft::protocol::{Role, majority};
-use lamplight_raft::scene::headline::{Headline as H, ServerHeadline};
-use lamplight_raft::{Server, group};
+use lamplight_raft::protocol::{ClusterId, Message, Role, majority};
+use lamplight_raft::scene::headline::Headline as H;
 use lamplight_scene::Portray;
 use lamplight_scene::scenario::Presets;
 use lamplight_sim::{Cluster, Recording};
@@ -28,8 +27,8 @@ pub(crate) struct RaftHeard {
 impl Reading<Server> for RaftHeard {
     const SHOWN_FACTS: &'static [&'static str] = &["term", "voted_for", "commit_index", "last_applied"];
 
-    fn hear(heard: &mut RaftHeard, from: NodeId, to: NodeId, message: &group::Message<Store>) {
-        use group::MessageOf as M;
+    fn hear(heard: &mut RaftHeard, from: NodeId, to: NodeId, message: &Message<Store>) {
+        use Message as M;
         let cluster = message.cluster();
         match message.content() {
             M::AppendEntries(append) => drop(heard.leaders.insert((cluster, append.term), from)),
@@ -45,11 +44,7 @@ impl Reading<Server> for RaftHeard {
         }
     }
 
-    fn fault(
-        headline: &ServerHeadline,
-        cluster: &Cluster<Server>,
-        heard: &RaftHeard,
-    ) -> Option<&'static str> {
+    fn fault(headline: &H, cluster: &Cluster<Server>, heard: &RaftHeard) -> Option<&'static str> {
         let nodes = cluster.nodes().len();
         // A headline reports a node's own commitIndex and vote count. Only the rules make those agree with the other nodes.
         let is_broken = cluster.setup().options.break_rules != Default::default();
@@ -65,30 +60,6 @@ impl Reading<Server> for RaftHeard {
         let is_fixed = cluster.nodes().iter().flatten().all(|node| node.configuration_index() == 0);
         let leads = |node: &Server| node.role() == Role::Leader;
         let leaders = || running(cluster).filter(|(_, node)| leads(node) && !node.is_out());
-        let headline = match headline {
-            ServerHeadline::Simple(headline) => headline,
-            ServerHeadline::TwoClusters { old, new } => {
-                let (old, new) = (cluster.node(*old)?, cluster.node(*new)?);
-                return unless(leads(old) && leads(new), "one of them does not lead")
-                    .or(unless(old.cluster() < new.cluster(), "the second cluster is not the later one"));
-            }
-            _ if !has_quorum => return Some("a majority is missing"),
-            ServerHeadline::LeadsJoint { leader, old, new } => {
-                let known = cluster.node(*leader)?.configuration();
-                return unless(leaders().map(|(id, _)| id).eq([*leader]), "it is not the only leader").or(
-                    unless((known.old_voters, known.voters) == (*old, *new), "its configuration is another"),
-                );
-            }
-            ServerHeadline::StandsJoint { candidate, pre_vote: false, old, new } if !is_broken => {
-                let given =
-                    heard.votes.get(&(cluster.node(*candidate)?.term(), *candidate)).map_or(0, BTreeSet::len);
-                return unless(leaders().next().is_none(), "somebody leads").or(unless(
-                    usize::from(old.count.max(new.count)) <= given + 1,
-                    "fewer have given their vote",
-                ));
-            }
-            _ => return unless(leaders().next().is_none(), "somebody leads"),
-        };
         match headline {
             H::Starting => unless(cluster.now_us() == 0, "they have had time to start"),
             H::TooFew { able: told, nodes: of, majority: needed } => {
@@ -96,7 +67,30 @@ impl Reading<Server> for RaftHeard {
                 let is_counted = if able.is_empty() { *told == 0 } else { halves().flatten().any(is_half) };
                 unless(!has_quorum && is_counted && told < needed, "enough can")
             }
+            H::TwoClusters { old, new } => {
+                let (old, new) = (cluster.node(*old)?, cluster.node(*new)?);
+                unless(leads(old) && leads(new), "one of them does not lead")
+                    .or(unless(old.cluster() < new.cluster(), "the second cluster is not the later one"))
+            }
             _ if !has_quorum => Some("a majority is missing"),
+            H::LeadsJoint { leader, old, new } => {
+                let known = cluster.node(*leader)?.configuration();
+                unless(leaders().map(|(id, _)| id).eq([*leader]), "it is not the only leader").or(unless(
+                    (known.old_voters, known.voters) == (*old, *new),
+                    "its configuration is another",
+                ))
+            }
+            H::StandsJoint { candidate, pre_vote: false, old, new } if !is_broken => {
+                let given =
+                    heard.votes.get(&(cluster.node(*candidate)?.term(), *candidate)).map_or(0, BTreeSet::len);
+                unless(leaders().next().is_none(), "somebody leads").or(unless(
+                    usize::from(old.count.max(new.count)) <= given + 1,
+                    "fewer have given their vote",
+                ))
+            }
+            H::StandsJoint { .. } | H::StandsAsNonVoter { .. } => {
+                unless(leaders().next().is_none(), "somebody leads")
+            }
             H::Leads { leader, term, commit, former } => {
                 let node = cluster.node(*leader)?;
                 let others: Vec<NodeId> = leaders().map(|(id, _)| id).filter(|id| id != leader).collect();
@@ -147,9 +141,7 @@ fn a_false_headline_is_found() {
     recording.record_until(400_000, u32::MAX).unwrap();
     let mut reader = Reader { heard: RaftHeard::default(), false_ones: Vec::new() };
     recording.run_on(&mut recording.at(0), recording.steps(), &mut reader);
-    let ServerHeadline::Simple(H::Leads { leader, term, commit, former }) =
-        Server::headline(recording.head())
-    else {
+    let H::Leads { leader, term, commit, former } = Server::headline(recording.head()) else {
         panic!("nobody leads")
     };
     let other = NodeId((leader.0 + 1) % 5);
@@ -161,9 +153,6 @@ fn a_false_headline_is_found() {
         H::Leads { leader, term, commit: commit + 50, former },
         H::Leads { leader, term, commit, former: vec![other] },
     ] {
-        assert!(
-            RaftHeard::fault(&wrong.clone().into(), recording.head(), &reader.heard).is_some(),
-            "{wrong:?}"
-        );
+        assert!(RaftHeard::fault(&wrong, recording.head(), &reader.heard).is_some(), "{wrong:?}");
     }
 }

@@ -9,7 +9,6 @@
 )]
 
 mod check_raft;
-mod compat;
 mod conformance;
 mod fault_model;
 mod field_raft;

@@ -1,7 +1,7 @@
 //! The edge cases of membership changes, leases and follower reads, one step at a time.
 
 use lamplight_protocol::{ClientId, NodeId, NodeSet, RequestId};
-use lamplight_raft::group::{
+use lamplight_raft::protocol::{
     Answer, Configuration, Input, Operation, Options, ReadPolicy, Reason, Refusal, Timer,
 };
 

@@ -21,15 +21,14 @@ use lamplight_protocol::{
     ClientId, EffectBody, Effects, Input, NodeId, NodeSet, Participant, RequestId, Setup, Surroundings,
 };
 use lamplight_raft::Server;
-use lamplight_raft::group::{self, Operation, Options};
-use lamplight_raft::protocol::{Reason, Role, Timer};
+use lamplight_raft::protocol::{self as ours, Operation, Options, Reason, Role, Timer};
 use raft::eraftpb::{Message as TheirMessage, MessageType};
 use raft::storage::MemStorage;
 use raft::{Config, RawNode, StateRole};
 use rand::{Rng, SeedableRng};
 use rand_pcg::Pcg64Mcg;
 
-type OurMessage = group::Message<Store>;
+type OurMessage = ours::Message<Store>;
 
 const ELECTION_TICKS: usize = 10;
 const TICK_US: u64 = 1_000;
@@ -165,12 +164,9 @@ impl Ours {
             }
             process.handle(setup, input, &mut surroundings, &mut effects);
             for effect in effects.drain() {
-                let why = if let group::Reason::Base(why) = effect.why { Some(why) } else { None };
-                let answers_old_term = match why {
-                    Some(Reason::RefusedOldTerm { .. }) => is_request_vote,
-                    Some(Reason::RefusedOldLeader { .. }) => {
-                        !self.options.pre_vote && !self.options.check_quorum
-                    }
+                let answers_old_term = match effect.why {
+                    Reason::RefusedOldTerm { .. } => is_request_vote,
+                    Reason::RefusedOldLeader { .. } => !self.options.pre_vote && !self.options.check_quorum,
                     _ => false,
                 };
                 if answers_old_term {
@@ -178,12 +174,12 @@ impl Ours {
                 }
                 match effect.body {
                     EffectBody::Reply { request, .. } => {
-                        match why {
-                            Some(Reason::ReadConfirmed { read_index, .. }) => {
+                        match effect.why {
+                            Reason::ReadConfirmed { read_index, .. } => {
                                 self.reads.insert(request.0, read_index);
                             }
                             // Theirs answers reads while the leadership is handed over.
-                            Some(Reason::RefusedDuringTransfer) => {
+                            Reason::RefusedDuringTransfer => {
                                 self.refused.insert(request.0);
                             }
                             _ => {}
@@ -365,7 +361,7 @@ struct Pair {
     connections: Connections,
     requests: u64,
     /// The configuration that all members last agreed on.
-    configuration: group::Configuration,
+    configuration: ours::Configuration,
     /// What was committed at the leader when a read was asked of it.
     asked: BTreeMap<u64, u64>,
     /// The reads that came while a round was under way. Ours lets them share the next one, and may not get to that.
@@ -568,14 +564,16 @@ struct Tally {
 const FIXED_SCHEDULES: u64 = 1_600;
 
 fn options(pre_vote: bool, check_quorum: bool) -> Options {
-    let mut options = Options::default();
-    (options.pre_vote, options.check_quorum) = (pre_vote, check_quorum);
-    options.election_timeout_us_min = ELECTION_TICKS as u64 * TICK_US;
-    options.election_timeout_us_max = ELECTION_TICKS as u64 * TICK_US * 2;
-    options.heartbeat_interval_us = TICK_US;
-    options.messages_in_flight_max = 4;
-    options.snapshot_every_entries = 0;
-    options
+    Options {
+        pre_vote,
+        check_quorum,
+        election_timeout_us_min: ELECTION_TICKS as u64 * TICK_US,
+        election_timeout_us_max: ELECTION_TICKS as u64 * TICK_US * 2,
+        heartbeat_interval_us: TICK_US,
+        messages_in_flight_max: 4,
+        snapshot_every_entries: 0,
+        ..Options::default()
+    }
 }
 
 fn run_schedule(seed: u64, tally: &mut Tally) {

@@ -4,7 +4,7 @@
 use std::sync::Arc;
 
 use lamplight_protocol::NodeId;
-use lamplight_raft::protocol::{BreakRules, Operation, Options, Raft, Violation};
+use lamplight_raft::protocol::{BreakRules, Operation, Options, Server, Violation};
 use lamplight_sim::act::repairs;
 use lamplight_sim::{
     Chaos, Cluster, ClusterSetup, Doer, Intervention, Scratch, Scripted, Step, Watcher, Workload,
@@ -13,21 +13,21 @@ use lamplight_sim::{
 #[derive(Default)]
 struct Violations(Vec<(u32, Violation)>);
 
-impl Watcher<Raft> for Violations {
-    fn step(&mut self, _: &Cluster<Raft>, step: &Step<'_, Raft>) {
+impl Watcher<Server> for Violations {
+    fn step(&mut self, _: &Cluster<Server>, step: &Step<'_, Server>) {
         self.0.extend(step.violation.map(|violation| (step.index, *violation)));
     }
 }
 
 struct Run {
-    cluster: Cluster<Raft>,
-    scratch: Scratch<Raft>,
+    cluster: Cluster<Server>,
+    scratch: Scratch<Server>,
     violations: Violations,
 }
 
 impl Run {
     fn new(nodes: u16, options: Options, chaos: Chaos, seed: u64) -> Run {
-        let setup = ClusterSetup::<Raft> {
+        let setup = ClusterSetup::<Server> {
             nodes,
             clients: 3,
             options,
@@ -73,7 +73,7 @@ impl Run {
             self.intervene(act);
         }
         for node in (0..self.cluster.setup().nodes).map(NodeId) {
-            if self.cluster.node(node).is_some_and(Raft::is_out) {
+            if self.cluster.node(node).is_some_and(Server::is_out) {
                 self.intervene(Intervention::Operation { node, operation: Operation::Readmit });
             }
         }
@@ -117,12 +117,12 @@ fn assert_safe_and_live(nodes: u16, seeds: std::ops::Range<u64>) {
             run.steps(2_500);
             // Operators go on with their work.
             for node in (0..nodes).map(NodeId) {
-                if run.cluster.node(node).is_some_and(Raft::is_out) {
+                if run.cluster.node(node).is_some_and(Server::is_out) {
                     run.intervene(Intervention::Operation { node, operation: Operation::Readmit });
                 }
                 let to = NodeId((node.0 + 1) % nodes);
                 let operation = Operation::TransferLeadership { to };
-                if seed % 4 == 3 && run.cluster.node(node).is_some_and(Raft::is_leader) {
+                if seed % 4 == 3 && run.cluster.node(node).is_some_and(Server::is_leader) {
                     run.intervene(Intervention::Operation { node, operation });
                 }
             }
@@ -141,7 +141,7 @@ fn assert_safe_and_live(nodes: u16, seeds: std::ops::Range<u64>) {
         );
         let members = run.cluster.nodes().iter().flatten().filter(|node| !node.is_out()).count();
         assert_eq!(members, usize::from(nodes), "everyone is back, nodes {nodes}, seed {seed}");
-        let furthest = run.cluster.nodes().iter().flatten().map(Raft::commit_index).max().unwrap();
+        let furthest = run.cluster.nodes().iter().flatten().map(Server::commit_index).max().unwrap();
         for node in run.cluster.nodes().iter().flatten() {
             assert!(
                 node.commit_index() + 20 > furthest,

@@ -3,7 +3,7 @@
 
 use std::sync::Arc;
 
-use lamplight_protocol::key_value::{Command, Outcome};
+use lamplight_protocol::key_value::{Command, Outcome, Store};
 use lamplight_protocol::wal::{Recovered, Tail};
 use lamplight_protocol::{
     ClientId, EffectBody, Effects, Input, NodeId, Participant, RequestId, Setup, Surroundings, SyncId,
@@ -11,8 +11,8 @@ use lamplight_protocol::{
 use lamplight_raft::protocol::message::{AppendEntries, AppendResult, Entries, InstallSnapshot};
 use lamplight_raft::protocol::storage::Persistent;
 use lamplight_raft::protocol::{
-    Answer, BreakRules, Entry, Log, Machine, Membership, Message, Operation, Options, Payload, Raft, Reason,
-    Record, Role, Term, Timer,
+    Answer, BreakRules, Entry, Log, Machine, Membership, Message, Operation, Options, Payload, Reason,
+    Record, Role, Server, Term, Timer,
 };
 use proptest::prelude::*;
 use rand::SeedableRng;
@@ -24,13 +24,13 @@ const CLIENT: ClientId = ClientId(0);
 struct Bench {
     nodes: u16,
     options: Options,
-    raft: Raft,
+    raft: Server,
     now_us: u64,
     random: Pcg64Mcg,
     /// Syncs that have not finished.
     syncs: Vec<SyncId>,
-    sent: Vec<(NodeId, Message)>,
-    replies: Vec<Answer>,
+    sent: Vec<(NodeId, Message<Store>)>,
+    replies: Vec<Answer<Outcome>>,
     reasons: Vec<Reason>,
 }
 
@@ -38,7 +38,7 @@ fn plain() -> Options {
     Options { pre_vote: false, check_quorum: false, ..Options::default() }
 }
 
-fn log_of(terms: &[Term]) -> Log {
+fn log_of(terms: &[Term]) -> Log<Store> {
     let mut log = Log::default();
     for term in terms {
         log.push(entry(*term));
@@ -46,7 +46,7 @@ fn log_of(terms: &[Term]) -> Log {
     log
 }
 
-fn entry(term: Term) -> Arc<Entry> {
+fn entry(term: Term) -> Arc<Entry<Store>> {
     Arc::new(Entry { term, payload: Payload::NoOp })
 }
 
@@ -61,11 +61,11 @@ impl Bench {
     }
 
     fn with_id(id: u16, nodes: u16, options: Options, term: Term, log: &[Term]) -> Bench {
-        let disk = Persistent { term, log: log_of(log), ..Persistent::default() }.records(NodeId(id));
+        let disk = Persistent { term, log: log_of(log), ..Persistent::default() }.records(NodeId(id), None);
         Bench::on_disk(id, nodes, options, disk)
     }
 
-    fn on_disk(id: u16, nodes: u16, options: Options, disk: Vec<Record>) -> Bench {
+    fn on_disk(id: u16, nodes: u16, options: Options, disk: Vec<Record<Store>>) -> Bench {
         let mut bench = Bench::started(id, nodes, options, disk);
         // What it has read is durable once it says so itself.
         bench.sync();
@@ -73,15 +73,15 @@ impl Bench {
     }
 
     fn on_disk_unsynced(id: u16, nodes: u16, options: Options, term: Term, log: &[Term]) -> Bench {
-        let disk = Persistent { term, log: log_of(log), ..Persistent::default() }.records(NodeId(id));
+        let disk = Persistent { term, log: log_of(log), ..Persistent::default() }.records(NodeId(id), None);
         Bench::started(id, nodes, options, disk)
     }
 
-    fn started(id: u16, nodes: u16, options: Options, disk: Vec<Record>) -> Bench {
+    fn started(id: u16, nodes: u16, options: Options, disk: Vec<Record<Store>>) -> Bench {
         options.validate(nodes).unwrap();
         let mut random = Pcg64Mcg::seed_from_u64(7);
         let mut effects = Effects::new();
-        let raft = Raft::start(
+        let raft = Server::start(
             Setup { id: NodeId(id), nodes, options: &options },
             Recovered { records: disk, tail: Tail::Clean },
             &mut Surroundings { now_us: 0, random: &mut random },
@@ -102,7 +102,7 @@ impl Bench {
         bench
     }
 
-    fn take(&mut self, mut effects: Effects<Raft>) {
+    fn take(&mut self, mut effects: Effects<Server>) {
         for effect in effects.drain() {
             self.reasons.push(effect.why);
             match effect.body {
@@ -114,7 +114,7 @@ impl Bench {
         }
     }
 
-    fn input(&mut self, input: Input<Raft>) {
+    fn input(&mut self, input: Input<Server>) {
         let mut effects = Effects::new();
         self.raft.handle(
             Setup { id: self.raft.id(), nodes: self.nodes, options: &self.options },
@@ -125,7 +125,7 @@ impl Bench {
         self.take(effects);
     }
 
-    fn hear(&mut self, from: u16, message: Message) {
+    fn hear(&mut self, from: u16, message: Message<Store>) {
         self.input(Input::Message { from: NodeId(from), message });
     }
 
@@ -145,11 +145,11 @@ impl Bench {
         }
     }
 
-    fn sent(&mut self) -> Vec<(u16, Message)> {
+    fn sent(&mut self) -> Vec<(u16, Message<Store>)> {
         self.sent.drain(..).map(|(to, message)| (to.0, message)).collect()
     }
 
-    fn replies(&mut self) -> Vec<Answer> {
+    fn replies(&mut self) -> Vec<Answer<Outcome>> {
         std::mem::take(&mut self.replies)
     }
 
@@ -182,11 +182,11 @@ impl Bench {
     }
 }
 
-fn request_vote(term: Term, last_log_index: u64, last_log_term: Term) -> Message {
+fn request_vote(term: Term, last_log_index: u64, last_log_term: Term) -> Message<Store> {
     Message::RequestVote { term, last_log_index, last_log_term, leadership_transfer: false }
 }
 
-fn append(term: Term, previous: (u64, Term), entries: &[Term], leader_commit: u64) -> Message {
+fn append(term: Term, previous: (u64, Term), entries: &[Term], leader_commit: u64) -> Message<Store> {
     Message::AppendEntries(AppendEntries {
         term,
         previous_log_index: previous.0,
@@ -197,7 +197,7 @@ fn append(term: Term, previous: (u64, Term), entries: &[Term], leader_commit: u6
     })
 }
 
-fn granted(sent: &[(u16, Message)]) -> Option<bool> {
+fn granted(sent: &[(u16, Message<Store>)]) -> Option<bool> {
     sent.iter().find_map(|(_, message)| match message {
         Message::RequestVoteResponse { vote_granted, .. } | Message::PreVoteResponse { vote_granted, .. } => {
             Some(*vote_granted)
@@ -232,7 +232,7 @@ fn figure_2_a_vote_survives_a_crash() {
     node.hear(1, request_vote(2, 1, 1));
     node.sync();
     assert_eq!(granted(&node.sent()), Some(true));
-    let mut again = Bench::on_disk(0, 3, plain(), node.raft.persistent().records(NodeId(0)));
+    let mut again = Bench::on_disk(0, 3, plain(), node.raft.persistent().records(NodeId(0), None));
     again.hear(2, request_vote(2, 9, 1));
     again.sync();
     assert_eq!(granted(&again.sent()), Some(false));
@@ -495,7 +495,7 @@ fn thesis_10_2_1_entries_are_pipelined_up_to_the_window_and_batched_behind_it() 
     let mut leader = Bench::new(2, options, 1, &[]).elect();
     leader.matched(1, 1);
     leader.sent();
-    let counts = |sent: Vec<(u16, Message)>| -> Vec<u64> {
+    let counts = |sent: Vec<(u16, Message<Store>)>| -> Vec<u64> {
         sent.iter()
             .filter_map(|(_, message)| match message {
                 Message::AppendEntries(append) => Some(append.entries.len()),
@@ -689,7 +689,7 @@ fn figure_2_what_a_process_reads_when_it_starts_is_not_durable_before_its_own_sy
     assert_eq!(node.sent(), [], "a power loss could still take what an earlier life left in the page cache");
     node.sync();
     let sent = node.sent();
-    let acknowledged = |(_, message): &(u16, Message)| {
+    let acknowledged = |(_, message): &(u16, Message<Store>)| {
         matches!(
             message,
             Message::AppendEntriesResponse { result: AppendResult::Matched { match_index: 3 }, .. }
@@ -728,7 +728,7 @@ fn a_readmission_is_for_one_incarnation_and_leaves_no_vote_in_the_term() {
             round: 0,
         })
     };
-    let is_flagged = |sent: Vec<(u16, Message)>| {
+    let is_flagged = |sent: Vec<(u16, Message<Store>)>| {
         sent.iter()
             .all(|(_, message)| matches!(message, Message::AppendEntriesResponse { counts: false, .. }))
     };
@@ -752,14 +752,14 @@ fn a_readmission_is_for_one_incarnation_and_leaves_no_vote_in_the_term() {
 
 // ---- whatever arrives ----
 
-fn any_entries() -> impl Strategy<Value = Entries> {
+fn any_entries() -> impl Strategy<Value = Entries<Store>> {
     prop::collection::vec(0..6u64, 0..4).prop_map(|mut terms| {
         terms.sort_unstable();
         Entries::of(terms.into_iter().map(entry).collect())
     })
 }
 
-fn any_input() -> impl Strategy<Value = Input<Raft>> {
+fn any_input() -> impl Strategy<Value = Input<Server>> {
     // Small numbers, which meet each other, and now and then some of which one cannot count on from there.
     let n = || {
         prop_oneof![
@@ -824,7 +824,7 @@ fn any_input() -> impl Strategy<Value = Input<Raft>> {
         (n(), n()).prop_map(|(term, incarnation)| Message::Readmit { term, incarnation }),
         (n(), n(), n(), n().prop_map(|offset| offset as u32), any::<bool>()).prop_map(
             |(term, last_included_index, last_included_term, offset_bytes, is_whole)| {
-                let machine = postcard::to_allocvec(&Machine::default()).unwrap();
+                let machine = postcard::to_allocvec(&Machine::<Store>::default()).unwrap();
                 let total_bytes = if is_whole { machine.len() as u32 } else { u32::MAX };
                 Message::InstallSnapshot(InstallSnapshot {
                     term,
@@ -855,7 +855,7 @@ fn any_input() -> impl Strategy<Value = Input<Raft>> {
 /// arrives. What has arrived of that stays.
 #[test]
 fn section_7_a_late_part_of_an_old_snapshot_does_not_disturb_a_newer_one() {
-    let machine: Arc<[u8]> = postcard::to_allocvec(&Machine::default()).unwrap().into();
+    let machine: Arc<[u8]> = postcard::to_allocvec(&Machine::<Store>::default()).unwrap().into();
     let total_bytes = machine.len() as u32;
     assert!(total_bytes > 1, "it can come in two parts");
     let part = |last_included_index, offset: usize, end: usize| {
@@ -914,7 +914,7 @@ proptest! {
                 if term.is_none() { committed.pop(); break; }
             }
             // What is on disk is always what a restart can go on with.
-            let disk = node.raft.persistent().records(NodeId(0));
+            let disk = node.raft.persistent().records(NodeId(0), None);
             let again = Bench::on_disk(0, 3, node.options.clone(), disk);
             prop_assert!(!again.raft.is_out());
             prop_assert_eq!(again.raft.log(), node.raft.log());

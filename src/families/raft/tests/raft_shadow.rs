@@ -13,9 +13,10 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
 use lamplight_check::Checkable;
+use lamplight_protocol::key_value::Store;
 use lamplight_protocol::{Effect, EffectBody, Input, NodeId, Participant, SyncId};
 use lamplight_raft::protocol::message::{AppendEntries, AppendResult};
-use lamplight_raft::protocol::{Message, Raft, Reason, Record, Role, Timer};
+use lamplight_raft::protocol::{Message, Reason, Record, Role, Server, Timer};
 use lamplight_sim::random::Stream;
 use lamplight_sim::{Chaos, Cluster, ClusterSetup, Doer, Happening, Intervention, Scratch, Step, Watcher};
 use raft::eraftpb::{ConfState, Entry, Message as TheirMessage, MessageType, Snapshot};
@@ -83,7 +84,7 @@ struct Shadow {
 
 impl Shadow {
     /// Starts from what ours has found on its disk. None of that is known to be durable yet.
-    fn of(ours: &Raft, setup: &ClusterSetup<Raft>) -> Shadow {
+    fn of(ours: &Server, setup: &ClusterSetup<Server>) -> Shadow {
         let (disk, log) = (MemStorage::new(), ours.log());
         let entries: Vec<Entry> = log.iter().map(|(index, entry)| their_entry(index, entry.term)).collect();
         let snapshot = their_snapshot(log.base_index(), log.base_term(), setup.nodes);
@@ -128,7 +129,7 @@ impl Shadow {
     }
 
     /// Takes a step beside ours, which had these effects.
-    fn follow(&mut self, input: Option<&Input<Raft>>, effects: &[Effect<Raft>]) {
+    fn follow(&mut self, input: Option<&Input<Server>>, effects: &[Effect<Server>]) {
         let noted = |is: fn(&Reason) -> bool| effects.iter().any(|effect| is(&effect.why));
         match input {
             Some(Input::Message { from, message }) => self.receive(*from, message, noted),
@@ -184,7 +185,12 @@ impl Shadow {
     }
 
     /// Hands it a message of ours in its own words; `noted` tells whether ours has given some reason for what it did with it.
-    fn receive(&mut self, from: NodeId, message: &Message, noted: impl Fn(fn(&Reason) -> bool) -> bool) {
+    fn receive(
+        &mut self,
+        from: NodeId,
+        message: &Message<Store>,
+        noted: impl Fn(fn(&Reason) -> bool) -> bool,
+    ) {
         use MessageType as Type;
         let raft = &mut self.node.raft;
         // Only ours has a clock that tells for how long the leader has been silent (thesis §4.2.3).
@@ -250,7 +256,7 @@ impl Shadow {
                 }
                 self.step(Type::MsgTimeoutNow, plain);
             }
-            Message::Readmit { .. } => unreachable!("no disk is lost"),
+            _ => unreachable!("no disk is lost, and only the leader of the original cluster serves reads"),
         }
     }
 
@@ -272,7 +278,7 @@ impl Shadow {
     }
 
     /// Theirs drops a message that begins below its commit index, and ours takes what is new in it. So it is handed that part.
-    fn append(&mut self, append: &AppendEntries, plain: TheirMessage) {
+    fn append(&mut self, append: &AppendEntries<Store>, plain: TheirMessage) {
         let (index, log_term) = (append.previous_log_index, append.previous_log_term);
         let mut message = TheirMessage { index, log_term, commit: append.leader_commit, ..plain };
         for (index, entry) in (index + 1..).zip(append.entries.as_slice()) {
@@ -316,7 +322,7 @@ impl Shadow {
     }
 
     /// Role, term, vote, leader, commit index, and the log as far as both have it.
-    fn compare(&self, ours: &Raft) -> Result<(), String> {
+    fn compare(&self, ours: &Server) -> Result<(), String> {
         let (raft, log) = (&self.node.raft, &self.node.raft.raft_log);
         let (vote, leader) = (their_id(ours.voted_for()), their_id(ours.leader()));
         let one = (ours.role(), ours.term(), vote, leader, ours.commit_index(), ours.log().last_index());
@@ -331,7 +337,7 @@ impl Shadow {
     }
 
     /// What kind of promise an effect of ours is, if it is one, and whether the shadow stands behind it.
-    fn vouches(&self, effect: &Effect<Raft>) -> Option<(&'static str, bool)> {
+    fn vouches(&self, effect: &Effect<Server>) -> Option<(&'static str, bool)> {
         use MessageType as Type;
         let raft = &self.node.raft;
         if let Reason::ReadConfirmed { round, read_index, .. } = effect.why {
@@ -376,12 +382,12 @@ struct Shadows {
     difference: Option<String>,
 }
 
-impl Watcher<Raft> for Shadows {
+impl Watcher<Server> for Shadows {
     fn wants_details(&self) -> bool {
         true
     }
 
-    fn step(&mut self, cluster: &Cluster<Raft>, step: &Step<'_, Raft>) {
+    fn step(&mut self, cluster: &Cluster<Server>, step: &Step<'_, Server>) {
         let mut count = |what| *self.tally.entry(what).or_default() += 1;
         let mut input = None;
         match step.happening {
@@ -417,12 +423,12 @@ impl Shadows {
     fn run(&mut self, seed: u64, broken: Option<u8>) -> Option<String> {
         let stream = &mut Stream::new(seed, 0);
         let nodes = [3, 5, 4, 7][seed as usize % 4];
-        let mut setup = Raft::draw_setup(nodes, stream);
-        let faults = Raft::fault_model(&setup);
+        let mut setup = Server::draw_setup(nodes, stream);
+        let faults = Server::fault_model(&setup);
         faults.draw_surroundings(&mut setup, stream);
         setup.chaos = Some(Chaos { lose_disk: 0, corrupt_tail: 0, ..faults.draw_chaos(nodes, stream) });
         if let Some(rule) = broken {
-            Raft::break_rule(&mut setup.options, rule);
+            Server::break_rule(&mut setup.options, rule);
         }
         let (mut cluster, mut scratch) = (Cluster::new(Arc::new(setup), seed), Scratch::default());
         self.of.clear();
@@ -471,7 +477,8 @@ fn ours_and_theirs_agree_at_every_step_of_many_more_runs() {
     agree_for(30_000);
 }
 
-/// Rules of which theirs knows nothing: it has no clients and no readmission.
+/// Rules of which theirs knows nothing: it has no clients and no readmission, and its runs have no membership changes, leases or
+/// follower reads. Its election timer is not compared.
 const OURS_ALONE: &[&str] = &[
     "ignore_sessions",
     "answer_before_commit",
@@ -483,12 +490,23 @@ const OURS_ALONE: &[&str] = &[
     "return_before_sync",
     "return_without_vote",
     "return_without_entry",
+    "skip_joint_consensus",
+    "ignore_old_majority",
+    "count_learners",
+    "keep_deleted_configuration",
+    "snapshot_without_configuration",
+    "heed_removed_server",
+    "read_after_lease_expiry",
+    "read_before_read_index",
+    "change_before_own_commit",
+    "reset_timer_on_every_request",
+    "ignore_cluster_id",
 ];
 
 /// An oracle that is told too much agrees with anything. This one finds every other rule broken, with no invariant to help it.
 #[test]
 fn a_shadow_does_not_follow_where_a_rule_is_broken() {
-    for rule in Raft::RULES.iter().filter(|rule| !OURS_ALONE.contains(&rule.name)) {
+    for rule in Server::RULES.iter().filter(|rule| !OURS_ALONE.contains(&rule.name)) {
         let found = (0..2_000).find_map(|seed| Shadows::default().run(seed, Some(rule.index)));
         println!("{}: {}", rule.name, found.unwrap_or_else(|| panic!("{} is not found", rule.name)));
     }

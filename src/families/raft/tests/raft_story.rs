@@ -5,7 +5,8 @@ use std::sync::Arc;
 
 use lamplight_protocol::key_value::Command;
 use lamplight_protocol::{ClientId, NodeId};
-use lamplight_raft::protocol::{Membership, Operation, Options, ProgressState, Raft, Role, Violation};
+use lamplight_raft::protocol::progress::ProgressState;
+use lamplight_raft::protocol::{Membership, Operation, Options, Role, Server, Violation};
 use lamplight_sim::{
     Cluster, ClusterSetup, DiskOptions, Doer, Intervention, LinkOptions, Problem, Scratch, Step, Unsynced,
     Watcher, Workload,
@@ -17,16 +18,16 @@ const SEEDS: std::ops::Range<u64> = 0..5;
 #[derive(Default)]
 struct Violations(Vec<Violation>);
 
-impl Watcher<Raft> for Violations {
-    fn step(&mut self, _: &Cluster<Raft>, step: &Step<'_, Raft>) {
+impl Watcher<Server> for Violations {
+    fn step(&mut self, _: &Cluster<Server>, step: &Step<'_, Server>) {
         self.0.extend(step.violation);
     }
 }
 
 /// A cluster in a story.
 struct Story {
-    cluster: Cluster<Raft>,
-    scratch: Scratch<Raft>,
+    cluster: Cluster<Server>,
+    scratch: Scratch<Server>,
     violations: Violations,
 }
 
@@ -37,7 +38,7 @@ impl Story {
         Story::with(seed, ClusterSetup { nodes, ..ClusterSetup::default() })
     }
 
-    fn with(seed: u64, setup: ClusterSetup<Raft>) -> Story {
+    fn with(seed: u64, setup: ClusterSetup<Server>) -> Story {
         assert_eq!(setup.validate(), Ok(()));
         let cluster = Cluster::new(Arc::new(setup), seed);
         Story { cluster, scratch: Scratch::default(), violations: Violations::default() }
@@ -55,7 +56,7 @@ impl Story {
     }
 
     /// Goes on until something is so, at most for ten seconds.
-    fn run_until(&mut self, what: &str, is_so: impl Fn(&Cluster<Raft>) -> bool) {
+    fn run_until(&mut self, what: &str, is_so: impl Fn(&Cluster<Server>) -> bool) {
         let until_us = self.cluster.now_us() + 10_000 * MS;
         while !is_so(&self.cluster) {
             let seed = self.cluster.seed();
@@ -99,10 +100,10 @@ impl Story {
     /// Goes on until there is a leader that a majority follows, and names it.
     fn leader(&mut self) -> NodeId {
         let nodes = usize::from(self.cluster.setup().nodes);
-        let settled = move |cluster: &Cluster<Raft>| {
+        let settled = move |cluster: &Cluster<Server>| {
             let leader = cluster.leader().and_then(|leader| cluster.node(leader));
             leader.is_some_and(|leader| {
-                let follows = |node: &&Raft| {
+                let follows = |node: &&Server| {
                     !node.is_out() && node.leader() == Some(leader.id()) && node.term() == leader.term()
                 };
                 cluster.nodes().iter().flatten().filter(follows).count() > nodes / 2
@@ -112,7 +113,7 @@ impl Story {
         self.cluster.leader().unwrap()
     }
 
-    fn node(&self, node: NodeId) -> &Raft {
+    fn node(&self, node: NodeId) -> &Server {
         self.cluster.node(node).unwrap()
     }
 
@@ -126,7 +127,7 @@ impl Story {
 
     /// All nodes that are up hold the same value.
     fn all_hold(&mut self, value: &str) {
-        let holds = |node: &Raft| node.store().get("a").as_deref() == Some(value);
+        let holds = |node: &Server| node.store().get("a").as_deref() == Some(value);
         self.run_until("all hold the value", |cluster| cluster.nodes().iter().flatten().all(holds));
     }
 }
@@ -229,7 +230,8 @@ fn thesis_6_4_a_deposed_leader_that_does_not_know_it_never_answers_a_read() {
         let command = Command::Get { key: "a".into() };
         story.act(Intervention::Command { client: ClientId(1), command });
         story.put_and_wait("new");
-        let asked = |cluster: &Cluster<Raft>| cluster.node(old).is_some_and(|node| node.waiting_reads() > 0);
+        let asked =
+            |cluster: &Cluster<Server>| cluster.node(old).is_some_and(|node| node.waiting_reads() > 0);
         story.run_until("the old leader is asked", asked);
         story.run_for(3_000 * MS);
         assert!(story.node(old).is_leader());

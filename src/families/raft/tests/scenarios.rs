@@ -139,15 +139,6 @@ fn a_lost_disk_keeps_its_node_out_until_it_is_readmitted() {
 }
 
 #[test]
-fn both_participants_have_the_same_scenarios_where_they_can() {
-    for (narrow, full) in lamplight_raft::Raft::presets().iter().zip(Server::presets()) {
-        assert_eq!((narrow.name, narrow.seed), (full.name, full.seed));
-        let text = serde_json::to_string(&(narrow.setup)()).unwrap();
-        assert_eq!(text, serde_json::to_string(&(full.setup)()).unwrap());
-    }
-}
-
-#[test]
 fn only_a_broken_change_or_too_much_drift_violates_an_invariant() {
     for name in ["figure-10", "lease-drift"] {
         let violations = |name: &str| run(name, None, 2_500_000).violations().count();

@@ -2,9 +2,8 @@
 
 use lamplight_check::evidence::in_language;
 use lamplight_protocol::{NodeId, Participant};
-use lamplight_raft::group::Options;
-use lamplight_raft::protocol::{Reason as BaseReason, Violation};
-use lamplight_raft::{Raft, Server};
+use lamplight_raft::Server;
+use lamplight_raft::protocol::{Options, Reason, Violation};
 use lamplight_scene::names::Roles;
 use lamplight_scene::{Lang, Portray};
 use lamplight_testkit::step_checkers::{first_finding, preset};
@@ -29,22 +28,17 @@ fn a_violation_does_not_guess_how_it_came_about() {
 #[test]
 fn narration_does_not_claim_what_a_broken_rule_skips() {
     for (rule, why, claim) in [
-        ("vote_not_persisted", BaseReason::VoteGranted { candidate: N2, term: 2 }, "has not voted"),
-        ("acknowledge_before_sync", BaseReason::Acknowledges { match_index: 3 }, "is durable"),
-        ("answer_before_sync", BaseReason::Durable { last_index: 3 }, "fsync completes"),
-        ("answer_before_commit", BaseReason::AppliedAndAnswered { index: 3, term: 2 }, "committed entry"),
-        ("apply_uncommitted", BaseReason::CommitLearned { leader: N2, commit: 3 }, "leaderCommit"),
-        (
-            "transfer_without_election",
-            BaseReason::ToldToTimeOutNow { leader: N2, term: 2 },
-            "starts an election",
-        ),
-        ("return_without_entry", BaseReason::Returns { leader: N2, term: 2, last_index: 3 }, "is committed"),
+        ("vote_not_persisted", Reason::VoteGranted { candidate: N2, term: 2 }, "has not voted"),
+        ("acknowledge_before_sync", Reason::Acknowledges { match_index: 3 }, "is durable"),
+        ("answer_before_sync", Reason::Durable { last_index: 3 }, "fsync completes"),
+        ("answer_before_commit", Reason::AppliedAndAnswered { index: 3, term: 2 }, "committed entry"),
+        ("apply_uncommitted", Reason::CommitLearned { leader: N2, commit: 3 }, "leaderCommit"),
+        ("transfer_without_election", Reason::ToldToTimeOutNow { leader: N2, term: 2 }, "starts an election"),
+        ("return_without_entry", Reason::Returns { leader: N2, term: 2, last_index: 3 }, "is committed"),
     ] {
         let mut options = Options::default();
-        let text = |options: &Options| {
-            Server::named_reason(&why.into(), N1, &Roles::<Server>::new(options, Lang::En))
-        };
+        let text =
+            |options: &Options| Server::named_reason(&why, N1, &Roles::<Server>::new(options, Lang::En));
         assert!(text(&options).contains(claim), "{rule}");
         Server::break_rule(
             &mut options,
@@ -65,19 +59,14 @@ fn a_finding_is_in_the_language_of_the_reader() {
     assert!(finding(Lang::Zh).contains("选票持久化之前"));
 }
 
-fn assert_grouped<P: Portray>() {
+#[test]
+fn every_rule_has_one_topic() {
     let mut grouped: Vec<String> =
-        P::setup_form(Lang::En).rule_groups.into_iter().flat_map(|group| group.fields).collect();
-    let mut names: Vec<&str> = P::RULES.iter().map(|rule| rule.name).collect();
+        Server::setup_form(Lang::En).rule_groups.into_iter().flat_map(|group| group.fields).collect();
+    let mut names: Vec<&str> = Server::RULES.iter().map(|rule| rule.name).collect();
     grouped.sort_unstable();
     names.sort_unstable();
     assert_eq!(grouped, names);
-}
-
-#[test]
-fn every_rule_has_one_topic() {
-    assert_grouped::<Server>();
-    assert_grouped::<Raft>();
 }
 
 #[test]

@@ -7,8 +7,7 @@ use lamplight_check::step_checker::StepChecker;
 use lamplight_protocol::key_value::{Outcome, Store};
 use lamplight_protocol::{Effect, EffectBody, NodeId, NodeSet};
 use lamplight_raft::Server;
-use lamplight_raft::group::{MessageOf, Operation, ReadPolicy, Record, Timer};
-use lamplight_raft::protocol::Answer;
+use lamplight_raft::protocol::{Answer, Message, Operation, ReadPolicy, Record, Timer};
 use lamplight_sim::{
     Chaos, Cluster, ClusterSetup, DiskOptions, Happening, Intervention, InterventionOf, Scratch, Scripted,
     Step, Watcher, Workload,
@@ -118,18 +117,18 @@ fn an_unaltered_run_has_no_finding() {
 fn each_omitted_effect_is_reported() {
     let setup = eventful();
     let fires = |alter, expected| assert_fires(&setup, alter, expected);
-    fires(omit!(Body::Send { message: MessageOf::PreVote { .. }, .. }), "for votes");
+    fires(omit!(Body::Send { message: Message::PreVote { .. }, .. }), "for votes");
     fires(omit!(Body::SetTimer { timer: Timer::Election, .. }), "did not reset its election timer");
     fires(omit!(Body::SetTimer { timer: Timer::CheckQuorum, .. }), "no CheckQuorum timer");
     fires(omit!(Body::Append { record: Record::<Store>::HardState { .. } }), "the ones in its records");
     fires(omit!(Body::Sync { .. }), "did not call fsync");
     fires(omit!(Body::Rewrite { .. }), "did not write its snapshot");
-    fires(omit!(Body::Send { message: MessageOf::AppendEntriesResponse { .. }, .. }), "did not respond");
-    fires(omit!(Body::Send { message: MessageOf::AppendEntries(_), .. }), "did not send a new heartbeat");
-    fires(omit!(Body::Send { message: MessageOf::InstallSnapshot(_), .. }), "snapshot transfer");
-    fires(omit!(Body::Send { message: MessageOf::TimeoutNow { .. }, .. }), "did not send TimeoutNow");
-    fires(omit!(Body::Send { message: MessageOf::Readmit { .. }, .. }), "requests for readmission");
-    fires(omit!(Body::Send { message: MessageOf::ReadIndex { .. }, .. }), "for a read index");
+    fires(omit!(Body::Send { message: Message::AppendEntriesResponse { .. }, .. }), "did not respond");
+    fires(omit!(Body::Send { message: Message::AppendEntries(_), .. }), "did not send a new heartbeat");
+    fires(omit!(Body::Send { message: Message::InstallSnapshot(_), .. }), "snapshot transfer");
+    fires(omit!(Body::Send { message: Message::TimeoutNow { .. }, .. }), "did not send TimeoutNow");
+    fires(omit!(Body::Send { message: Message::Readmit { .. }, .. }), "requests for readmission");
+    fires(omit!(Body::Send { message: Message::ReadIndex { .. }, .. }), "for a read index");
     fires(omit!(Body::Reply { answer: Answer::Unavailable(_), .. }), "Unavailable (Overloaded)");
     fires(omit!(Body::Reply { answer: Answer::Done(Outcome::Applied), .. }), "but did not reply");
     fires(omit!(Body::Reply { answer: Answer::Done(Outcome::Value(_)), .. }), "did not serve");

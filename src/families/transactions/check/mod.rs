@@ -15,7 +15,7 @@ use lamplight_check::run::Plan;
 use lamplight_check::step_checker::StepChecker;
 use lamplight_check::{Checkable, FaultModel, Judgement, Tolerance};
 use lamplight_protocol::{ClientId, NodeId};
-use lamplight_raft::group;
+use lamplight_raft::protocol::group;
 use lamplight_sim::random::Stream;
 use lamplight_sim::{Cluster, ClusterSetup};
 

@@ -5,7 +5,7 @@
 use std::sync::Arc;
 
 use lamplight_protocol::{ClientId, NodeId, RequestId, RuleSet};
-use lamplight_raft::group::StateMachine;
+use lamplight_raft::protocol::group::StateMachine;
 use serde::{Deserialize, Serialize};
 
 use super::{

@@ -1,6 +1,6 @@
 //! Messages, timers and their names.
 
-use lamplight_raft::group;
+use lamplight_raft::protocol::group;
 use serde::{Deserialize, Serialize};
 
 use super::{Action, CallId, Machine, Request, Response, Timestamp};

@@ -37,7 +37,7 @@ use lamplight_protocol::wal::Recovered;
 use lamplight_protocol::{
     Disposition, Effects, Input, OptionError, Participant, RuleName, Setup, Surroundings,
 };
-use lamplight_raft::group::{self, Group};
+use lamplight_raft::protocol::group::{self, Group};
 pub use machine::{Entry, Machine, Output};
 pub use message::{Message, Timer};
 pub use monitor::{TransactionMonitor, Violation, WriteSkew};

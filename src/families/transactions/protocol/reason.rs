@@ -1,7 +1,7 @@
 //! Why a node does what it does.
 
 use lamplight_protocol::{ClientId, NodeId};
-use lamplight_raft::group;
+use lamplight_raft::protocol::group;
 use serde::Serialize;
 
 use super::{

@@ -8,7 +8,7 @@ use std::sync::Arc;
 use lamplight_protocol::sorted::SortedSet;
 use lamplight_protocol::wal::Recovered;
 use lamplight_protocol::{ClientId, Input, NodeId, NodeSet, RequestId, Setup};
-use lamplight_raft::group::{self, Embedded, Group};
+use lamplight_raft::protocol::group::{self, Embedded, Group};
 
 use super::driver::Driver;
 use super::{
@@ -38,11 +38,12 @@ struct Leadership {
 
 fn raft_options(id: GroupId, nodes: u16, options: &Options) -> group::Options {
     let members = options.members(id, nodes);
-    let mut raft = group::Options::default();
-    raft.voters = Some(NodeSet::all(members.end).without(NodeSet::all(members.start)));
-    raft.snapshot_every_entries = options.snapshot_every_entries;
-    raft.log_tail_entries = options.snapshot_every_entries / 4;
-    raft
+    group::Options {
+        voters: Some(NodeSet::all(members.end).without(NodeSet::all(members.start))),
+        snapshot_every_entries: options.snapshot_every_entries,
+        log_tail_entries: options.snapshot_every_entries / 4,
+        ..group::Options::default()
+    }
 }
 
 impl Replica {

@@ -3,7 +3,7 @@
 use std::mem::discriminant;
 
 use lamplight_protocol::{Lane, Standing, Watched};
-use lamplight_raft::Group;
+use lamplight_raft::protocol::group::Group;
 
 use super::{KeyResponse, Reason, Transactions};
 

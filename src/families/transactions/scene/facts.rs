@@ -2,7 +2,7 @@
 
 use lamplight_protocol::NodeId;
 use lamplight_protocol::sorted::SortedSet;
-use lamplight_raft::group::{LogPayload, PayloadRef, Role};
+use lamplight_raft::protocol::group::Role;
 use lamplight_scene::facts::{ClusterFactOf, FactKind, FactName, FactOf, FactValue, Verb, VerbTest};
 use lamplight_scene::lang::Caption;
 use lamplight_scene::{Lang, word};
@@ -11,8 +11,8 @@ use lamplight_sim::Cluster;
 use super::names::shard_number;
 use crate::protocol::gateway::{Phase, Transaction};
 use crate::protocol::{
-    Action, Directory, Entry, GroupId, Key, Lock, Machine, Mutation, Options, Request, Routes, Row, Shard,
-    ShardId, Slot, TransactionMonitor, Transactions, Write,
+    Action, Directory, Entry, GroupId, Key, Lock, Mutation, Options, Request, Routes, Row, Shard, ShardId,
+    Slot, TransactionMonitor, Transactions, Write,
 };
 
 /// How many accounts have facts of their own, and a place in the headline.
@@ -257,9 +257,7 @@ pub(super) fn has_logged_commit(cluster: &Cluster<Transactions>, shard: ShardId,
     let members = setup.options.members(GroupId::Shard(shard), setup.nodes);
     let replicas = members.filter_map(|id| cluster.node(NodeId(id))?.raft());
     let mut unapplied = replicas.flat_map(|raft| raft.log().iter_from(raft.applied_index() + 1));
-    unapplied.any(|(_, entry)| {
-        matches!(LogPayload::<Machine>::view(&entry.payload), PayloadRef::Command(_, entry) if is_commit(entry))
-    })
+    unapplied.any(|(_, entry)| entry.payload.command().is_some_and(is_commit))
 }
 
 /// Each key once, also while it moves.

@@ -1,7 +1,7 @@
 //! How things stand: the groups without a leader, the oldest lock, the move in progress, or else the balances.
 
 use lamplight_protocol::NodeId;
-use lamplight_raft::Group;
+use lamplight_raft::protocol::group::Group;
 use lamplight_scene::{Lang, say, word};
 use lamplight_sim::Cluster;
 

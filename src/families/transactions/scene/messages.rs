@@ -1,6 +1,6 @@
 //! How messages, timers and records look and read.
 
-use lamplight_raft::group::{self, LogPayload, PayloadRef};
+use lamplight_raft::protocol::group::{self, Payload};
 use lamplight_scene::model::{Field, Tone};
 use lamplight_scene::names::Names;
 use lamplight_scene::portray::Face;
@@ -129,7 +129,7 @@ fn response_fields(response: &Response, names: &dyn Names) -> Vec<Field> {
 
 fn raft_fields(message: &group::Message<Machine>, lang: Lang) -> Vec<Field> {
     let mut fields = vec![field(word!(lang, "term", "任期"), message.term())];
-    if let group::Message::<Machine>::AppendEntries(append) = message {
+    if let group::Message::AppendEntries(append) = message {
         fields.extend([
             field(word!(lang, "entries", "条目数"), append.entries.len()),
             field("leaderCommit", append.leader_commit),
@@ -216,9 +216,9 @@ fn entry_text(entry: &Entry, lang: Lang) -> String {
 pub(super) fn record_text(record: &Record, lang: Lang) -> String {
     match record {
         Record::Entry { index, entry } => {
-            let content = match LogPayload::<Machine>::view(&entry.payload) {
-                PayloadRef::Command(_, entry) => entry_text(entry, lang),
-                PayloadRef::NoOp => say!(lang, "no-op", "空操作"),
+            let content = match &entry.payload {
+                Payload::Command { command, .. } | Payload::OwnCommand(command) => entry_text(command, lang),
+                Payload::NoOp => say!(lang, "no-op", "空操作"),
                 _ => say!(lang, "Raft membership", "Raft 成员变更"),
             };
             say!(lang, "entry {index}: {content}", "条目 {index}：{content}")

@@ -1,7 +1,8 @@
 //! A sentence, a weight and a source for each reason.
 
 use lamplight_protocol::{NodeId, RuleSet, Watched};
-use lamplight_raft::{group, member_narration, protocol as raft};
+use lamplight_raft::member_narration;
+use lamplight_raft::protocol::group;
 use lamplight_scene::names::Names;
 use lamplight_scene::{Lang, say, word};
 
@@ -487,7 +488,7 @@ pub(super) fn weight(why: &R) -> u8 {
         | R::Releases { .. }
         | R::Collects { deleted: 1.., .. } => 9,
         _ if Transactions::is_milestone(why) => 8,
-        R::Raft(group::Reason::Base(raft::Reason::BecameLeader { .. }))
+        R::Raft(group::Reason::BecameLeader { .. })
         | R::Executes { .. }
         | R::CommitsPrimary { .. }
         | R::ResolvesLock { .. }

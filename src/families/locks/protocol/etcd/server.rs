@@ -7,7 +7,7 @@
 use lamplight_protocol::sorted::SortedMap;
 use lamplight_protocol::wal::Recovered;
 use lamplight_protocol::{ClientId, Input, NodeId, NodeSet, RequestId, Setup};
-use lamplight_raft::group::{self, Embedded, Group};
+use lamplight_raft::protocol::group::{self, Embedded, Group};
 
 use super::{Call, Change, Reply, Status, Store, Watch};
 use crate::protocol::{Context, Locks, Message, Options, Owner, Reason, Record, Timer};
@@ -44,9 +44,8 @@ struct Pending {
 }
 
 fn raft_options(nodes: u16, options: &Options) -> group::Options {
-    let mut raft = group::Options::default();
-    raft.voters = Some(NodeSet::all(nodes).without(NodeSet::all(options.servers(nodes).start)));
-    raft
+    let voters = NodeSet::all(nodes).without(NodeSet::all(options.servers(nodes).start));
+    group::Options { voters: Some(voters), ..group::Options::default() }
 }
 
 impl Server {

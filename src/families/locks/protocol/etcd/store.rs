@@ -1,7 +1,7 @@
 //! The replicated state: leases, and the keys that form the queue. It has no clock; expiry is a logged revocation.
 
 use lamplight_protocol::{ClientId, RequestId};
-use lamplight_raft::group::StateMachine;
+use lamplight_raft::protocol::group::StateMachine;
 use serde::{Deserialize, Serialize};
 
 use crate::protocol::Owner;

@@ -10,7 +10,7 @@ use std::sync::Arc;
 
 use lamplight_protocol::wal::Recovered;
 use lamplight_protocol::{Input, NodeId, NodeSet, Setup};
-use lamplight_raft::group::{self, Embedded, Group};
+use lamplight_raft::protocol::group::{self, Embedded, Group};
 
 use super::{
     Context, ContextExt, Image, LogEnd, Message, Metadata, Operation, Options, Queue, Reason, Record, Timer,
@@ -37,11 +37,13 @@ struct Active {
 }
 
 fn raft_options(nodes: u16, options: &Options) -> group::Options {
-    let mut raft = group::Options::default();
-    raft.voters = Some(NodeSet::all(nodes).without(NodeSet::all(options.first_controller())));
-    // A snapshot is no larger than one entry.
-    (raft.snapshot_every_entries, raft.log_tail_entries) = (32, 8);
-    raft
+    group::Options {
+        voters: Some(NodeSet::all(nodes).without(NodeSet::all(options.first_controller()))),
+        // A snapshot is no larger than one entry.
+        snapshot_every_entries: 32,
+        log_tail_entries: 8,
+        ..group::Options::default()
+    }
 }
 
 impl Controller {

@@ -4,7 +4,7 @@ use lamplight_check::require;
 
 use super::Verdict;
 use super::turn::Turn;
-use crate::group::{Index, MessageOf};
+use crate::protocol::{Index, Message};
 
 /// The entries that a leader keeps, in addition to the tail, for followers that are sent a snapshot.
 #[derive(Clone, Copy, Default)]
@@ -18,8 +18,7 @@ pub(super) struct Retention {
 pub(super) fn check(turn: &Turn, retention: Retention) -> Verdict {
     let (id, before, after) = (turn.id, &turn.before, &turn.after);
     let (commit, every) = (after.commit, u64::from(turn.options.snapshot_every_entries));
-    let installs =
-        commit > before.commit && matches!(turn.message(), Some((_, MessageOf::InstallSnapshot(_))));
+    let installs = commit > before.commit && matches!(turn.message(), Some((_, Message::InstallSnapshot(_))));
     let is_due = every > 0 && commit > before.commit && commit >= before.snapshot + every;
     if !installs && !is_due {
         require!(

@@ -10,24 +10,24 @@ use lamplight_check::node_step::NodeStep;
 use lamplight_check::rule::CheckedRule;
 use lamplight_check::step_checker::StepChecker;
 use lamplight_protocol::NodeId;
+use lamplight_protocol::key_value::Store;
 use lamplight_sim::{Cluster, Step};
 
-use super::turn::Message;
 use crate::check::rule_names as rule;
-use crate::group::message::AppendResult;
-use crate::group::{MessageOf, Server, Term, Timer};
+use crate::protocol::message::AppendResult;
+use crate::protocol::{Message, Server, Term, Timer};
 
 #[derive(Default)]
 pub(super) struct ElectionTimer {
     terms: BTreeMap<NodeId, Term>,
 }
 
-fn is_rejection(message: &Message) -> bool {
+fn is_rejection(message: &Message<Store>) -> bool {
     matches!(
         message.content(),
-        MessageOf::PreVoteResponse { vote_granted: false, .. }
-            | MessageOf::RequestVoteResponse { vote_granted: false, .. }
-            | MessageOf::AppendEntriesResponse { result: AppendResult::OldTerm, .. }
+        Message::PreVoteResponse { vote_granted: false, .. }
+            | Message::RequestVoteResponse { vote_granted: false, .. }
+            | Message::AppendEntriesResponse { result: AppendResult::OldTerm, .. }
     )
 }
 

@@ -10,7 +10,7 @@ use super::quorum::{is_quorum, members, voters};
 use super::syncs::{STALL_TIMEOUTS, Syncs};
 use super::turn::{State, Turn};
 use super::{Verdict, is_sync};
-use crate::group::{MessageOf, Role, Term, Timer};
+use crate::protocol::{Message, Role, Term, Timer};
 
 /// A candidate waits longer after so many consecutive elections.
 const PROMPT_ELECTIONS: u64 = 2;
@@ -74,12 +74,10 @@ pub(super) struct Elections {
 fn higher_term(turn: &Turn) -> Option<Term> {
     let (from, message) = turn.message()?;
     let is_binding = match message {
-        MessageOf::AppendEntries(_)
-        | MessageOf::InstallSnapshot(_)
-        | MessageOf::RequestVoteResponse { .. } => true,
-        MessageOf::PreVoteResponse { vote_granted, .. } => !vote_granted,
-        MessageOf::RequestVote { .. } => turn.vote_due().is_some(),
-        MessageOf::AppendEntriesResponse { .. } | MessageOf::InstallSnapshotResponse { .. } => {
+        Message::AppendEntries(_) | Message::InstallSnapshot(_) | Message::RequestVoteResponse { .. } => true,
+        Message::PreVoteResponse { vote_granted, .. } => !vote_granted,
+        Message::RequestVote { .. } => turn.vote_due().is_some(),
+        Message::AppendEntriesResponse { .. } | Message::InstallSnapshotResponse { .. } => {
             !turn.before.leads() || members(&turn.before.configuration).contains(from)
         }
         _ => false,
@@ -88,7 +86,7 @@ fn higher_term(turn: &Turn) -> Option<Term> {
 }
 
 fn granted_candidate(turn: &Turn) -> Option<NodeId> {
-    let (from, MessageOf::RequestVote { .. }) = turn.message()? else { return None };
+    let (from, Message::RequestVote { .. }) = turn.message()? else { return None };
     turn.vote_due()?.then_some(from)
 }
 
@@ -104,7 +102,7 @@ fn times_out(turn: &Turn) -> bool {
 impl Elections {
     pub(super) fn check(&mut self, turn: &Turn, syncs: &Syncs) -> Verdict {
         let id = turn.id;
-        let has_asked = turn.sends().any(|(_, message)| matches!(message, MessageOf::RequestVote { .. }));
+        let has_asked = turn.sends().any(|(_, message)| matches!(message, Message::RequestVote { .. }));
         // A candidate asks, and counts its own vote, once that vote is durable.
         let asks = turn.before.role == Role::Candidate
             && is_sync(turn.input)
@@ -141,17 +139,17 @@ impl Elections {
         }
         next.vote = granted_candidate(turn).or(next.vote);
         match (turn.message(), next.role) {
-            (Some((from, MessageOf::PreVoteResponse { term, vote_granted })), Role::PreCandidate)
+            (Some((from, Message::PreVoteResponse { term, vote_granted })), Role::PreCandidate)
                 if !vote_granted || *term == own.term + 1 =>
             {
                 self.poll.add(from, *vote_granted);
             }
-            (Some((from, MessageOf::RequestVoteResponse { term, vote_granted })), Role::Candidate)
+            (Some((from, Message::RequestVoteResponse { term, vote_granted })), Role::Candidate)
                 if *term == own.term =>
             {
                 self.poll.add(from, *vote_granted);
             }
-            (Some((_, MessageOf::TimeoutNow { term })), _) if *term >= own.term && own.awaits_leader() => {
+            (Some((_, Message::TimeoutNow { term })), _) if *term >= own.term && own.awaits_leader() => {
                 return self.campaign(turn, *term, true);
             }
             _ if times_out(turn) && !turn.options.pre_vote => return self.campaign(turn, own.term, false),
@@ -185,19 +183,14 @@ impl Elections {
         let (last_log_index, last_log_term) = (own.end.index, own.end.term);
         let due = if asks {
             let leadership_transfer = self.is_transfer;
-            Some(MessageOf::RequestVote {
-                term: own.term,
-                last_log_index,
-                last_log_term,
-                leadership_transfer,
-            })
+            Some(Message::RequestVote { term: own.term, last_log_index, last_log_term, leadership_transfer })
         } else {
-            let request = MessageOf::PreVote { term: own.term + 1, last_log_index, last_log_term };
+            let request = Message::PreVote { term: own.term + 1, last_log_index, last_log_term };
             (times_out(turn) && turn.options.pre_vote).then_some(request)
         };
         let mut asked = NodeSet::EMPTY;
         for (to, message) in turn.sends() {
-            if matches!(message, MessageOf::PreVote { .. } | MessageOf::RequestVote { .. }) {
+            if matches!(message, Message::PreVote { .. } | Message::RequestVote { .. }) {
                 require!(
                     Some(message) == due.as_ref(),
                     "{id} sent {to} {}, which does not follow from its term {} and its log",

@@ -6,8 +6,8 @@ use lamplight_protocol::key_value::Store;
 use super::Verdict;
 use super::responses::Owed;
 use super::turn::{LogEnd, Turn};
-use crate::group::message::{AppendEntriesOf, AppendResult, InstallSnapshot};
-use crate::group::{Index, MessageOf, Payload};
+use crate::protocol::message::{AppendEntries, AppendResult, InstallSnapshot};
+use crate::protocol::{Index, Message};
 
 /// The consecutive bytes of one snapshot that have arrived.
 #[derive(Clone, Copy)]
@@ -32,19 +32,19 @@ impl Follower {
         let (own, counts) = (&turn.before, !turn.before.is_out);
         let mut expected = Expected { end: own.end, commit: own.commit };
         let owed = turn.message().and_then(|(_, message)| match message {
-            MessageOf::PreVote { term, .. } => turn.vote_due().map(|vote_granted| {
+            Message::PreVote { term, .. } => turn.vote_due().map(|vote_granted| {
                 let term = if vote_granted { *term } else { own.term };
-                Owed::Exactly(MessageOf::PreVoteResponse { term, vote_granted })
+                Owed::Exactly(Message::PreVoteResponse { term, vote_granted })
             }),
-            MessageOf::RequestVote { term, .. } => turn.vote_due().map(|vote_granted| {
-                Owed::Exactly(MessageOf::RequestVoteResponse { term: own.term.max(*term), vote_granted })
+            Message::RequestVote { term, .. } => turn.vote_due().map(|vote_granted| {
+                Owed::Exactly(Message::RequestVoteResponse { term: own.term.max(*term), vote_granted })
             }),
-            MessageOf::AppendEntries(_) | MessageOf::InstallSnapshot(_) if turn.leader_heard().is_none() => {
+            Message::AppendEntries(_) | Message::InstallSnapshot(_) if turn.leader_heard().is_none() => {
                 let (term, result) = (own.term, AppendResult::OldTerm);
-                Some(Owed::Exactly(MessageOf::AppendEntriesResponse { term, round: 0, result, counts }))
+                Some(Owed::Exactly(Message::AppendEntriesResponse { term, round: 0, result, counts }))
             }
-            MessageOf::AppendEntries(request) => Some(append(turn, request, &mut expected)),
-            MessageOf::InstallSnapshot(chunk) => Some(self.receive(turn, chunk, &mut expected)),
+            Message::AppendEntries(request) => Some(append(turn, request, &mut expected)),
+            Message::InstallSnapshot(chunk) => Some(self.receive(turn, chunk, &mut expected)),
             _ => None,
         });
         if turn.after.leads() {
@@ -69,7 +69,7 @@ impl Follower {
                 }
             }
         }
-        Owed::Exactly(MessageOf::InstallSnapshotResponse {
+        Owed::Exactly(Message::InstallSnapshotResponse {
             term: chunk.term,
             last_included_index: end.index,
             offset_bytes: chunk.offset_bytes,
@@ -80,8 +80,8 @@ impl Follower {
     }
 }
 
-fn append(turn: &Turn, request: &AppendEntriesOf<Payload<Store>>, expected: &mut Expected) -> Owed {
-    let AppendEntriesOf { term, round, previous_log_index, previous_log_term, .. } = *request;
+fn append(turn: &Turn, request: &AppendEntries<Store>, expected: &mut Expected) -> Owed {
+    let AppendEntries { term, round, previous_log_index, previous_log_term, .. } = *request;
     let (own, log, counts) = (&turn.before, turn.old_log, !turn.before.is_out);
     // Compacted entries are committed, so they match those of every current leader.
     if previous_log_index >= own.base && log.term(previous_log_index) != Some(previous_log_term) {
@@ -90,7 +90,7 @@ fn append(turn: &Turn, request: &AppendEntriesOf<Payload<Store>>, expected: &mut
             candidates.find(|index| log.term(*index) <= Some(previous_log_term)).unwrap_or(own.base);
         let hint_term = log.term(hint_index).unwrap_or(0);
         let result = AppendResult::Rejected { previous_log_index, hint_index, hint_term };
-        return Owed::Exactly(MessageOf::AppendEntriesResponse { term, round, result, counts });
+        return Owed::Exactly(Message::AppendEntriesResponse { term, round, result, counts });
     }
     let index = previous_log_index + request.entries.len();
     let last = request.entries.as_slice().last();

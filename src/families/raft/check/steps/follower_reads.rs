@@ -11,8 +11,7 @@ use lamplight_protocol::{Input, NodeId};
 use super::Verdict;
 use super::replies::{Call, Replies, value_of};
 use super::turn::Turn;
-use crate::group::server::Answer;
-use crate::group::{Index, MessageOf};
+use crate::protocol::{Answer, Index, Message};
 
 /// Later numbers are compared with so many of the node's first ones, which a counter would repeat after a restart.
 const NUMBERS_MAX: usize = 256;
@@ -49,7 +48,7 @@ impl FollowerReads {
             _ => Ok(()),
         };
         let response = turn.message().and_then(|(_, message)| match message {
-            MessageOf::ReadIndexResponse { read, read_index, .. } => Some((*read, *read_index)),
+            Message::ReadIndexResponse { read, read_index, .. } => Some((*read, *read_index)),
             _ => None,
         });
         self.waiting.retain_mut(|read| {
@@ -84,7 +83,7 @@ impl FollowerReads {
             return Ok(());
         }
         let sent = turn.sends().find_map(|(to, message)| match message {
-            MessageOf::ReadIndex { read, .. } if to == leader => Some(*read),
+            Message::ReadIndex { read, .. } if to == leader => Some(*read),
             _ => None,
         });
         let Some(number) = sent else {

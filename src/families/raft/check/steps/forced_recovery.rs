@@ -5,7 +5,7 @@ use lamplight_protocol::NodeSet;
 
 use super::Verdict;
 use super::turn::{LogEnd, Turn};
-use crate::group::{Configuration, Role};
+use crate::protocol::{Configuration, Role};
 
 pub(super) fn check(turn: &Turn) -> Verdict {
     let (id, before, after) = (turn.id, &turn.before, &turn.after);

@@ -11,7 +11,7 @@ use lamplight_protocol::{ClientId, RequestId};
 
 use super::Verdict;
 use super::log_copy::LogCopy;
-use crate::group::{Configuration, Index, Payload, Server, Term};
+use crate::protocol::{Configuration, Index, Payload, Server, Term};
 
 pub(super) struct History {
     last_index: Index,

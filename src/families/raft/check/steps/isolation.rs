@@ -11,8 +11,7 @@ use lamplight_sim::{Cluster, Step};
 
 use super::Verdict;
 use crate::check::rule_names as rule;
-use crate::group::server::Answer;
-use crate::group::{ClusterId, Server, Term};
+use crate::protocol::{Answer, ClusterId, Server, Term};
 
 #[derive(Default)]
 pub(super) struct Isolation {

@@ -7,7 +7,7 @@ use lamplight_check::step_checker::StepChecker;
 use lamplight_sim::{Cluster, Happening, Intervention, Step};
 
 use crate::check::rule_names as rule;
-use crate::group::{ReadPolicy, Server};
+use crate::protocol::{ReadPolicy, Server};
 
 const PROPERTY: &str = "one leader during a lease";
 /// A drifting clock rounds down to whole microseconds.

@@ -5,17 +5,13 @@ use std::sync::Arc;
 
 use lamplight_protocol::key_value::Store;
 
-use crate::group::log::{EntryOf, LogOf};
-use crate::group::{Configuration, Index, Payload, Server, Term};
-
-pub(super) type Entry = EntryOf<Payload<Store>>;
-type Log = LogOf<Payload<Store>>;
+use crate::protocol::{Configuration, Entry, Index, Log, Payload, Server, Term};
 
 #[derive(Default)]
 pub(super) struct LogCopy {
     base_index: Index,
     base_term: Term,
-    entries: VecDeque<Arc<Entry>>,
+    entries: VecDeque<Arc<Entry<Store>>>,
     /// The configuration entries after the commit index.
     pending: Vec<(Index, Configuration)>,
 }
@@ -25,7 +21,7 @@ impl LogCopy {
         self.base_index + self.entries.len() as u64
     }
 
-    pub(super) fn get(&self, index: Index) -> Option<&Arc<Entry>> {
+    pub(super) fn get(&self, index: Index) -> Option<&Arc<Entry<Store>>> {
         self.entries.get(usize::try_from(index.checked_sub(self.base_index + 1)?).ok()?)
     }
 
@@ -34,7 +30,7 @@ impl LogCopy {
     }
 
     /// The index up to which `log` has the same entries or has compacted them. By Log Matching, equal terms are enough.
-    pub(super) fn common_prefix(&self, log: &Log) -> Index {
+    pub(super) fn common_prefix(&self, log: &Log<Store>) -> Index {
         let mut index = self.last_index().min(log.last_index());
         while index > log.base_index() && self.term(index) != log.term(index) {
             index -= 1;
@@ -52,7 +48,7 @@ impl LogCopy {
         old.chain(added).filter(|(index, _)| *index > node.commit_index()).collect()
     }
 
-    pub(super) fn follow(&mut self, log: &Log, kept: Index, pending: Vec<(Index, Configuration)>) {
+    pub(super) fn follow(&mut self, log: &Log<Store>, kept: Index, pending: Vec<(Index, Configuration)>) {
         self.entries.truncate(kept.saturating_sub(self.base_index) as usize);
         let compacted = log.base_index().checked_sub(self.base_index).unwrap_or(u64::MAX);
         self.entries.drain(..compacted.min(self.entries.len() as u64) as usize);

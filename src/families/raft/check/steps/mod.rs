@@ -49,7 +49,7 @@ use self::storage::Image;
 use self::syncs::Syncs;
 use self::turn::{State, Turn};
 use crate::check::rule_names as rule;
-use crate::group::{ClusterId, Operation, Record, RecordOf, Role, Server, Term};
+use crate::protocol::{ClusterId, Operation, Record, Role, Server, Term};
 
 /// A sentence that describes a broken rule, or nothing.
 type Verdict = Result<(), String>;
@@ -104,7 +104,7 @@ impl NodeModel<Server> for Process {
     const NAMES_NODE: bool = true;
 
     fn durable(shared: &mut Shared, node: NodeId, record: &Record<Store>) {
-        if let (Some(node), RecordOf::HardState { term, .. }) = (shared.nodes.get_mut(node.index()), record) {
+        if let (Some(node), Record::HardState { term, .. }) = (shared.nodes.get_mut(node.index()), record) {
             node.durable_term = *term;
         }
     }

@@ -4,7 +4,7 @@ use lamplight_check::require;
 
 use super::turn::Turn;
 use super::{Verdict, is_sync};
-use crate::group::{Membership, MessageOf, Operation, Timer};
+use crate::protocol::{Membership, Message, Operation, Timer};
 
 #[derive(Default)]
 pub(super) struct Quarantine {
@@ -50,9 +50,9 @@ impl Quarantine {
         let is_possible = turn.nodes > 2 || turn.options.chooses_members() || after.configuration_index > 0;
         let is_allowed = turn.operation() == Some(&Operation::Readmit) && is_possible;
         self.may_ask |= is_allowed;
-        let request = MessageOf::Readmit { term: after.term, incarnation };
+        let request = Message::Readmit { term: after.term, incarnation };
         let due = after.leader.filter(|_| is_allowed || (self.may_ask && turn.fired(Timer::Readmit)));
-        let sent = turn.sends().find(|(_, message)| matches!(message, MessageOf::Readmit { .. }));
+        let sent = turn.sends().find(|(_, message)| matches!(message, Message::Readmit { .. }));
         require!(
             sent == due.map(|leader| (leader, &request)),
             "{id}'s requests for readmission do not follow from the operator's command and its retry timer",

@@ -2,7 +2,7 @@
 
 use lamplight_protocol::{NodeId, NodeSet};
 
-use crate::group::Configuration;
+use crate::protocol::Configuration;
 
 /// Whether `nodes` include more than half of the voters, and during joint consensus more than half of C_old too.
 pub(super) fn is_quorum(configuration: &Configuration, nodes: NodeSet) -> bool {

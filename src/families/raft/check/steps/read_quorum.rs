@@ -8,16 +8,14 @@ use lamplight_check::evidence;
 use lamplight_check::node_step::NodeStep;
 use lamplight_check::rule::{CheckedRule, RuleViolation};
 use lamplight_check::step_checker::StepChecker;
-use lamplight_protocol::key_value::Outcome;
+use lamplight_protocol::key_value::{Outcome, Store};
 use lamplight_protocol::{ClientId, EffectBody, Input, NodeId, RequestId};
 use lamplight_sim::{Cluster, Happening, Intervention, Step};
 
 use super::lease_exclusion::ROUNDING_US;
 use super::quorum::reached;
-use super::turn::Message;
 use crate::check::rule_names as rule;
-use crate::group::server::Answer;
-use crate::group::{ClusterId, Configuration, MessageOf, ReadPolicy, RecordOf, Server};
+use crate::protocol::{Answer, ClusterId, Configuration, Message, ReadPolicy, Record, Server};
 
 #[derive(Default)]
 pub(super) struct ReadQuorum {
@@ -36,11 +34,11 @@ pub(super) struct ReadQuorum {
     has_excessive_drift: bool,
 }
 
-fn is_acknowledgment(message: &Message) -> bool {
+fn is_acknowledgment(message: &Message<Store>) -> bool {
     matches!(
         message.content(),
-        MessageOf::AppendEntriesResponse { counts: true, .. }
-            | MessageOf::InstallSnapshotResponse { counts: true, .. }
+        Message::AppendEntriesResponse { counts: true, .. }
+            | Message::InstallSnapshotResponse { counts: true, .. }
     )
 }
 
@@ -58,7 +56,7 @@ impl ReadQuorum {
             {
                 if is_acknowledgment(message) {
                     self.received_us.extend(self.sent_us.get_key_value(&(*from, id)));
-                } else if matches!(message.content(), MessageOf::AppendEntries(_)) {
+                } else if matches!(message.content(), Message::AppendEntries(_)) {
                     self.followed_us.insert(id, now_us);
                 }
             }
@@ -116,8 +114,8 @@ impl StepChecker<Server> for ReadQuorum {
                 })
             }
             (
-                EffectBody::Append { record: RecordOf::HardState { voted_for: Some(_), .. } },
-                Some((from, MessageOf::RequestVote { leadership_transfer: false, .. })),
+                EffectBody::Append { record: Record::HardState { voted_for: Some(_), .. } },
+                Some((from, Message::RequestVote { leadership_transfer: false, .. })),
             ) if now_us + ROUNDING_US < self.followed_us.get(&id)? + lease_us => {
                 Some(rule::LEASE_EXCLUSION.violated(evidence!(
                     "{id} voted for {from} while its leader could still hold a lease",

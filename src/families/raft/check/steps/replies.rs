@@ -7,8 +7,7 @@ use lamplight_protocol::{ClientId, NodeId, RequestId};
 
 use super::Verdict;
 use super::turn::Turn;
-use crate::group::server::Answer;
-use crate::group::{Index, MessageOf, Server};
+use crate::protocol::{Answer, Index, Message, Server};
 
 /// A client's request.
 #[derive(Clone, Copy, PartialEq, Eq)]
@@ -31,7 +30,7 @@ pub(super) struct Query {
 }
 
 pub(super) struct Replies<'a> {
-    to_clients: Vec<(Call, &'a Answer)>,
+    to_clients: Vec<(Call, &'a Answer<Outcome>)>,
     to_followers: Vec<(Query, Option<Index>)>,
 }
 
@@ -44,7 +43,7 @@ impl<'a> Replies<'a> {
     pub(super) fn of(turn: &Turn<'a>) -> Replies<'a> {
         let to_clients = turn.replies().map(|(client, request, answer)| (Call { client, request }, answer));
         let to_followers = turn.sends().filter_map(|(follower, message)| match *message {
-            MessageOf::ReadIndexResponse { read, read_index, .. } => {
+            Message::ReadIndexResponse { read, read_index, .. } => {
                 Some((Query { follower, number: read }, read_index))
             }
             _ => None,
@@ -56,7 +55,7 @@ impl<'a> Replies<'a> {
         self.to_clients.is_empty() && self.to_followers.is_empty()
     }
 
-    pub(super) fn take(&mut self, call: Call) -> Option<&'a Answer> {
+    pub(super) fn take(&mut self, call: Call) -> Option<&'a Answer<Outcome>> {
         take(&mut self.to_clients, call)
     }
 
@@ -78,7 +77,7 @@ impl<'a> Replies<'a> {
         self.to_followers.remove(position).1
     }
 
-    pub(super) fn expect(&mut self, turn: &Turn, call: Call, expected: &Answer) -> Verdict {
+    pub(super) fn expect(&mut self, turn: &Turn, call: Call, expected: &Answer<Outcome>) -> Verdict {
         in_order(self.take(call), [expected], |answer| Server::replying((call.client, call.request, answer)))
             .map_err(|it| it.about(turn.id))
     }

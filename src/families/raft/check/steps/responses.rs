@@ -4,19 +4,20 @@ use std::ops::RangeInclusive;
 
 use lamplight_check::evidence::quote;
 use lamplight_check::{evidence, require};
+use lamplight_protocol::key_value::Store;
 use lamplight_protocol::{Input, NodeId, SyncId};
 
 use super::Verdict;
 use super::syncs::Syncs;
-use super::turn::{Message, Turn};
-use crate::group::message::AppendResult;
-use crate::group::{Index, MessageOf, Term};
+use super::turn::Turn;
+use crate::protocol::message::AppendResult;
+use crate::protocol::{Index, Message, Term};
 
 /// Fewer than a node holds back before it gives up the oldest.
 const DEBTS_MAX: usize = 1_000;
 
 pub(super) enum Owed {
-    Exactly(Message),
+    Exactly(Message<Store>),
     /// An acknowledgment. That of a heartbeat may stop at the last durable entry.
     Match {
         round: u64,
@@ -48,7 +49,7 @@ impl Owed {
                     turn.is_stalled || *indexes.start() > turn.node.durable_index()
                 }
                 Owed::Exactly(message) => {
-                    matches!(message, MessageOf::InstallSnapshotResponse { installed: true, .. })
+                    matches!(message, Message::InstallSnapshotResponse { installed: true, .. })
                 }
             }
     }
@@ -56,7 +57,7 @@ impl Owed {
 
 impl Debt {
     /// Notes a response, and returns whether this debt explains it. One acknowledgment may stand for several earlier ones.
-    fn pay(&mut self, response: &Message, own_term: Term) -> bool {
+    fn pay(&mut self, response: &Message<Store>, own_term: Term) -> bool {
         match (&self.owed, response) {
             (Owed::Exactly(owed), _) => {
                 self.is_paid |= owed == response;
@@ -64,7 +65,7 @@ impl Debt {
             }
             (
                 Owed::Match { round: owed_round, indexes, counts: owed_counts },
-                MessageOf::AppendEntriesResponse {
+                Message::AppendEntriesResponse {
                     term,
                     round,
                     result: AppendResult::Matched { match_index },
@@ -123,12 +124,12 @@ impl Responses {
         let id = turn.id;
         for (to, message) in turn.sends() {
             let is_match = match message {
-                MessageOf::AppendEntriesResponse { result, counts, .. } => {
+                Message::AppendEntriesResponse { result, counts, .. } => {
                     *counts && matches!(result, AppendResult::Matched { .. })
                 }
-                MessageOf::PreVoteResponse { .. }
-                | MessageOf::RequestVoteResponse { .. }
-                | MessageOf::InstallSnapshotResponse { .. } => false,
+                Message::PreVoteResponse { .. }
+                | Message::RequestVoteResponse { .. }
+                | Message::InstallSnapshotResponse { .. } => false,
                 _ => continue,
             };
             let mut is_owed = false;

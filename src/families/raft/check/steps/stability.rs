@@ -10,7 +10,7 @@ use lamplight_sim::{Cluster, ClusterSetup, Happening, Step};
 
 use super::quorum::members;
 use crate::check::rule_names as rule;
-use crate::group::{Role, Server, Term, Timer};
+use crate::protocol::{Role, Server, Term, Timer};
 
 const PROPERTY: &str = "a healthy leader keeps its term";
 

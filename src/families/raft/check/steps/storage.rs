@@ -7,7 +7,7 @@ use lamplight_protocol::{EffectBody, NodeId};
 
 use super::Verdict;
 use super::turn::{LogEnd, State, Turn};
-use crate::group::{ClusterId, Configuration, Index, MessageOf, Record, RecordOf, Role, Server, Term};
+use crate::protocol::{ClusterId, Configuration, Index, Message, Record, Role, Server, Term};
 
 /// What a node's records say, whether or not they are durable yet.
 #[derive(Default)]
@@ -25,20 +25,20 @@ pub(super) struct Image {
 impl Image {
     fn add(&mut self, record: &Record<Store>) {
         match record {
-            RecordOf::Formatted { .. } | RecordOf::KeptOut => {}
-            RecordOf::Cluster(cluster) => self.cluster = *cluster,
-            RecordOf::HardState { term, voted_for } => (self.term, self.vote) = (*term, *voted_for),
-            RecordOf::Snapshot(snapshot) => {
+            Record::Formatted { .. } | Record::KeptOut => {}
+            Record::Cluster(cluster) => self.cluster = *cluster,
+            Record::HardState { term, voted_for } => (self.term, self.vote) = (*term, *voted_for),
+            Record::Snapshot(snapshot) => {
                 self.snapshot =
                     LogEnd { term: snapshot.last_included_term, index: snapshot.last_included_index };
             }
-            RecordOf::Configuration { index, configuration } => {
+            Record::Configuration { index, configuration } => {
                 self.configuration = Some((*index, **configuration));
             }
-            RecordOf::LogStart { index, term } => {
+            Record::LogStart { index, term } => {
                 (self.base, self.end) = (*index, LogEnd { term: *term, index: *index });
             }
-            RecordOf::Entry { index, entry } => {
+            Record::Entry { index, entry } => {
                 self.has_gap |= *index <= self.base || *index > self.end.index + 1;
                 self.end = LogEnd { term: entry.term, index: *index };
             }
@@ -49,7 +49,7 @@ impl Image {
     pub(super) fn recover(node: &Server, bytes: &[u8]) -> (Image, Verdict) {
         let found = wal::recover::<Record<Store>>(bytes);
         let is_intact = !matches!(found.tail, Tail::Damaged { .. })
-            && matches!(found.records.first(), Some(RecordOf::Formatted { .. }));
+            && matches!(found.records.first(), Some(Record::Formatted { .. }));
         let records = if is_intact { found.records.as_slice() } else { &[] };
         let mut image = Image::default();
         for record in records {
@@ -72,7 +72,7 @@ impl Image {
             "{id} 的磁盘完好，却被隔离停用"
         );
         let saved = records.iter().rev().find_map(|record| match record {
-            RecordOf::Snapshot(snapshot) => Some(snapshot.clone()),
+            Record::Snapshot(snapshot) => Some(snapshot.clone()),
             _ => None,
         });
         let saved = saved.unwrap_or_default();
@@ -164,10 +164,10 @@ impl Image {
 /// Even a refusal waits until the term that it reports is durable.
 pub(super) fn check_responses(turn: &Turn, durable_term: Term) -> Verdict {
     for (to, message) in turn.sends() {
-        if let MessageOf::PreVoteResponse { term, vote_granted: false }
-        | MessageOf::RequestVoteResponse { term, .. }
-        | MessageOf::AppendEntriesResponse { term, counts: true, .. }
-        | MessageOf::InstallSnapshotResponse { term, counts: true, .. } = *message
+        if let Message::PreVoteResponse { term, vote_granted: false }
+        | Message::RequestVoteResponse { term, .. }
+        | Message::AppendEntriesResponse { term, counts: true, .. }
+        | Message::InstallSnapshotResponse { term, counts: true, .. } = *message
         {
             let id = turn.id;
             require!(

@@ -7,7 +7,7 @@ use lamplight_protocol::{EffectBody, Input, SyncId};
 
 use super::Verdict;
 use super::turn::Turn;
-use crate::group::{Options, Server};
+use crate::protocol::{Options, Server};
 
 /// With so many unfinished syncs, a node may postpone the next one.
 const SYNCS_MAX: usize = 64;

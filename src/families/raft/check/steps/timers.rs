@@ -5,7 +5,7 @@ use lamplight_check::require;
 
 use super::Verdict;
 use super::turn::Turn;
-use crate::group::{Membership, Timer};
+use crate::protocol::{Membership, Timer};
 
 pub(super) fn check(turn: &Turn) -> Verdict {
     let (id, options, leads) = (turn.id, turn.options, turn.after.leads());

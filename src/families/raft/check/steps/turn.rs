@@ -12,11 +12,9 @@ use super::Verdict;
 use super::history::History;
 use super::log_copy::LogCopy;
 use super::quorum::{members, voters};
-use crate::group::{
-    ClusterId, Configuration, Index, Membership, MessageOf, Operation, ReadPolicy, Role, Server, Term,
+use crate::protocol::{
+    ClusterId, Configuration, Index, Membership, Message, Operation, ReadPolicy, Role, Server, Term,
 };
-
-pub(super) type Message = crate::group::Message<Store>;
 
 /// The last entry of a log. The greater one is more up-to-date (Raft §5.4.1).
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Default)]
@@ -111,15 +109,15 @@ impl<'a> Deref for Turn<'a> {
 
 impl<'a> Turn<'a> {
     /// The message that it must handle. A quarantined node handles only what a leader replicates.
-    pub(super) fn message(&self) -> Option<(NodeId, &'a Message)> {
+    pub(super) fn message(&self) -> Option<(NodeId, &'a Message<Store>)> {
         let Input::Message { from, message } = self.input? else { return None };
         let message = message.within(self.after.cluster)?;
-        let replicates = matches!(message, MessageOf::AppendEntries(_) | MessageOf::InstallSnapshot(_));
+        let replicates = matches!(message, Message::AppendEntries(_) | Message::InstallSnapshot(_));
         (replicates || !self.before.is_out).then_some((*from, message))
     }
 
     /// The messages that it sends, without the name of its cluster.
-    pub(super) fn sends(&self) -> impl Iterator<Item = (NodeId, &'a Message)> + use<'a> {
+    pub(super) fn sends(&self) -> impl Iterator<Item = (NodeId, &'a Message<Store>)> + use<'a> {
         self.step.sends().map(|(to, message)| (to, message.content()))
     }
 
@@ -138,8 +136,7 @@ impl<'a> Turn<'a> {
 
     /// The sender of an AppendEntries or InstallSnapshot whose term is not stale (Raft §5.1).
     pub(super) fn leader_heard(&self) -> Option<NodeId> {
-        let (from, message @ (MessageOf::AppendEntries(_) | MessageOf::InstallSnapshot(_))) =
-            self.message()?
+        let (from, message @ (Message::AppendEntries(_) | Message::InstallSnapshot(_))) = self.message()?
         else {
             return None;
         };
@@ -156,10 +153,10 @@ impl<'a> Turn<'a> {
     pub(super) fn vote_due(&self) -> Option<bool> {
         let (from, message) = self.message()?;
         let (term, end, is_transfer, is_binding) = match *message {
-            MessageOf::PreVote { term, last_log_index, last_log_term } => {
+            Message::PreVote { term, last_log_index, last_log_term } => {
                 (term, LogEnd { term: last_log_term, index: last_log_index }, false, false)
             }
-            MessageOf::RequestVote { term, last_log_index, last_log_term, leadership_transfer } => {
+            Message::RequestVote { term, last_log_index, last_log_term, leadership_transfer } => {
                 (term, LogEnd { term: last_log_term, index: last_log_index }, leadership_transfer, true)
             }
             _ => return None,

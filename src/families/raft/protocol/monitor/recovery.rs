@@ -8,16 +8,16 @@ use lamplight_protocol::key_value::Store;
 use lamplight_protocol::sorted::SortedMap;
 use lamplight_protocol::{ClientId, RequestId};
 
-use super::MonitorOf;
-use crate::group::log::{EntryOf, Index, Term};
-use crate::group::{ClusterId, Group, LogPayload, PayloadRef, StateMachine};
+use super::RaftMonitor;
+use crate::protocol::log::{Entry, Index, Term};
+use crate::protocol::{ClusterId, Server, StateMachine};
 
 /// A client can retry only its latest write. So of more lost writes than a run has clients, one stays lost.
 const LOST_WRITES_MAX: usize = 17;
 
 /// One forced recovery.
 #[derive(Clone, PartialEq, Debug)]
-pub(crate) struct Recovery<P> {
+pub(crate) struct Recovery {
     pub(crate) cluster: ClusterId,
     earlier: Vec<EarlierCluster>,
     /// The state that the survivor's whole log amounts to. Its sessions say which writes the new cluster began with.
@@ -25,7 +25,7 @@ pub(crate) struct Recovery<P> {
     /// Each client's latest write that the new cluster has committed since.
     written: SortedMap<ClientId, RequestId>,
     /// Writes that an earlier cluster has committed and the new one lacks, oldest first.
-    lost: Vec<Write<P>>,
+    lost: Vec<Write>,
     /// Whether one of them was committed only after the recovery.
     pub(crate) has_lost_write_in_flight: bool,
     /// The first earlier cluster that has continued beside the new one.
@@ -44,46 +44,43 @@ struct EarlierCluster {
 
 /// A client's committed command.
 #[derive(Clone, PartialEq, Debug)]
-pub(crate) struct Write<P> {
+pub(crate) struct Write {
     pub(crate) index: Index,
-    pub(crate) entry: Arc<EntryOf<P>>,
+    pub(crate) entry: Arc<Entry<Store>>,
     client: ClientId,
     request: RequestId,
 }
 
-impl<P: LogPayload<Store>> MonitorOf<P> {
-    fn committed_write(&self, index: Index) -> Option<Write<P>> {
+impl RaftMonitor {
+    fn committed_write(&self, index: Index) -> Option<Write> {
         let entry = &self.find(index, self.committed.get(index)?.term)?.entry;
-        let PayloadRef::Command(Some((client, request)), _) = entry.payload.view() else { return None };
+        let (client, request) = entry.payload.origin()?;
         Some(Write { index, entry: entry.clone(), client, request })
     }
 
     /// The writes that it has committed after this index and still remembers, oldest first.
-    fn writes_after(&self, index: Index) -> impl DoubleEndedIterator<Item = Write<P>> {
+    fn writes_after(&self, index: Index) -> impl DoubleEndedIterator<Item = Write> {
         let first = self.committed.start().max(index + 1);
         (first..self.committed.end()).filter_map(|index| self.committed_write(index))
     }
 }
 
 /// The state of a survivor once it has applied its whole log.
-pub(crate) fn recovered_store<P: LogPayload<Store>>(survivor: &Group<Store, P>) -> Store {
+pub(crate) fn recovered_store(survivor: &Server) -> Store {
     let mut store = survivor.store().clone();
     for (index, entry) in survivor.log().iter_from(survivor.applied_index() + 1) {
-        if let PayloadRef::Command(origin, command) = entry.payload.view() {
-            StateMachine::apply(&mut store, index, origin, command);
+        if let Some(command) = entry.payload.command() {
+            StateMachine::apply(&mut store, index, entry.payload.origin(), command);
         }
     }
     store
 }
 
-impl<P: LogPayload<Store>> Recovery<P> {
+impl Recovery {
     pub(super) fn new<'a>(
-        survivor: &Group<Store, P>,
-        clusters: impl Iterator<Item = (ClusterId, &'a MonitorOf<P>)>,
-    ) -> Self
-    where
-        P: 'a,
-    {
+        survivor: &Server,
+        clusters: impl Iterator<Item = (ClusterId, &'a RaftMonitor)>,
+    ) -> Self {
         let mut recovery = Recovery {
             cluster: survivor.cluster(),
             earlier: Vec::new(),
@@ -108,16 +105,16 @@ impl<P: LogPayload<Store>> Recovery<P> {
 
     /// The latest write that is lost.
     #[cfg(any(feature = "check", feature = "scene"))]
-    pub(crate) fn lost_write(&self) -> Option<&Write<P>> {
+    pub(crate) fn lost_write(&self) -> Option<&Write> {
         self.lost.last()
     }
 
-    fn has(&self, write: &Write<P>) -> bool {
+    fn has(&self, write: &Write) -> bool {
         self.initial.knows(write.client, write.request)
             || self.written.get(&write.client) == Some(&write.request)
     }
 
-    fn lose(&mut self, write: Write<P>) {
+    fn lose(&mut self, write: Write) {
         if self.lost.len() >= LOST_WRITES_MAX {
             self.lost.remove(0);
         }
@@ -125,7 +122,7 @@ impl<P: LogPayload<Store>> Recovery<P> {
     }
 
     /// Looks at what a cluster has done in one step.
-    pub(super) fn observe(&mut self, progress: &Progress<P>) {
+    pub(super) fn observe(&mut self, progress: &Progress) {
         if progress.cluster == self.cluster {
             for write in &progress.writes {
                 if !self.initial.knows(write.client, write.request) {
@@ -156,20 +153,20 @@ impl<P: LogPayload<Store>> Recovery<P> {
 }
 
 /// What one step has added to a cluster's history.
-pub(super) struct Progress<P> {
+pub(super) struct Progress {
     cluster: ClusterId,
     /// The index and term of the last entry that the step has committed.
     last_commit: Option<(Index, Term)>,
-    writes: Vec<Write<P>>,
+    writes: Vec<Write>,
     /// Whether a client was told a result.
     has_served: bool,
 }
 
-impl<P: LogPayload<Store>> Progress<P> {
+impl Progress {
     /// `committed` is the monitor's committed index before the step. `None` if the step has added nothing.
     pub(super) fn of(
         cluster: ClusterId,
-        monitor: &MonitorOf<P>,
+        monitor: &RaftMonitor,
         committed: Index,
         has_served: bool,
     ) -> Option<Self> {

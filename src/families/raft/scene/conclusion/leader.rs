@@ -7,7 +7,7 @@ use lamplight_sim::Intervention;
 
 use super::{Case, holds, latest_leader};
 use crate::Server;
-use crate::group::Operation;
+use crate::protocol::Operation;
 use crate::scene::picture::verdict;
 
 impl<'a> Case<'a> {

@@ -13,9 +13,8 @@ use lamplight_sim::{Cluster, Intervention};
 use super::picture::situation::Situation;
 use super::picture::{recovery, verdict};
 use crate::Server;
-use crate::group::quorum::majority;
-use crate::group::server::Answer;
-use crate::group::{Index, Term};
+use crate::protocol::majority;
+use crate::protocol::{Answer, Index, Term};
 
 struct Case<'a> {
     made: &'a Move<'a, Server>,

@@ -7,7 +7,7 @@ use lamplight_scene::{key_value, say, word};
 
 use super::{Case, lacks_old_voters};
 use crate::Server;
-use crate::group::Role;
+use crate::protocol::Role;
 use crate::scene::picture::verdict;
 
 /// After this many election timeouts without a leader, the elections are failing.

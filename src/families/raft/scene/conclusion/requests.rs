@@ -8,7 +8,7 @@ use lamplight_sim::{Address, Cluster};
 
 use super::{Case, holds, latest_leader};
 use crate::Server;
-use crate::group::{Index, LogPayload, PayloadRef, ReadPolicy};
+use crate::protocol::{Index, Payload, ReadPolicy};
 
 /// How many of the latest entries are searched for the reader's write.
 const ENTRIES_SEARCHED: u64 = 256;
@@ -89,7 +89,7 @@ impl<'a> Case<'a> {
                 .about([server.id()]);
         }
         let cause = match options.reads {
-            _ if options.breaks_any() => return served,
+            _ if options.break_rules.any() => return served,
             _ if options.follower_reads => {
                 say!(
                     lang,
@@ -116,8 +116,8 @@ impl<'a> Case<'a> {
     fn written(&self, served: Conclusion, server: &Server, request: &Request<'_, Server>) -> Conclusion {
         let (lang, log, moment) = (self.lang, server.log(), self.now.moment);
         let is_own = |index: &Index| {
-            matches!(log.get(*index).map(|entry| entry.payload.view()),
-                Some(PayloadRef::Command(Some((client, _)), command)) if client == request.client && command == request.command)
+            matches!(log.get(*index).map(|entry| &entry.payload),
+                Some(Payload::Command { client, command, .. }) if *client == request.client && command == request.command)
         };
         let index = (log.last_index().saturating_sub(ENTRIES_SEARCHED)..=log.last_index()).rev().find(is_own);
         let Some((index, term)) = index.and_then(|index| Some((index, log.term(index)?))) else {

@@ -4,7 +4,7 @@ use lamplight_protocol::NodeId;
 use lamplight_scene::moment::Moment;
 
 use crate::Server;
-use crate::group::{BaseReason, Index, Reason};
+use crate::protocol::{Index, Reason};
 
 /// One column of the logs.
 #[derive(Clone, Copy)]
@@ -18,16 +18,16 @@ pub(super) fn of(moment: &Moment<'_, Server>) -> Option<Evidence> {
     let step = moment.explained()?;
     let last_index = step.after.as_ref()?.log().last_index();
     step.effects.iter().find_map(|effect| {
-        let Reason::Base(why) = effect.why else { return None };
-        let (index, candidate) = match why {
-            BaseReason::RefusedShorterLog { candidate, .. }
-            | BaseReason::RefusedOlderLastTerm { candidate, .. } => (last_index, Some(candidate)),
-            BaseReason::Committed { index, .. }
-            | BaseReason::AppendedForClient { index, .. }
-            | BaseReason::Appended { index, .. }
-            | BaseReason::RemovedConflict { index, .. }
-            | BaseReason::MatchAdvanced { match_index: index, .. }
-            | BaseReason::CommitLearned { commit: index, .. } => (index, None),
+        let (index, candidate) = match effect.why {
+            Reason::RefusedShorterLog { candidate, .. } | Reason::RefusedOlderLastTerm { candidate, .. } => {
+                (last_index, Some(candidate))
+            }
+            Reason::Committed { index, .. }
+            | Reason::AppendedForClient { index, .. }
+            | Reason::Appended { index, .. }
+            | Reason::RemovedConflict { index, .. }
+            | Reason::MatchAdvanced { match_index: index, .. }
+            | Reason::CommitLearned { commit: index, .. } => (index, None),
             _ => return None,
         };
         Some(Evidence { index, candidate })

@@ -14,7 +14,7 @@ use super::situation::Situation;
 use super::window::Window;
 use super::{data, peers};
 use crate::Server;
-use crate::group::{Index, LogPayload, PayloadRef, Term};
+use crate::protocol::{Index, Payload, Term};
 use crate::scene::entry_hint;
 
 const WIDE_ROWS_MAX: usize = 7;
@@ -74,9 +74,9 @@ pub(super) fn lanes(now: &Situation<'_>, is_wide: bool) -> Block {
 
 /// Whether an entry is a no-op or a configuration that the author has hidden.
 fn is_hidden(now: &Situation<'_>, node: &Server, index: Index) -> bool {
-    node.log().get(index).is_some_and(|entry| match entry.payload.view() {
-        PayloadRef::NoOp => !now.moment.shows("no-ops"),
-        PayloadRef::Configuration(_) => now.moment.is_hidden("configurations"),
+    node.log().get(index).is_some_and(|entry| match &entry.payload {
+        Payload::NoOp => !now.moment.shows("no-ops"),
+        Payload::Configuration(_) => now.moment.is_hidden("configurations"),
         _ => false,
     })
 }
@@ -114,7 +114,7 @@ pub(super) fn host(now: &Situation<'_>, id: NodeId) -> Host {
         earlier.iter().filter(|index| **index <= own_last).count() + own_last.min(searched_from - 1) as usize;
     // An empty log keeps the room for its entries.
     indexes.extend(indexes.is_empty().then_some(last + 1));
-    // Released scripts choose this part, which a card always has.
+    // A script may choose this part, which a card always has.
     moment.shows("commands");
     let cell = |index| {
         let node = moment.state(id)?;
@@ -305,7 +305,7 @@ fn tile(now: &Situation<'_>, node: &Server, index: Index, is_down: bool, has_dat
         (term.clone(), Tone::Era(entry.term))
     };
     let tile = match has_data {
-        true => Tile::new(data::entry(now.moment, entry.payload.view()), fill, tone).corner(marked),
+        true => Tile::new(data::entry(now.moment, &entry.payload), fill, tone).corner(marked),
         false => Tile::new(Label::from(marked).or_else(&term), fill, tone),
     };
     let hint = entry_hint(index, entry.term, &entry.payload, is_committed, now.moment.names());

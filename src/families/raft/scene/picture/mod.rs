@@ -21,7 +21,7 @@ use lamplight_sim::Intervention;
 pub(super) use self::gist::gist;
 use self::situation::Situation;
 use crate::Server;
-use crate::group::ReadPolicy;
+use crate::protocol::ReadPolicy;
 
 /// With snapshots at least this frequent, the key explains their tiles. Otherwise only the line in the logs does.
 const FREQUENT_SNAPSHOT_ENTRIES: u32 = 100;

@@ -6,13 +6,13 @@ use lamplight_scene::model::Tone;
 use lamplight_scene::names::Names;
 use lamplight_scene::picture::{Block, Content, Fill, Label, Slots, Text, Tile};
 use lamplight_scene::viewpoint::Hints;
-use lamplight_scene::{say, word};
+use lamplight_scene::{Portray, say, word};
 
 use super::data::assignment;
 use crate::Server;
-use crate::group::{LogPayload, Message, MessageOf, Options, PayloadRef, Record, RecordOf};
+use crate::protocol::{Message, Options, Payload, Record};
 use crate::scene::membership::configuration_text;
-use crate::scene::{entry_hint, payload_text, record_text};
+use crate::scene::{entry_hint, payload_text};
 
 const ENTRIES_SHOWN: u64 = 4;
 
@@ -29,8 +29,8 @@ fn state(server: &Server, id: NodeId, _: &Options, names: &dyn Names) -> Vec<Blo
     let slot = |index: u64| {
         let tile = log.get(index).map(|entry| {
             let is_committed = index <= server.commit_index();
-            let text = match entry.payload.view() {
-                PayloadRef::NoOp => word!(lang, "no-op", "空操作").to_owned(),
+            let text = match &entry.payload {
+                Payload::NoOp => word!(lang, "no-op", "空操作").to_owned(),
                 payload => assignment(payload).unwrap_or_else(|| payload_text(&entry.payload, names)),
             };
             let fill = if is_committed { Fill::Filled } else { Fill::Outlined };
@@ -46,23 +46,23 @@ fn state(server: &Server, id: NodeId, _: &Options, names: &dyn Names) -> Vec<Blo
 fn record(record: &Record<Store>, names: &dyn Names) -> Option<String> {
     let lang = names.lang();
     match record {
-        RecordOf::Formatted { .. } | RecordOf::Cluster(_) => None,
+        Record::Formatted { .. } | Record::Cluster(_) => None,
         // Every node starts with this one.
-        RecordOf::HardState { term: 0, .. } => None,
-        RecordOf::HardState { term, voted_for: Some(node) } => {
+        Record::HardState { term: 0, .. } => None,
+        Record::HardState { term, voted_for: Some(node) } => {
             Some(say!(lang, "a vote for {} in term {term}", "在任期 {term} 投给 {} 的选票", names.of(*node)))
         }
-        RecordOf::Entry { index, entry } => {
+        Record::Entry { index, entry } => {
             Some(say!(lang, "entry {index} of term {}", "任期 {} 的条目 {index}", entry.term))
         }
-        RecordOf::Configuration { configuration, .. } => Some(configuration_text(configuration, names)),
-        _ => Some(record_text(record, lang)),
+        Record::Configuration { configuration, .. } => Some(configuration_text(configuration, names)),
+        _ => Some(Server::record_text(record, lang)),
     }
 }
 
 fn content(message: &Message<Store>, names: &dyn Names) -> Option<String> {
-    let (MessageOf::RequestVote { last_log_index: index, last_log_term: term, .. }
-    | MessageOf::PreVote { last_log_index: index, last_log_term: term, .. }) = message.content()
+    let (Message::RequestVote { last_log_index: index, last_log_term: term, .. }
+    | Message::PreVote { last_log_index: index, last_log_term: term, .. }) = message.content()
     else {
         return None;
     };

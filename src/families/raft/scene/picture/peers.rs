@@ -9,7 +9,7 @@ use lamplight_sim::Address;
 
 use super::situation::Situation;
 use crate::Server;
-use crate::group::Role;
+use crate::protocol::Role;
 use crate::scene::{membership, role_text};
 
 pub(super) fn all(now: &Situation<'_>) -> Vec<Peer> {

@@ -7,8 +7,7 @@ use super::data::assignment;
 use super::situation::{Situation, is_foreign};
 use super::verdict::{Verdict, reaches_quorum};
 use crate::Server;
-use crate::group::LogPayload;
-use crate::group::monitor::recovery::Write;
+use crate::protocol::monitor::recovery::Write;
 
 pub(in crate::scene) fn split_brain(now: &Situation<'_>, leader: &Server) -> Option<Verdict> {
     let other = now.other_leader.filter(|other| reaches_quorum(now, other) && reaches_quorum(now, leader))?;
@@ -38,8 +37,7 @@ pub(in crate::scene) fn lost_write(now: &Situation<'_>, leader: &Server) -> Opti
     let recovery = now.moment.cluster.monitor().recoveries().find(|it| it.cluster == leader.cluster())?;
     let Write { index, entry, .. } = recovery.lost_write()?;
     let (lang, id) = (now.lang, now.name(leader.id()));
-    let write =
-        assignment(entry.payload.view()).unwrap_or_else(|| say!(lang, "in entry {index}", "条目 {index}"));
+    let write = assignment(&entry.payload).unwrap_or_else(|| say!(lang, "in entry {index}", "条目 {index}"));
     let text = say!(
         lang,
         "{id} serves again, but the forced recovery lost the committed write {write}.",

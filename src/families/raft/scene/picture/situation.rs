@@ -8,7 +8,7 @@ use lamplight_scene::{Lang, word};
 use lamplight_sim::Address;
 
 use crate::Server;
-use crate::group::{ClusterId, Index, Message, MessageOf, Role, Term};
+use crate::protocol::{ClusterId, Index, Message, Role, Term};
 
 /// How many of the latest committed entries a leader's log is checked for.
 const COMMITS_CHECKED: u64 = 32;
@@ -95,7 +95,7 @@ impl<'a> Situation<'a> {
 
     /// The color of a replaced leader and its leftover entries. Raft repairs them, so they are red only if a rule is broken.
     pub(in crate::scene) fn outdated_tone(&self) -> Tone {
-        if self.moment.options().breaks_any() { Tone::Bad } else { Tone::Contender }
+        if self.moment.options().break_rules.any() { Tone::Bad } else { Tone::Contender }
     }
 
     /// Whether messages between the two are lost in either direction.
@@ -143,7 +143,7 @@ impl<'a> Situation<'a> {
     /// The nodes whose refusal is in flight to a candidate.
     pub(in crate::scene) fn refusing(&self, candidate: &Server) -> NodeSet {
         self.senders(candidate.id(), |message| match message {
-            MessageOf::RequestVoteResponse { term, vote_granted: false } => {
+            Message::RequestVoteResponse { term, vote_granted: false } => {
                 candidate.role() == Role::Candidate && *term >= candidate.term()
             }
             _ => false,

@@ -8,8 +8,8 @@ use lamplight_scene::{say, word};
 use super::situation::{Situation, holders};
 use super::{NARROW_LANES_MAX, verdict};
 use crate::Server;
-use crate::group::quorum::majority;
-use crate::group::{MessageOf, Role};
+use crate::protocol::majority;
+use crate::protocol::{Message, Role};
 
 const VOTE_WIDTH: u16 = 42;
 const NAMED_VOTE_WIDTH: u16 = 64;
@@ -119,7 +119,7 @@ fn has_just_won_pre_vote(now: &Situation<'_>, node: &Server) -> bool {
         now.moment.node_ids().filter(|other| *other != id).filter_map(|other| now.moment.state(other));
     let is_asking = || {
         now.moment.in_flight().any(|(from, _, it)| {
-            from == id && matches!(it.content(), MessageOf::RequestVote { leadership_transfer: false, .. })
+            from == id && matches!(it.content(), Message::RequestVote { leadership_transfer: false, .. })
         })
     };
     now.moment.options().pre_vote
@@ -163,7 +163,7 @@ fn count(now: &Situation<'_>, node: &Server) -> Count {
         let voters: NodeSet = now.moment.node_ids().filter(has_voted).collect();
         let in_flight = now.senders(
             node.id(),
-            |it| matches!(it, MessageOf::RequestVoteResponse { term: theirs, .. } if *theirs == term),
+            |it| matches!(it, Message::RequestVoteResponse { term: theirs, .. } if *theirs == term),
         );
         // A reply in flight can also be the duplicate of one that was counted.
         if let Some(yes) =

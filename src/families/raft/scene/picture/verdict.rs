@@ -11,9 +11,8 @@ use lamplight_sim::step::{Body, Event};
 use super::recovery;
 use super::situation::{Situation, holders, needs_snapshot};
 use crate::Server;
-use crate::group::quorum::majority;
-use crate::group::server::Answer;
-use crate::group::{AddedRule, Index, LogPayload, PayloadRef, Role, Tally};
+use crate::protocol::majority;
+use crate::protocol::{Answer, Index, Role, Tally};
 use crate::scene::membership::listed;
 
 pub(in crate::scene) type Verdict = (String, Tone);
@@ -46,7 +45,7 @@ pub(super) fn of(now: &Situation<'_>) -> (Label, Tone) {
         .or_else(|| blocked_change(now, leader))
         .unwrap_or_else(|| labeled(progress(now, leader)));
     // With a rule broken, a healthy moment can follow a violation.
-    (label, if tone == Tone::Good && now.moment.options().breaks_any() { Tone::Plain } else { tone })
+    (label, if tone == Tone::Good && now.moment.options().break_rules.any() { Tone::Plain } else { tone })
 }
 
 fn progress(now: &Situation<'_>, leader: &Server) -> Verdict {
@@ -65,7 +64,8 @@ fn progress(now: &Situation<'_>, leader: &Server) -> Verdict {
 /// Joint consensus keeps a replaced leader from committing (Raft §6).
 fn blocked_change(now: &Situation<'_>, leader: &Server) -> Option<(Label, Tone)> {
     let old = now.rival.filter(|node| now.is_deposed(node) && node.configuration().is_joint())?;
-    if reaches_quorum(now, old) || leader.configuration().is_joint() || now.moment.options().breaks_any() {
+    if reaches_quorum(now, old) || leader.configuration().is_joint() || now.moment.options().break_rules.any()
+    {
         return None;
     }
     let (lang, joint, reached) = (now.lang, old.configuration(), reachable(now, old));
@@ -94,7 +94,7 @@ fn blocked_change(now: &Situation<'_>, leader: &Server) -> Option<(Label, Tone)>
 /// The correction of 2015 to single-server changes.
 fn held_change(now: &Situation<'_>, leader: &Server) -> Option<Verdict> {
     let options = now.moment.options();
-    let waits = options.single_server_changes && !AddedRule::ChangeBeforeOwnCommit.is_in(options.added_rules);
+    let waits = options.single_server_changes && !options.break_rules.change_before_own_commit;
     leader.requested_configuration().filter(|_| waits && !leader.is_ready())?;
     let (id, term) = (now.name(leader.id()), leader.term());
     let text = say!(
@@ -135,7 +135,7 @@ pub(in crate::scene) fn stalled_change(now: &Situation<'_>, leader: &Server) -> 
 fn election(now: &Situation<'_>) -> Verdict {
     let lang = now.lang;
     if let Some(node) = now.subject.filter(|node| !can_win(now, node))
-        && AddedRule::ResetTimerOnEveryRequest.is_in(now.moment.options().added_rules)
+        && now.moment.options().break_rules.reset_timer_on_every_request
     {
         let text = say!(
             lang,
@@ -260,7 +260,7 @@ fn last_write(node: &Server, key: &str) -> Option<Index> {
     let applied = node.applied_index();
     (applied.saturating_sub(ENTRIES_SEARCHED)..=applied).rev().find(|index| {
         let Some(entry) = node.log().get(*index) else { return false };
-        matches!(entry.payload.view(), PayloadRef::Command(_, Command::Put { key: written, value })
+        matches!(entry.payload.command(), Some(Command::Put { key: written, value })
             if **written == *key && node.store().get(key).as_ref() == Some(value))
     })
 }
@@ -425,10 +425,7 @@ fn lagging(now: &Situation<'_>, leader: &Server) -> Option<Verdict> {
 }
 
 fn origin(node: &Server, index: Index) -> Option<(ClientId, RequestId)> {
-    match node.log().get(index)?.payload.view() {
-        PayloadRef::Command(origin, _) => origin,
-        _ => None,
-    }
+    node.log().get(index)?.payload.origin()
 }
 
 /// The last applied entry repeats an earlier one (thesis §6.3).
@@ -460,8 +457,7 @@ fn own_write(now: &Situation<'_>, leader: &Server) -> Option<Verdict> {
     let (lang, last) = (now.lang, leader.log().last_index());
     let entry = leader.log().get(last)?;
     let command = now.moment.reader_command()?;
-    if !matches!(entry.payload.view(), PayloadRef::Command(_, logged) if logged == command && !command.is_read())
-    {
+    if entry.payload.command() != Some(command) || command.is_read() {
         return None;
     }
     let has_it = |id: &NodeId| {

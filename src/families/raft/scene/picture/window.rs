@@ -3,7 +3,7 @@
 use lamplight_scene::model::Tone;
 use lamplight_scene::picture::{Fill, Label, Tile};
 
-use crate::group::Index;
+use crate::protocol::Index;
 
 /// The latest indexes. If a log ends before them, or the sentence cites an earlier entry, the first column has that, and the second stands for those between.
 pub(super) struct Window {

@@ -6,8 +6,7 @@
 
 use std::sync::Arc;
 
-use lamplight_raft::group::{Configuration, Payload, RecordOf};
-use lamplight_raft::protocol::log::EntryOf;
+use lamplight_raft::protocol::{Configuration, Payload, Record};
 use protobuf::Message as _;
 use raft::eraftpb::{
     ConfChangeSingle, ConfChangeTransition, ConfChangeType, ConfChangeV2, ConfState, Entry, EntryType,
@@ -158,9 +157,8 @@ fn both_need_the_same_servers_during_joint_consensus() {
         let mut pair = Pair::new(NODES, options(seed % 2 == 0, true), seed);
         pair.configuration = joint;
         for id in 0..NODES {
-            let entry = Arc::new(EntryOf { term: 1, payload: Payload::Configuration(Box::new(joint)) });
-            let records =
-                [RecordOf::HardState { term: 1, voted_for: None }, RecordOf::Entry { index: 1, entry }];
+            let entry = Arc::new(ours::Entry { term: 1, payload: Payload::Configuration(Box::new(joint)) });
+            let records = [Record::HardState { term: 1, voted_for: None }, Record::Entry { index: 1, entry }];
             pair.ours.disks[usize::from(id)].extend(records);
             pair.ours.start(id);
             {

@@ -8,7 +8,7 @@ use lamplight_check::evidence::{Describe, Verb, in_order};
 use lamplight_check::node_step::{Stop, Under, Verdict};
 use lamplight_check::{agree, evidence, require};
 use lamplight_protocol::Input;
-use lamplight_raft::group::{self, Payload};
+use lamplight_raft::protocol::group::{self, Payload};
 
 use super::driver::Driver;
 use super::groups::{Group, Rpc};

@@ -1,7 +1,7 @@
 //! The Raft group behind a box: its health while the box is folded, and its replicas while it is open.
 
 use lamplight_protocol::NodeId;
-use lamplight_raft::group::{Group, Role};
+use lamplight_raft::protocol::group::{Group, Role};
 use lamplight_scene::lang::plural;
 use lamplight_scene::model::Tone;
 use lamplight_scene::names::Names;

@@ -8,7 +8,7 @@ use lamplight_protocol::{NodeId, NodeSet};
 use super::super::Verdict;
 use super::super::turn::Turn;
 use super::Office;
-use crate::group::{Configuration, Index, Operation};
+use crate::protocol::{Configuration, Index, Operation};
 
 const SLOW_ROUNDS_MAX: u32 = 10;
 

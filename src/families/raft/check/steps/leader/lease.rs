@@ -7,7 +7,7 @@ use lamplight_check::require;
 use super::super::Verdict;
 use super::super::turn::Turn;
 use super::peers::Peers;
-use crate::group::{MessageOf, ReadPolicy};
+use crate::protocol::{Message, ReadPolicy};
 
 const MILLION: u128 = 1_000_000;
 /// A leader need not remember when an older round than this began.
@@ -32,7 +32,7 @@ pub(super) struct Lease {
 
 impl Lease {
     pub(super) fn check(&mut self, turn: &Turn, peers: &Peers, is_append_response: bool) -> Verdict {
-        if turn.sends().any(|(_, message)| matches!(message, MessageOf::TimeoutNow { .. })) {
+        if turn.sends().any(|(_, message)| matches!(message, Message::TimeoutNow { .. })) {
             *self = Lease { is_revoked: true, ..Lease::default() };
         }
         if turn.options.reads == ReadPolicy::Lease && !self.is_revoked {

@@ -26,7 +26,7 @@ use super::replies::{Query, Replies};
 use super::turn::Turn;
 use super::{Verdict, is_sync};
 use crate::check::rule_names as rule;
-use crate::group::{Index, MessageOf, Timer};
+use crate::protocol::{Index, Message, Timer};
 
 pub(super) struct Leader {
     /// The index of its no-op entry.
@@ -158,7 +158,7 @@ pub(super) fn check_other_role(turn: &Turn, replies: &mut Replies) -> Result<(),
     for (to, message) in turn.sends() {
         let needs_leader = matches!(
             message,
-            MessageOf::AppendEntries(_) | MessageOf::InstallSnapshot(_) | MessageOf::TimeoutNow { .. }
+            Message::AppendEntries(_) | Message::InstallSnapshot(_) | Message::TimeoutNow { .. }
         );
         require!(
             !needs_leader,
@@ -167,7 +167,7 @@ pub(super) fn check_other_role(turn: &Turn, replies: &mut Replies) -> Result<(),
             turn.id
         );
     }
-    if let Some((follower, MessageOf::ReadIndex { read, .. })) = turn.message() {
+    if let Some((follower, Message::ReadIndex { read, .. })) = turn.message() {
         replies.expect_refusal(turn, Query { follower, number: *read }).under(rule::READS)?;
     }
     compaction::check(turn, Retention::default()).under(rule::SNAPSHOTS)

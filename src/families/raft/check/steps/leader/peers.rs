@@ -7,8 +7,8 @@ use lamplight_protocol::{NodeId, NodeSet};
 use super::super::quorum::{members, reached};
 use super::super::turn::Turn;
 use super::snapshots::Sending;
-use crate::group::message::AppendResult;
-use crate::group::{Configuration, Index, MessageOf, Timer};
+use crate::protocol::message::AppendResult;
+use crate::protocol::{Configuration, Index, Message, Timer};
 
 #[derive(Clone, Default)]
 pub(super) struct Peer {
@@ -109,13 +109,13 @@ impl Peers {
         let mut news = News::default();
         let Some((from, message)) = turn.message().filter(|_| turn.before.leads()) else { return news };
         let counts = match *message {
-            MessageOf::AppendEntriesResponse { term, counts, .. }
-            | MessageOf::InstallSnapshotResponse { term, counts, .. }
+            Message::AppendEntriesResponse { term, counts, .. }
+            | Message::InstallSnapshotResponse { term, counts, .. }
                 if term == turn.before.term =>
             {
                 counts
             }
-            MessageOf::Readmit { term, .. } if term <= turn.before.term => false,
+            Message::Readmit { term, .. } if term <= turn.before.term => false,
             _ => return news,
         };
         let Some(peer) = self.peers.get_mut(from.index()) else { return news };
@@ -130,8 +130,8 @@ impl Peers {
         peer.has_responded = true;
         let mut matched = None;
         match *message {
-            MessageOf::AppendEntriesResponse { result: AppendResult::OldTerm, .. } => {}
-            MessageOf::AppendEntriesResponse { round, result, .. } => {
+            Message::AppendEntriesResponse { result: AppendResult::OldTerm, .. } => {}
+            Message::AppendEntriesResponse { round, result, .. } => {
                 news.is_append_response = true;
                 peer.round = peer.round.max(if counts { round } else { 0 });
                 news.needs_chunk = peer.sending.filter(|sending| sending.is_overdue(round)).map(|_| from);
@@ -140,13 +140,13 @@ impl Peers {
                     _ => peer.in_flight.clear(),
                 }
             }
-            MessageOf::InstallSnapshotResponse { last_included_index, installed: true, .. } => {
+            Message::InstallSnapshotResponse { last_included_index, installed: true, .. } => {
                 matched = peer
                     .sending
                     .take_if(|sending| sending.index == last_included_index)
                     .map(|sent| sent.index);
             }
-            MessageOf::InstallSnapshotResponse {
+            Message::InstallSnapshotResponse {
                 last_included_index, offset_bytes, bytes_received, ..
             } => {
                 let sending = peer.sending.as_mut().filter(|sending| sending.index == last_included_index);

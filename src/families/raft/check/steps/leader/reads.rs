@@ -11,8 +11,7 @@ use super::super::replies::{Call, Query, Replies, value_of};
 use super::super::turn::Turn;
 use super::Office;
 use super::lease::Lease;
-use crate::group::server::Answer;
-use crate::group::{Index, MessageOf, Unavailable};
+use crate::protocol::{Answer, Index, Message, Unavailable};
 
 #[derive(Clone, PartialEq)]
 pub(super) enum Reader {
@@ -79,7 +78,7 @@ impl Reads {
         replies: &mut Replies,
     ) -> Verdict {
         let arrived = match turn.message() {
-            Some((follower, MessageOf::ReadIndex { read, .. })) => {
+            Some((follower, Message::ReadIndex { read, .. })) => {
                 Some(Reader::Follower(Query { follower, number: *read }))
             }
             _ => admitted,

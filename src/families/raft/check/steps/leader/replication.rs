@@ -9,9 +9,9 @@ use super::super::Verdict;
 use super::super::turn::Turn;
 use super::peers::{News, Peer, Peers};
 use super::snapshots;
-use crate::group::message::{AppendEntriesOf, AppendResult};
-use crate::group::progress::{Progress, ProgressState};
-use crate::group::{MessageOf, Payload, Timer};
+use crate::protocol::message::{AppendEntries, AppendResult};
+use crate::protocol::progress::{Progress, ProgressState};
+use crate::protocol::{Message, Timer};
 
 pub(super) fn check(turn: &Turn, peers: &mut Peers, news: News) -> Verdict {
     let sent = check_sends(turn, peers, news);
@@ -19,7 +19,7 @@ pub(super) fn check(turn: &Turn, peers: &mut Peers, news: News) -> Verdict {
     for node in peers.recipients(turn, &turn.after.configuration).iter() {
         let (Some(peer), Some(progress)) = (peers.get_mut(node), turn.node.progress(node)) else { continue };
         known = known.and_then(|()| check_progress(turn, node, peer, progress));
-        if let Some((from, MessageOf::AppendEntriesResponse { result, .. })) = turn.message()
+        if let Some((from, Message::AppendEntriesResponse { result, .. })) = turn.message()
             && from == node
             && news.is_append_response
             && peer.next_index > 0
@@ -36,7 +36,7 @@ fn check_sends(turn: &Turn, peers: &mut Peers, news: News) -> Verdict {
     let (mut verdict, mut reached, mut chunk_due) = (Ok(()), NodeSet::EMPTY, news.needs_chunk);
     for (to, message) in turn.sends() {
         let sent = match message {
-            MessageOf::AppendEntries(request) => {
+            Message::AppendEntries(request) => {
                 if request.round > peers.round {
                     (peers.round, reached) = (request.round, NodeSet::EMPTY);
                 }
@@ -45,7 +45,7 @@ fn check_sends(turn: &Turn, peers: &mut Peers, news: News) -> Verdict {
                 }
                 peers.get_mut(to).map_or(Ok(()), |peer| check_append(turn, to, peer, request))
             }
-            MessageOf::InstallSnapshot(chunk) => snapshots::check_chunk(
+            Message::InstallSnapshot(chunk) => snapshots::check_chunk(
                 turn,
                 peers,
                 to,
@@ -89,12 +89,7 @@ fn check_sends(turn: &Turn, peers: &mut Peers, news: News) -> Verdict {
     Ok(())
 }
 
-fn check_append(
-    turn: &Turn,
-    to: NodeId,
-    peer: &mut Peer,
-    request: &AppendEntriesOf<Payload<Store>>,
-) -> Verdict {
+fn check_append(turn: &Turn, to: NodeId, peer: &mut Peer, request: &AppendEntries<Store>) -> Verdict {
     let (id, log, previous, count) =
         (turn.id, turn.node.log(), request.previous_log_index, request.entries.len());
     let mut entries = (previous + 1..).zip(request.entries.as_slice());

@@ -7,8 +7,8 @@ use super::super::Verdict;
 use super::super::compaction::Retention;
 use super::super::turn::Turn;
 use super::peers::Peers;
-use crate::group::Index;
-use crate::group::message::InstallSnapshot;
+use crate::protocol::Index;
+use crate::protocol::message::InstallSnapshot;
 
 /// During a transfer, the log may grow to so many times its usual length, or by one entry for so many bytes of the snapshot.
 const LENGTH_FACTOR: u64 = 8;

@@ -7,7 +7,7 @@ use lamplight_protocol::NodeId;
 use super::super::Verdict;
 use super::super::turn::Turn;
 use super::peers::Peers;
-use crate::group::{MessageOf, Operation, Timer};
+use crate::protocol::{Message, Operation, Timer};
 
 #[derive(Default)]
 pub(super) struct Transfer {
@@ -36,8 +36,8 @@ impl Transfer {
         }
         let due = self.target.filter(|to| !self.is_told && peers.match_index(*to) == turn.before.end.index);
         self.is_told |= due.is_some();
-        let mut told = turn.sends().filter(|(_, message)| matches!(message, MessageOf::TimeoutNow { .. }));
-        let order = MessageOf::TimeoutNow { term: turn.after.term };
+        let mut told = turn.sends().filter(|(_, message)| matches!(message, Message::TimeoutNow { .. }));
+        let order = Message::TimeoutNow { term: turn.after.term };
         if let Some(to) = due {
             require!(
                 told.next() == Some((to, &order)),

@@ -4,7 +4,7 @@ use std::collections::BTreeMap;
 
 use lamplight_check::evidence::quote;
 use lamplight_check::{evidence, evidence_word, require};
-use lamplight_protocol::key_value::{Command, Store, TEXT_BYTES_MAX};
+use lamplight_protocol::key_value::{Command, Outcome, Store, TEXT_BYTES_MAX};
 use lamplight_protocol::wal::PAYLOAD_BYTES_MAX;
 use lamplight_protocol::{ClientId, Input, RequestId};
 
@@ -13,8 +13,7 @@ use super::super::history::session_of;
 use super::super::replies::{Call, Replies};
 use super::super::turn::Turn;
 use super::reads::Reader;
-use crate::group::server::Answer;
-use crate::group::{MessageOf, Payload, Unavailable};
+use crate::protocol::{Answer, Message, Payload, Unavailable};
 
 /// A leader holds at most so many uncommitted readmissions for each node of the cluster.
 const READMISSIONS_PER_NODE_MAX: usize = 4;
@@ -28,7 +27,7 @@ struct Pending {
 /// What a request obliges the leader to do.
 enum Duty {
     Nothing,
-    Reply(Answer),
+    Reply(Answer<Outcome>),
     Append,
     Read(Reader),
 }
@@ -46,7 +45,7 @@ fn is_store_full(turn: &Turn, uncommitted: u64) -> bool {
 
 /// The entry that a request for readmission calls for, unless the log has it already.
 fn readmission(turn: &Turn) -> Option<Payload<Store>> {
-    let (node, &MessageOf::Readmit { term, incarnation }) = turn.message()? else { return None };
+    let (node, &Message::Readmit { term, incarnation }) = turn.message()? else { return None };
     let wanted = Payload::Readmit { node, incarnation };
     let uncommitted =
         (turn.before.commit + 1..=turn.before.end.index).filter_map(|index| turn.old_log.get(index));

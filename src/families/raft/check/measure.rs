@@ -4,10 +4,10 @@ use std::sync::Arc;
 
 use lamplight_sim::{ClusterSetup, Recording, Workload};
 
-use super::Raft;
+use crate::Server;
 
 /// A busy Raft cluster: clients that hardly think, default timeouts, disks and network.
-pub fn busy_raft(nodes: u16) -> ClusterSetup<Raft> {
+pub fn busy_raft(nodes: u16) -> ClusterSetup<Server> {
     ClusterSetup {
         nodes,
         clients: 4,
@@ -17,7 +17,7 @@ pub fn busy_raft(nodes: u16) -> ClusterSetup<Raft> {
 }
 
 /// Records this many steps of a busy cluster, in full.
-pub fn record_raft(nodes: u16, steps: u32) -> Recording<Raft> {
+pub fn record_raft(nodes: u16, steps: u32) -> Recording<Server> {
     let mut recording = Recording::new(Arc::new(busy_raft(nodes)), 1);
     // A busy cluster never comes to rest, and the limits are far away.
     let _ = recording.record_until(u64::MAX, steps);
