@@ -218,7 +218,7 @@ fn failures_of_the_checker_are_printed_and_read_back() {
         count
     }
 
-    for count in [of::<Server>(), of::<lamplight_paxos::Synod>(), of::<lamplight_commit::TwoPhaseServer>()] {
+    for count in [of::<Server>(), of::<lamplight_paxos::Synod>(), of::<lamplight_commit::TwoPhaseCommit>()] {
         assert!(count > 0);
     }
 }

@@ -2,7 +2,7 @@
 
 use lamplight_check::Checkable;
 use lamplight_check::run::{Failure, Finding, Plan, Subject, run};
-use lamplight_commit::TwoPhaseServer;
+use lamplight_commit::TwoPhaseCommit;
 use lamplight_paxos::Synod;
 use lamplight_raft::Server;
 use lamplight_scene::load::load;
@@ -85,7 +85,7 @@ fn a_condition_is_found_with_the_nodes_of_the_base_run() {
 #[test]
 fn nothing_is_found_with_the_rules_intact_and_no_proof_is_claimed() {
     let request = json!({ "stepsMax": 250_000 });
-    let searches = [search::<Server>, search::<Synod>, search::<TwoPhaseServer>];
+    let searches = [search::<Server>, search::<Synod>, search::<TwoPhaseCommit>];
     for progress in searches.map(|search| search(&request, 50_000)) {
         let text = progress["text"].as_str().unwrap();
         assert!(progress["result"].is_null() && text.contains("not a proof"), "{progress}");
@@ -152,7 +152,7 @@ fn the_explorer_states_its_bounds_and_its_counterexample_replays() {
     assert!(rules["models"][1]["bounds"].to_string().contains("Only n3 may crash"));
     let forgetful = explore::<Synod>(&json!({ "model": 1, "rules": ["forget_promise_at_restart"] }));
     assert_replays::<Synod>(&forgetful["result"]);
-    let intact = explore::<TwoPhaseServer>(&json!({ "model": 0 }));
+    let intact = explore::<TwoPhaseCommit>(&json!({ "model": 0 }));
     assert!(intact["result"].is_null() && intact["text"].as_str().unwrap().contains("within these bounds"));
 }
 
