@@ -71,7 +71,7 @@ fn the_listed_rules_can_be_read_without_their_bugs() {
             let (_, body) =
                 text.split_once(&format!("fn {name}(")).unwrap_or_else(|| panic!("{path} has no {name}"));
             let body = body.split("\n    }\n").next().unwrap();
-            let guards = ["breaks(", "breaks_added(", "break_rules."].map(|it| body.matches(it).count());
+            let guards = ["breaks(", "break_rules."].map(|it| body.matches(it).count());
             assert_eq!(
                 guards.iter().sum::<usize>(),
                 body.matches("deliberate_bug!(").count(),
