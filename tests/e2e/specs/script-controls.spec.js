@@ -73,13 +73,16 @@ test("a value that is no word is refused at its field, and changes nothing", asy
   await open(page, 'lang="zh"');
   await page.getByRole("group", { name: "n1 可达" }).getByRole("checkbox", { name: "n2" }).press("Space");
   const field = page.getByRole("textbox", { name: "Value" });
-  for (const text of ["", "a b", '"', "{fault}", "<b>x</b>"]) {
+  for (const text of ["", "a b", '"', "{fault}"]) {
     await field.fill(text);
     await field.press("Enter");
-    await expect(field).toHaveJSProperty("validationMessage", "请输入一个不带引号的短词。");
+    await expect(field).toHaveJSProperty("validationMessage", text === "{fault}" ? "这个例子不能使用“{fault}”。" : "请输入一个不带引号的短词。");
     await expect(field).toHaveValue(text);
     await expect(caption(page)).toHaveText("已提交：n1 已提交 hello。");
   }
+  await field.fill("<b>x</b>");
+  await field.press("Enter");
+  await expect(caption(page)).toHaveText("已提交：n1 已提交 <b>x</b>。");
 });
 
 test("the workbench opens the run of the reader's setting, with its captions", async ({ page, site }) => {

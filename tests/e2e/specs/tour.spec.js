@@ -107,7 +107,7 @@ test("a reader's own value survives a crash of the leader, and a link keeps that
   await expect(page.locator(".command-box input")).toHaveValue("get y");
   await button(page, "Send").click();
   await expect(stage(page)).toContainText("✓ <b>a tea");
-  for (const move of ['put y "<b>a tea"', "crash n3", "get y"]) await expect(page.locator(".tour-track")).toContainText(move);
+  for (const move of ["put y <b>a tea", "crash n3", "get y"]) await expect(page.locator(".tour-track")).toContainText(move);
   await expect(page.locator(".page b", { hasText: "tea" })).toHaveCount(0);
 
   await addressWritten(page);
@@ -180,15 +180,10 @@ test("the reader fires both proposers, and their own value stays text", async ({
   expect(await box.evaluate((input) => input.validity.patternMismatch)).toBe(true);
   await expect(place(page)).toHaveText("9 of 19");
   await box.fill("<i>cola");
-  await box.press("Enter");
-  await expect(page.locator(".caption")).toContainText("<i>cola");
-  await button(page, "Back to the tour").click();
-  await expect(place(page)).toContainText("9 of 19");
-  await expect(box).toHaveValue("coffee");
-  await box.fill("cola");
   await button(page, "Propose").last().click();
   await expect(place(page)).toContainText("10 of 19");
-  await goUntil(page, "wanted cola, proposes tea");
+  await goUntil(page, "wanted <i>cola, proposes tea");
+  await expect(page.locator(".page i", { hasText: "cola" })).toHaveCount(0);
   await expect(stage(page)).toContainText("in both");
 });
 
