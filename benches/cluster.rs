@@ -7,7 +7,7 @@
 
 use std::time::Instant;
 
-use lamplight::check::measure::{record_raft, scattered};
+use lamplight_raft::check::measure::{record_raft, scattered};
 
 const RUNS: usize = 5;
 

@@ -8,10 +8,10 @@ use std::error::Error;
 use std::time::{Duration, Instant};
 use std::{env, fs, io, thread};
 
-use lamplight::lang::Lang;
-use lamplight::sim::LinkOptions;
 use lamplight_lab::external::{Run, Settings, Topology};
 use lamplight_lab::{Workload, WorkloadOptions};
+use lamplight_scene::lang::Lang;
+use lamplight_sim::LinkOptions;
 use serde_json::{Value, json};
 
 const NODES: u16 = 25;

@@ -8,8 +8,8 @@
 mod workloads;
 
 use cpu_time::ThreadTime;
-use lamplight::protocol::consistent_hashing::Algorithm;
 use lamplight::scene::registry::PROTOCOLS;
+use lamplight_hashing::protocol::Algorithm;
 use workloads::{BACKLOGS, busy, dense_ring, hash, run, run_file, script};
 
 const RUNS: usize = 3;

@@ -3,12 +3,12 @@
 use std::process::Command;
 use std::sync::Arc;
 
-use lamplight::check::Checkable;
-use lamplight::check::run::{Plan, Subject, run};
-use lamplight::protocol::atomic_commit::TwoPhaseCommit;
-use lamplight::protocol::raft::Server;
-use lamplight::scenario::{About, Presets, Scenario, link};
-use lamplight::sim::Intervention;
+use lamplight_check::Checkable;
+use lamplight_check::run::{Plan, Subject, run};
+use lamplight_commit::protocol::TwoPhaseCommit;
+use lamplight_raft::protocol::Server;
+use lamplight_scene::scenario::{About, Presets, Scenario, link};
+use lamplight_sim::Intervention;
 
 fn lamplight(args: &[&str]) -> (String, Option<i32>) {
     let done = Command::new(env!("CARGO_BIN_EXE_lamplight")).args(args).output().unwrap();
@@ -61,7 +61,7 @@ fn a_link_shows_the_violation<P: Checkable + Presets>(rule: &str) {
         .find(|(_, failure)| {
             let commands =
                 failure.interventions.values().filter(|act| matches!(act, Intervention::Command { .. }));
-            matches!(failure.finding, lamplight::check::run::Finding::Invariant(_)) && commands.count() >= 5
+            matches!(failure.finding, lamplight_check::run::Finding::Invariant(_)) && commands.count() >= 5
         })
         .unwrap();
     let link = link::write(&Scenario {

@@ -348,7 +348,7 @@ fn a_tape_may_be_larger_than_other_scenario_files() {
     let folder = Folder::new("large");
     let flags = "--lock-step --node-count 1 --test-count 1 --time-limit 2";
     folder.expect(&format!("lab echo {flags} -- PYTHON workloads.py echo bulky"), 0, &[]);
-    assert!(folder.read("echo.tape.json").len() > lamplight::scenario::json::JSON_BYTES_MAX);
+    assert!(folder.read("echo.tape.json").len() > lamplight_scene::scenario::json::JSON_BYTES_MAX);
     folder.expect("explain echo.tape.json", 1, &["shows no failure"]);
 }
 

@@ -2,15 +2,16 @@
 
 use std::sync::LazyLock;
 
-use lamplight::lang::Lang;
-use lamplight::protocol::atomic_commit::{ThreePhaseCommit, TwoPhaseCommit};
-use lamplight::protocol::consistent_hashing::store::Server;
-use lamplight::protocol::paxos::multi::MultiPaxos;
-use lamplight::protocol::paxos::synod::Synod;
-use lamplight::protocol::raft;
-use lamplight::scenario::json;
-use lamplight::scene::registry::{PROTOCOLS, run_script};
+use lamplight::scene::registry::PROTOCOLS;
 use lamplight::scene::{catalogue, open};
+use lamplight_commit::protocol::{ThreePhaseCommit, TwoPhaseCommit};
+use lamplight_hashing::protocol::store::Server;
+use lamplight_paxos::protocol::multi::MultiPaxos;
+use lamplight_paxos::protocol::synod::Synod;
+use lamplight_raft::protocol as raft;
+use lamplight_scene::lang::Lang;
+use lamplight_scene::registry::run_script;
+use lamplight_scene::scenario::json;
 use lamplight_testkit::schema::{Verdict, agrees_on_mutations, verdict_of};
 use lamplight_testkit::validator::Validator;
 use serde_json::{Value, json};
@@ -287,15 +288,15 @@ fn the_schema_knows_every_built_in_scenario_by_both_of_its_names() {
 }
 
 fn verdict(text: &str) -> Verdict {
-    use json::JsonError;
-    fn parser<P: lamplight::scenario::Presets>() -> (&'static str, fn(&str) -> Verdict) {
+    use json::FileError;
+    fn parser<P: lamplight_scene::scenario::Presets>() -> (&'static str, fn(&str) -> Verdict) {
         (P::NAME, verdict_of::<P>)
     }
     match json::protocol_of(text) {
         Ok(protocol) => {
             match crate::families::each_protocol!(parser).iter().find(|(name, _)| *name == protocol) {
                 Some((_, parse)) => parse(text),
-                None => Verdict::Refused(JsonError::Protocol(protocol, String::new())),
+                None => Verdict::Refused(FileError::Protocol(protocol, String::new())),
             }
         }
         Err(error) => Verdict::Refused(error),

@@ -3,9 +3,10 @@
 use std::io::Write;
 use std::process::{Command, Stdio};
 
-use lamplight::lang::Lang;
-use lamplight::scene::registry::{PROTOCOLS, run_script};
+use lamplight::scene::registry::PROTOCOLS;
 use lamplight_scenario::attachment::Attachment;
+use lamplight_scene::lang::Lang;
+use lamplight_scene::registry::run_script;
 
 /// Requires an exit status, and returns standard output followed by standard error.
 #[track_caller]

@@ -1,11 +1,12 @@
 //! Conditions over runs, and the facts that they are about.
 
-use lamplight::lang::Lang;
-use lamplight::protocol::NodeId;
-use lamplight::scene::facts::FactValue;
-use lamplight::scene::{Selection, Workbench, catalogue, open};
-use lamplight::sim::random::Stream;
-use lamplight::sim::{Intervention, Unsynced};
+use lamplight::scene::{catalogue, open};
+use lamplight_protocol::NodeId;
+use lamplight_scene::facts::FactValue;
+use lamplight_scene::lang::Lang;
+use lamplight_scene::{Selection, Workbench};
+use lamplight_sim::random::Stream;
+use lamplight_sim::{Intervention, Unsynced};
 
 fn bench_of(scenario: &str) -> Box<dyn Workbench> {
     open(scenario).ok().unwrap()
@@ -144,7 +145,7 @@ fn a_write_that_is_on_one_disk_is_lost_with_it() {
 fn the_store_tells_first_owners_and_the_overlap_of_its_quorums() {
     let mut bench = bench_of("consistent-hashing/one-point");
     bench.seek(60);
-    let value = |facts: &[lamplight::scene::facts::Fact], key: &str| -> i64 {
+    let value = |facts: &[lamplight_scene::facts::Fact], key: &str| -> i64 {
         facts
             .iter()
             .find(|fact| fact.key == key)

@@ -4,11 +4,11 @@ use std::cell::RefCell;
 use std::fs;
 use std::future::ready;
 
-use lamplight::lang::Lang;
 use lamplight::scene::open;
 use lamplight::scene::registry::PROTOCOLS;
-use lamplight::wire::experiment::{Experiment, Form, Outcome, Report, Run};
-use lamplight::wire::{Host, Remote, Source, at_once};
+use lamplight_scene::lang::Lang;
+use lamplight_wire::experiment::{Experiment, Form, Outcome, Report, Run};
+use lamplight_wire::{Host, Remote, Source, at_once};
 use serde_json::{Value, json};
 
 fn engine() -> Remote {

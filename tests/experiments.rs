@@ -3,13 +3,14 @@
 use std::cell::RefCell;
 use std::future::ready;
 
-use lamplight::lang::Lang;
 use lamplight::scene::registry::PROTOCOLS;
-use lamplight::scene::{Workbench, catalogue, open};
-use lamplight::wire::experiment::{
+use lamplight::scene::{catalogue, open};
+use lamplight_scene::Workbench;
+use lamplight_scene::lang::Lang;
+use lamplight_wire::experiment::{
     Experiment, ExperimentError, Form, Outcome, Report, Run, SUGGESTED_CONDITIONS, Verdict,
 };
-use lamplight::wire::{Host, Remote, at_once};
+use lamplight_wire::{Host, Remote, at_once};
 use serde_json::{Value, json};
 
 /// Runs an experiment, and cancels it after this many runs.

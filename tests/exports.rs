@@ -5,16 +5,18 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use lamplight::lang::Lang;
-use lamplight::protocol::paxos::{multi::MultiPaxos, synod::Synod};
-use lamplight::protocol::raft::Server;
-use lamplight::protocol::{Disposition, NodeId, Watched};
-use lamplight::scenario::{Presets, Scenario};
-use lamplight::scene::export::{mermaid, prometheus, shiviz};
-use lamplight::scene::metrics::metrics;
-use lamplight::scene::{Portray, Workbench, catalogue, open};
-use lamplight::sim::step::Loss;
-use lamplight::sim::{Chaos, Cluster, Happening, InputKind, Intervention, Step, Unsynced, Watcher};
+use lamplight::scene::{catalogue, open};
+use lamplight_paxos::protocol::multi::MultiPaxos;
+use lamplight_paxos::protocol::synod::Synod;
+use lamplight_protocol::{Disposition, NodeId, Watched};
+use lamplight_raft::protocol::Server;
+use lamplight_scene::export::{mermaid, prometheus, shiviz};
+use lamplight_scene::lang::Lang;
+use lamplight_scene::metrics::metrics;
+use lamplight_scene::scenario::{Presets, Scenario};
+use lamplight_scene::{Portray, Workbench};
+use lamplight_sim::step::Loss;
+use lamplight_sim::{Chaos, Cluster, Happening, InputKind, Intervention, Step, Unsynced, Watcher};
 use serde_json::Value;
 
 fn opened(source: &str, steps: u32) -> Box<dyn Workbench> {
@@ -91,7 +93,7 @@ impl<P: Watched> Watcher<P> for Counted {
         self.nobody_led = cluster.leader().is_none();
         for (node, process) in (0..).map(NodeId).zip(cluster.nodes()) {
             let lane = process.as_ref().map(P::lane);
-            if let Some(lane) = lane.filter(|lane| lane.standing == lamplight::protocol::Standing::Leader)
+            if let Some(lane) = lane.filter(|lane| lane.standing == lamplight_protocol::Standing::Leader)
                 && self.leader_eras.insert((lane.era, node))
             {
                 self.leader_changes += 1;
@@ -162,7 +164,7 @@ fn the_buckets_of_the_charts_add_up_to_the_totals_at_the_end() {
         scenario.cursor = 3_000;
         let recording = scenario.record().map_err(|cut| cut.problem).unwrap();
         let found = metrics(&recording, recording.steps());
-        let sum = |count: fn(&lamplight::scene::metrics::Bucket) -> u64| {
+        let sum = |count: fn(&lamplight_scene::metrics::Bucket) -> u64| {
             found.buckets.iter().map(count).sum::<u64>()
         };
         assert_eq!(sum(|bucket| u64::from(bucket.messages)), found.totals.messages, "{}", preset.name);

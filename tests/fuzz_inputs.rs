@@ -12,14 +12,15 @@ mod families;
 
 use std::sync::OnceLock;
 
-use lamplight::lang::Lang;
-use lamplight::protocol::key_value::Store;
-use lamplight::protocol::raft::{Record, Server};
-use lamplight::protocol::wal;
-use lamplight::scenario::{Presets, json, link};
-use lamplight::scene::{Workbench, catalogue, open, trace};
-use lamplight::sim::random::Stream;
-use lamplight::sim::{Chaos, Intervention, Unsynced};
+use lamplight::scene::{catalogue, open};
+use lamplight_protocol::key_value::Store;
+use lamplight_protocol::wal;
+use lamplight_raft::protocol::{Record, Server};
+use lamplight_scene::lang::Lang;
+use lamplight_scene::scenario::{Presets, json, link};
+use lamplight_scene::{Workbench, trace};
+use lamplight_sim::random::Stream;
+use lamplight_sim::{Chaos, Intervention, Unsynced};
 use lamplight_testkit::fuzz::{
     BASE64, JSON, mutated, pick, read_file, read_unpacked, run_file, with_extremes,
 };
@@ -52,7 +53,7 @@ fn runs() -> Vec<Box<dyn Workbench>> {
     let mut busy = open("raft/lossy").map_err(|error| error.cause).unwrap();
     for number in 0..12 {
         busy.seek(40 * (number + 1));
-        let node = lamplight::protocol::NodeId((number % 5) as u16);
+        let node = lamplight_protocol::NodeId((number % 5) as u16);
         let act = match number % 4 {
             0 => Intervention::Crash { node, unsynced: Unsynced::Torn, unsent: 0 },
             1 => Intervention::Partition { groups: vec![vec![node]] },
@@ -226,7 +227,8 @@ fn scenario_files_that_nest_and_repeat() {
 
 #[test]
 fn scripts_with_changed_characters() {
-    use lamplight::scene::registry::{PROTOCOLS, run_script};
+    use lamplight::scene::registry::PROTOCOLS;
+    use lamplight_scene::registry::run_script;
     let scripts = [
         include_str!("../docs/scripts/paxos-late-accept.lamp"),
         include_str!("../docs/scripts/two-phase-commit-blocking.lamp"),

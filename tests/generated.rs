@@ -30,7 +30,7 @@ fn scenario_schema() {
 #[test]
 fn api_schema() {
     let names: Vec<_> = PROTOCOLS.iter().map(|protocol| protocol.name).collect();
-    assert_current("docs/api.schema.json", &format!("{:#}\n", lamplight::wire::schema::document(&names)));
+    assert_current("docs/api.schema.json", &format!("{:#}\n", lamplight_wire::schema::document(&names)));
 }
 
 #[test]

@@ -1,6 +1,7 @@
 //! Regression tests for sentences that were wrong.
 
-use lamplight::scene::{Lang, open};
+use lamplight::scene::open;
+use lamplight_scene::Lang;
 
 /// The moments at which headlines and sentences were false once.
 #[test]

@@ -4,8 +4,9 @@ use std::collections::BTreeMap;
 use std::process::Command;
 
 use lamplight::scene::open;
-use lamplight::scene::registry::{PROTOCOLS, protocol_of};
+use lamplight::scene::registry::PROTOCOLS;
 use lamplight_scenario::aliases::{self, ALIASES};
+use lamplight_scene::registry::protocol_of;
 
 fn output(arguments: &[&str]) -> String {
     let done = Command::new(env!("CARGO_BIN_EXE_lamplight")).args(arguments).output().unwrap();
@@ -17,7 +18,7 @@ fn output(arguments: &[&str]) -> String {
 fn every_source_accepts_an_alias_and_saves_the_protocols_own_name() {
     for (alias, protocol) in ALIASES {
         let registered = PROTOCOLS.iter().find(|known| known.name == protocol).unwrap();
-        let id = registered.scenarios(lamplight::lang::Lang::En).remove(0).id;
+        let id = registered.scenarios(lamplight_scene::lang::Lang::En).remove(0).id;
         let preset = id.split_once('/').unwrap().1;
         for template in [
             format!("NAME/{preset}?seed=7&step=3"),

@@ -10,7 +10,7 @@
 mod workloads;
 
 use allocation_counter::AllocationInfo;
-use lamplight::protocol::consistent_hashing::Algorithm;
+use lamplight_hashing::protocol::Algorithm;
 use serde_json::json;
 use workloads::{BACKLOGS, busy, dense_ring, hash, run, run_file, script};
 

@@ -3,10 +3,11 @@
 
 use std::collections::BTreeSet;
 
-use lamplight::lang::Lang;
-use lamplight::protocol::{ClientId, NodeId};
-use lamplight::scene::{Workbench, catalogue, open};
-use lamplight::sim::{Address, Intervention};
+use lamplight::scene::{catalogue, open};
+use lamplight_protocol::{ClientId, NodeId};
+use lamplight_scene::Workbench;
+use lamplight_scene::lang::Lang;
+use lamplight_sim::{Address, Intervention};
 use lamplight_testkit::sharing::{KINDS, acts, disturb, round_trips};
 use proptest::prelude::*;
 use proptest::test_runner::{Config, RngAlgorithm, TestRng, TestRunner};

@@ -2,7 +2,8 @@
 
 use std::collections::BTreeSet;
 
-use lamplight::scene::registry::{PROTOCOLS, catalogue, open};
+use lamplight::scene::registry::PROTOCOLS;
+use lamplight::scene::{catalogue, open};
 use lamplight_scene::player::Player;
 use lamplight_scene::story::{Row, Story, StoryRequest};
 use lamplight_scene::{Command, Lang};

@@ -45,7 +45,7 @@ const LAYERS: [(&str, &[&str]); 16] = [
     ("check", &["protocol", "sim", "lang"]),
     ("scenario", &["protocol", "lang", "sim"]),
     ("draw", &["protocol", "lang", "sim"]),
-    ("scene", &["protocol", "lang", "sim", "check", "scenario", "draw", "ui-support"]),
+    ("scene", &["protocol", "lang", "sim", "check", "scenario", "draw"]),
     ("search", &["protocol", "sim", "check", "scenario", "scene"]),
     ("wire", &["protocol", "sim", "scenario", "scene"]),
     ("history", &["protocol", "lang", "check"]),
@@ -129,7 +129,7 @@ fn crates_depend_only_on_the_layers_below_them() {
 
 #[test]
 fn every_registered_protocol_has_an_engine_a_checker_and_digests() {
-    for lamplight::scene::registry::Protocol { name, .. } in lamplight::scene::registry::PROTOCOLS {
+    for lamplight_scene::registry::Protocol { name, .. } in lamplight::scene::registry::PROTOCOLS {
         for file in [
             format!("bin/engine-{name}.rs"),
             format!("bin/checker-{name}.rs"),
@@ -303,17 +303,21 @@ fn no_files_of_different_folders_import_each_other_in_a_circle() {
     }
 }
 
-/// Only the list names a family. `src/lib.rs` does too, for the released paths.
+/// Only what the users' guides show is public, so nothing is kept or hidden for old programs. The SDK's macros expand in
+/// the user's crate, so what they need is public but hidden.
 #[test]
-fn live_protocol_code_does_not_import_from_compat() {
-    let is_live = |name: &str| name.contains("/protocol/") && !name.contains("/compat");
-    let live = Vec::from_iter(sources("src/families").into_iter().filter(|(name, _)| is_live(name)));
-    assert!(live.len() > 100, "{}", live.len());
-    for (name, code) in live {
-        assert!(!code.contains("compat::") && !code.contains("::compat"), "{name} imports from compat");
+fn nothing_is_kept_or_hidden_for_old_programs() {
+    let all = sources("src");
+    assert!(all.len() > 1_000, "{}", all.len());
+    for (name, code) in all {
+        let may_hide = ["src/sdk/lib.rs", "src/sdk/reflect.rs"].contains(&name.as_str());
+        assert!(!name.split(['/', '.']).any(|part| part == "compat"), "{name} is a compat module");
+        assert!(!code.contains("#[deprecated"), "{name} has a deprecated item");
+        assert!(may_hide || !code.contains("doc(hidden)"), "{name} has a hidden item");
     }
 }
 
+/// Only the list of protocols and the exported API name a family.
 #[test]
 fn no_other_code_names_a_family() {
     let families = families();

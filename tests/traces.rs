@@ -10,14 +10,14 @@
 use std::collections::{BTreeMap, BTreeSet, VecDeque};
 use std::sync::Arc;
 
-use lamplight::check::Checkable;
-use lamplight::protocol::atomic_commit::{ThreePhaseCommit, TwoPhaseCommit};
-use lamplight::protocol::consistent_hashing::store;
-use lamplight::protocol::paxos::{multi, synod};
-use lamplight::scenario::{About, Presets, Scenario, link};
 use lamplight::scene::open;
-use lamplight::sim::random::Stream;
-use lamplight::sorted::SortedMap;
+use lamplight_check::Checkable;
+use lamplight_commit::protocol::{ThreePhaseCommit, TwoPhaseCommit};
+use lamplight_hashing::protocol::store;
+use lamplight_paxos::protocol::{multi, synod};
+use lamplight_protocol::sorted::SortedMap;
+use lamplight_scene::scenario::{About, Presets, Scenario, link};
+use lamplight_sim::random::Stream;
 use serde_json::Value;
 
 const NODES: u16 = 5;

@@ -3,9 +3,9 @@
 use std::io::Write;
 use std::process::{Command, Stdio};
 
-use lamplight::lang::Lang;
-use lamplight::scene::export::{mermaid, shiviz};
 use lamplight::scene::open;
+use lamplight_scene::export::{mermaid, shiviz};
+use lamplight_scene::lang::Lang;
 use serde_json::Value;
 
 fn field(name: &str) -> String {

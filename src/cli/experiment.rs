@@ -11,8 +11,8 @@ use serde_json::{Value, json};
 
 use lamplight_scenario::form_error::FormError;
 use lamplight_scenario::json::FileError;
+use lamplight_scene::registry::{OpenCause, OpenError};
 use lamplight_scene::source;
-use lamplight_scene::registry::{OpenError, OpenCause};
 use lamplight_scene::{say, word};
 
 use super::check::Seeds;
@@ -23,10 +23,10 @@ use super::{CliError, Ending, language_of, script};
 use crate::lang::Lang;
 use crate::scene::FILE_BYTES_READ;
 use crate::scene::registry;
-use lamplight::scene::registry::PROTOCOLS;
 use crate::scene::script::protocol_of;
 use crate::wire::experiment::{Experiment, Report, Run, SEEDS_MAX, Verdict};
 use crate::wire::{Host, Remote, at_once};
+use lamplight::scene::registry::PROTOCOLS;
 
 /// How many seeds the summary lists.
 const SEEDS_LISTED: usize = 20;

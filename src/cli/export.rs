@@ -79,7 +79,8 @@ pub(super) fn run(args: &ExportArgs, output: &mut dyn Write) -> Result<Ending, C
         if matches!(args.format, Format::Stage | Format::Diagram) { Content::Svg } else { Content::Text };
     files::check_outputs(&[&args.scenario], &[Output::new("--output", &args.output, content)])?;
     let (mut bench, report) =
-        Input { scenario: args.scenario.clone(), seed: args.seed, changes: args.changes.clone() }.open(Lang::En)?;
+        Input { scenario: args.scenario.clone(), seed: args.seed, changes: args.changes.clone() }
+            .open(Lang::En)?;
     let to = match (args.to_step, bench.cursor()) {
         (Some(step), _) => {
             seek(bench.as_mut(), step)?;

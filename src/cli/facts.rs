@@ -13,8 +13,8 @@ use crate::scene::facts::{
     FactKind, FactName, OF_EVERY_CLIENT, OF_EVERY_CLUSTER, OF_EVERY_NODE, VERBS_OF_EVERY_CLIENT,
     VERBS_OF_EVERY_NODE, Verb, VerbTest,
 };
-use lamplight::scene::registry::PROTOCOLS;
 use crate::scene::registry::Protocol;
+use lamplight::scene::registry::PROTOCOLS;
 
 #[derive(Args, Clone, Debug)]
 pub(super) struct FactsArgs {
@@ -63,14 +63,6 @@ fn to_json(protocol: &Protocol, lang: Lang) -> Value {
         "cluster_facts": Value::from_iter(OF_EVERY_CLUSTER.iter().chain(own.cluster.iter()).map(fact)),
         "messages": own.kinds,
     })
-}
-
-/// Writes the tables, as Markdown.
-///
-/// # Errors
-/// The output cannot be written.
-pub(crate) fn write(output: &mut dyn Write) -> io::Result<()> {
-    write_tables(PROTOCOLS, Lang::En, output)
 }
 
 fn write_tables(protocols: &[Protocol], lang: Lang, output: &mut dyn Write) -> io::Result<()> {

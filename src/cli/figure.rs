@@ -17,10 +17,10 @@ use serde_json::Value;
 
 use self::rendered::Damage;
 use crate::lang::Lang;
-use lamplight::scene::registry::PROTOCOLS;
 use crate::scene::settings::from_json;
-use lamplight::scene::catalogue;
 use crate::wire::Host;
+use lamplight::scene::catalogue;
+use lamplight::scene::registry::PROTOCOLS;
 
 /// How far a condition is looked for, in steps, as the element does (`src/embed/cluster.js`).
 const UNTIL_STEPS_MAX: u32 = 20_000;
@@ -100,11 +100,6 @@ impl Figure {
     ///
     /// # Errors
     /// What is wrong, and what there is instead.
-    pub(crate) fn try_out(&self, lang: Lang) -> Result<Poster, String> {
-        self.try_with_notices(lang).map(|tried| tried.poster)
-    }
-
-    /// Like [`Figure::try_out`], with all findings.
     pub(super) fn try_with_notices(&self, lang: Lang) -> Result<Tried, String> {
         self.check_markup()?;
         let lang = self.get("lang").map_or(lang, Lang::from_tag);

@@ -22,9 +22,9 @@ use self::controls::Controls;
 use super::input::Input;
 use super::listing::print_rows;
 use super::{CliError, Ending, Source, open_saved};
-use lamplight::scene::registry::PROTOCOLS;
 use crate::scene::{Lang, Workbench};
 use crate::wire::Host;
+use lamplight::scene::registry::PROTOCOLS;
 
 /// The challenges of all lessons, as the lessons' build writes them (`src/site/lessons/lessons.mjs`).
 const CHALLENGES: &str = include_str!("../../static/challenges.json");
@@ -188,11 +188,7 @@ impl Verdict {
 ///
 /// # Errors
 /// There is no such challenge; or, after all other runs were graded, that some could not be read.
-pub(crate) fn run(args: &GradeArgs, output: &mut dyn Write) -> Result<Ending, CliError> {
-    run_with(args, false, output)
-}
-
-fn run_with(args: &GradeArgs, as_json: bool, output: &mut dyn Write) -> Result<Ending, CliError> {
+fn run(args: &GradeArgs, as_json: bool, output: &mut dyn Write) -> Result<Ending, CliError> {
     let Some(name) = &args.challenge else {
         list(as_json, output)?;
         return Ok(Ending::Well);

@@ -9,7 +9,10 @@ use super::notices::warn;
 use super::values;
 use crate::protocol::NodeId;
 use lamplight_hashing::protocol::jump::jump_bucket;
-use lamplight_hashing::protocol::{Algorithm, Anchor, BoundedLoads, Maglev, MultiProbe, NODES_MAX, Node, Placement, PlacementError, Settings, UnknownAlgorithm};
+use lamplight_hashing::protocol::{
+    Algorithm, Anchor, BoundedLoads, Maglev, MultiProbe, NODES_MAX, Node, Placement, PlacementError,
+    Settings, UnknownAlgorithm,
+};
 
 /// Reads keys from standard input, a line each, and prints `key<TAB>node` for each of them.
 #[derive(Args, Clone, Debug)]

@@ -11,10 +11,10 @@ use super::notices::{warn, warn_about};
 use super::{CliError, open_saved, script, seek, source_of, values};
 use crate::lang::Lang;
 use crate::scene::registry;
-use lamplight::scene::registry::PROTOCOLS;
 use crate::scene::script::{FORMAT, Report};
 use crate::scene::source::{self, Variation};
 use crate::scene::{Workbench, condition};
+use lamplight::scene::registry::PROTOCOLS;
 
 #[derive(Args, Clone, Debug, Default)]
 pub(super) struct Changes {

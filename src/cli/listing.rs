@@ -11,8 +11,8 @@ use super::{CliError, language_of};
 use crate::lang::Lang;
 use crate::scenario::spelling::unquote;
 use crate::scene::Portray;
-use lamplight::scene::registry::PROTOCOLS;
 use crate::scene::registry::Protocol;
+use lamplight::scene::registry::PROTOCOLS;
 
 #[derive(Args, Clone, Debug)]
 pub(super) struct ListArgs {

@@ -5,8 +5,8 @@ use std::io::{self, Write};
 use serde::Serialize;
 
 use crate::scene::Portray;
-use lamplight::scene::open;
 use crate::wire::{Card, Words};
+use lamplight::scene::open;
 
 /// Among how many steps the point of a scenario is looked for.
 const POINT_STEPS_MAX: u32 = 6_000;

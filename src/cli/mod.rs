@@ -14,7 +14,7 @@ use clap::{CommandFactory, FromArgMatches, Parser, Subcommand};
 use lamplight_lab::external::protocols_for;
 use lamplight_scenario::aliases;
 
-use self::input::{Changes, Input};
+use self::input::Input;
 use self::notices::{notice, print_line, warn};
 use self::printable::Printable;
 use self::simulate::Stop;
@@ -26,12 +26,12 @@ use crate::scenario::schema::{document, part};
 use crate::scenario::slips;
 use crate::scenario::spelling::{same_name, unquote};
 use crate::scene::registry::{self, text_of_file};
-use lamplight::scene::registry::PROTOCOLS;
+use crate::scene::registry::{OpenCause, OpenError};
 use crate::scene::source::{self, Variation};
-use crate::scene::registry::{OpenError, OpenCause};
 use crate::scene::{FILE_BYTES_READ, Workbench};
-use lamplight::scene::catalogue;
 use crate::sim::limits;
+use lamplight::scene::catalogue;
+use lamplight::scene::registry::PROTOCOLS;
 
 mod check;
 mod distribution;
@@ -230,7 +230,10 @@ pub(crate) fn main() -> ExitCode {
         arguments.command,
         Command::Hash(_)
             | Command::Render(_)
-            | Command::Export(export::ExportArgs { format: export::Format::Stage | export::Format::Diagram, .. })
+            | Command::Export(export::ExportArgs {
+                format: export::Format::Stage | export::Format::Diagram,
+                ..
+            })
     );
     let stdout: Box<dyn Write> =
         if is_verbatim && !io::stdout().is_terminal() { stdout } else { Box::new(Printable(stdout)) };

@@ -120,8 +120,7 @@ pub(crate) fn run(args: &RunArgs, output: &mut dyn Write) -> Result<Ending, CliE
         Tally::of(&expectations.unwrap_or_default(), first_run_expectations, bench.cursor(), args.until_us);
     tally.outcome = outcome.filter(|_| stop.is_none());
     let failures = tally.failed;
-    let written =
-        write_results(args, lang, bench, holds, &tally, output).and_then(|()| Ok(output.flush()?));
+    let written = write_results(args, lang, bench, holds, &tally, output).and_then(|()| Ok(output.flush()?));
     match written {
         // A reader that closes the pipe must not hide a failed expectation.
         Err(CliError::Output(error)) if failures > 0 && error.kind() == io::ErrorKind::BrokenPipe => {

@@ -8,9 +8,9 @@ use super::progress::Progress;
 use super::{CliError, Source};
 use crate::lang::Lang;
 use crate::scene::Workbench;
-use lamplight::scene::registry::PROTOCOLS;
 use crate::scene::registry::{run_script_with, text_of_file};
 use crate::scene::script::{Report, protocol_of};
+use lamplight::scene::registry::PROTOCOLS;
 
 /// The text of a source that is a script. A `.lamp` file is one even without a header, so that the error says what is missing.
 pub(super) fn text_of(argument: &str, source: &Source) -> Option<String> {

@@ -2,8 +2,8 @@
 
 use std::ops::Range;
 
-use lamplight_hashing::protocol::{Algorithm, UnknownAlgorithm};
 use crate::scenario::spelling::{duration_us, join_words, same_name, unquote, whole_number};
+use lamplight_hashing::protocol::{Algorithm, UnknownAlgorithm};
 
 /// A whole number that fits `T`.
 pub(super) fn number<T: TryFrom<u64>>(text: &str) -> Result<T, String> {

@@ -35,12 +35,9 @@ pub fn of_rules(rules: &[RuleName]) -> Schema {
 #[macro_export]
 macro_rules! rules_schema {
     () => {
-        $crate::rules_schema!(BreakRules, Rule::NAMES);
-    };
-    ($switches:ident, $rules:expr) => {
-        impl $crate::schema::JsonSchema for $switches {
+        impl $crate::schema::JsonSchema for BreakRules {
             fn schema_name() -> ::std::borrow::Cow<'static, str> {
-                concat!(module_path!(), "::", stringify!($switches)).into()
+                concat!(module_path!(), "::", "BreakRules").into()
             }
 
             fn inline_schema() -> bool {
@@ -48,7 +45,7 @@ macro_rules! rules_schema {
             }
 
             fn json_schema(_: &mut $crate::schema::SchemaGenerator) -> $crate::schema::Schema {
-                $crate::schema::of_rules($rules)
+                $crate::schema::of_rules(Rule::NAMES)
             }
         }
     };

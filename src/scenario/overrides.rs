@@ -8,7 +8,7 @@ use super::json::{self, FileError};
 use super::naming::Naming;
 use super::normalize::{self, FieldKinds};
 use super::{Presets, numbers};
-use crate::protocol::{Problem, OptionError};
+use crate::protocol::{OptionError, Problem};
 use crate::sim::ClusterSetup;
 
 /// A new value for one field of a setup. Links store it.

@@ -115,8 +115,8 @@ pub mod scenario {
     #[cfg(feature = "schema")]
     pub use lamplight_scenario::schema;
     pub use lamplight_scenario::{
-        About, FieldKind, Interrupted, Preset, Presets, Replay, Scenario, form_error, json, link, numbers, preset, slips,
-        spelling, text,
+        About, FieldKind, Interrupted, Preset, Presets, Replay, Scenario, form_error, json, link, numbers,
+        preset, slips, spelling, text,
     };
 }
 

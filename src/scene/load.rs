@@ -39,7 +39,9 @@ fn read<P: Portray>(source: &str) -> Result<(Scenario<P>, Evidence), OpenCause> 
         return Ok(json::read_saved(source)?);
     }
     match source.trim_start_matches('#').split_once('/') {
-        Some((protocol, name)) if aliases::names(protocol, P::NAME) => Ok((preset_at(name, None)?, Evidence::default())),
+        Some((protocol, name)) if aliases::names(protocol, P::NAME) => {
+            Ok((preset_at(name, None)?, Evidence::default()))
+        }
         _ => Err(OpenCause::Unknown(source.chars().take(80).collect())),
     }
 }

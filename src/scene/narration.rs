@@ -76,7 +76,9 @@ pub(crate) fn named(text: String, names: &dyn Names) -> String {
 /// Keys and values stay text, so a node counts only after `@`, as it does when a command is read.
 pub(crate) fn command<P: Portray>(command: &P::Command, names: &dyn Names) -> String {
     let own = in_authors_words(names, |deployment| deployment.command(&P::command_text(command)));
-    own.unwrap_or_else(|| with_given(P::command_in_sentence(command, names), names, |mention| mention.is_place))
+    own.unwrap_or_else(|| {
+        with_given(P::command_in_sentence(command, names), names, |mention| mention.is_place)
+    })
 }
 
 /// The author's words for a response, unless it reports a failure.

@@ -118,11 +118,7 @@ impl OpenCause {
             OpenCause::Script(_) | OpenCause::Command(_) => self.to_string(),
             OpenCause::Run { step, problem } => {
                 let problem = telling::problem_text(problem, &lang);
-                say!(
-                    lang,
-                    "The run ends at step {step}: {problem}",
-                    "运行在第 {step} 步中断：{problem}"
-                )
+                say!(lang, "The run ends at step {step}: {problem}", "运行在第 {step} 步中断：{problem}")
             }
         }
     }

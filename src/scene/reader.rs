@@ -168,7 +168,8 @@ impl<P: Portray> Moment<'_, P> {
 
     /// A command in the picture's words, if those can be typed.
     fn typed_text(&self, command: &P::Command) -> String {
-        let (whole, plain) = (P::command_text(command), P::command_in_sentence(command, &self.picture_names()));
+        let (whole, plain) =
+            (P::command_text(command), P::command_in_sentence(command, &self.picture_names()));
         let is_same = P::parse_command(&plain, self.lang).is_ok_and(|it| P::command_text(&it) == whole);
         if is_same { plain } else { whole }
     }

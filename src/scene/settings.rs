@@ -75,11 +75,7 @@ pub fn from_json(text: &str) -> Result<Vec<Setting>, String> {
 }
 
 /// Opens the run of a scenario file with other settings, from its start and without its interventions.
-pub fn rebuild(
-    among: &[Protocol],
-    file: &str,
-    changes: &[Setting],
-) -> Result<Box<dyn Workbench>, OpenCause> {
+pub fn rebuild(among: &[Protocol], file: &str, changes: &[Setting]) -> Result<Box<dyn Workbench>, OpenCause> {
     reopen(among, file, Variation::Setup(&overrides(changes)))
 }
 
@@ -88,11 +84,7 @@ pub fn adapt(among: &[Protocol], file: &str, changes: &[Setting]) -> Result<Box<
     reopen(among, file, Variation::AdaptedSetup(&overrides(changes)))
 }
 
-fn reopen(
-    among: &[Protocol],
-    file: &str,
-    variation: Variation<'_>,
-) -> Result<Box<dyn Workbench>, OpenCause> {
+fn reopen(among: &[Protocol], file: &str, variation: Variation<'_>) -> Result<Box<dyn Workbench>, OpenCause> {
     finish(source::vary(among, file, variation)).map_err(|rejected| match rejected.cause {
         OpenCause::File(error) => for_form(error),
         other => other,

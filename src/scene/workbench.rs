@@ -16,8 +16,8 @@ use super::facts::Fact;
 use super::frame::{Annotations, Frame};
 use super::metrics::Metrics;
 use super::model::{
-    BranchView, Cause, Conditions, Cone, Deed, Inspection, Message, Pending, Prompt, Sentence, SourceSpot, SpaceTime,
-    Stage, Table, Tape,
+    BranchView, Cause, Conditions, Cone, Deed, Inspection, Message, Pending, Prompt, Sentence, SourceSpot,
+    SpaceTime, Stage, Table, Tape,
 };
 use super::names::Naming;
 use crate::protocol::NodeId;
@@ -93,7 +93,10 @@ impl<T> Ahead<T> {
 
 /// An open run.
 ///
-/// `scene::catalogue` lists what can be opened, and `scene::open` opens it.
+/// `scene::catalogue` lists what can be opened, and `scene::open` opens it. A program needs few of these methods:
+/// [`condition`](Self::condition) and [`until`](Self::until) find a step, [`seek`](Self::seek) and [`cursor`](Self::cursor)
+/// move through the run, [`act`](Self::act) intervenes, and [`link`](Self::link) and [`digest`](Self::digest) identify the
+/// run. The others serve the workbench, and are internal.
 pub trait Workbench {
     // # The scenario and its setup
 

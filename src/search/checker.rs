@@ -11,8 +11,8 @@ use crate::job::{Job, SHRINK_STEPS};
 use crate::lang::Lang;
 use crate::request::SearchRequest;
 use crate::say;
-use crate::scene::scenario::json::text_of;
 use crate::scene::load::load;
+use crate::scene::scenario::json::text_of;
 use crate::scene::{Portray, script};
 
 /// Runs one search, exploration or shrink at a time. `lang` is always a language tag.

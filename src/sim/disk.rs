@@ -9,8 +9,8 @@ use serde::{Deserialize, Serialize};
 
 use super::Unsynced;
 use super::random::Stream;
-use crate::protocol::chunked::Chunked;
 use crate::protocol::bound_error::{Bound, BoundError};
+use crate::protocol::chunked::Chunked;
 use crate::protocol::wal;
 
 /// The longest sync that can be configured, in µs.

@@ -111,7 +111,8 @@ impl<P: Commands> ClusterSetup<P> {
         }
         wrong.extend(self.validate_script());
         // An empty range, such as that of a quorum of 0 replicas, only follows from another problem.
-        let has_range = |one: &OptionError| !matches!(one.problem, Problem::OutOfRange { low, high, .. } if low > high);
+        let has_range =
+            |one: &OptionError| !matches!(one.problem, Problem::OutOfRange { low, high, .. } if low > high);
         if wrong.iter().any(has_range) {
             wrong.retain(has_range);
         }

@@ -5,10 +5,10 @@ use lamplight_scenario::overrides::{Given, Override};
 use lamplight_scenario::script::Variation;
 use serde::{Deserialize, Serialize};
 
-use super::request::Request;
 use super::host::Host;
 use super::remote::Remote;
 use super::reply::{Opened, Wrong};
+use super::request::Request;
 use crate::scene::verdict::VerdictKind;
 use crate::scene::{Action, Lang, registry};
 use crate::sim::Scripted;

@@ -156,7 +156,9 @@ impl Host {
                 let story = self.player()?.bench_mut().story(request, lang);
                 Ok(self.reply(&story))
             }
-            Request::CheckerFailure(lang) => Ok(self.reply(&super::story::checker_failure(self.bench()?, lang))),
+            Request::CheckerFailure(lang) => {
+                Ok(self.reply(&super::story::checker_failure(self.bench()?, lang)))
+            }
             Request::Naming => Ok(self.reply(&self.bench()?.naming())),
             Request::Experiment(call) => self.serve_experiment(call),
             Request::RealDefaults => Ok(self.reply(&self.bench()?.real_defaults())),

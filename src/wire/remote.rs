@@ -480,8 +480,7 @@ impl Remote {
 
     /// Two branches side by side, with the picture of each, if there are two.
     pub async fn compare(&self, other: u32, lang: Lang) -> Option<Option<(Comparison, [Frame; 2])>> {
-        let compared: Option<(Compared, [Frame; 2])> =
-            self.ask(Request::Compare { other, lang }).await?;
+        let compared: Option<(Compared, [Frame; 2])> = self.ask(Request::Compare { other, lang }).await?;
         let mut placements = self.placements.try_borrow_mut().ok()?;
         Some(compared.map(|(compared, frames)| (placements.read_both(compared), frames)))
     }

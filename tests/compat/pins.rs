@@ -3,10 +3,12 @@
 use std::collections::BTreeMap;
 use std::fs;
 
-use lamplight::lang::Lang;
-use lamplight::scene::registry::{PROTOCOLS, run_script};
-use lamplight::scene::{Workbench, open};
-use lamplight::sim::Address;
+use lamplight::scene::open;
+use lamplight::scene::registry::PROTOCOLS;
+use lamplight_scene::Workbench;
+use lamplight_scene::lang::Lang;
+use lamplight_scene::registry::run_script;
+use lamplight_sim::Address;
 use serde::Deserialize;
 use serde_json::{Value, json};
 

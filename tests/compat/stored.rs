@@ -2,13 +2,14 @@
 
 use std::fs;
 
-use lamplight::lang::Lang;
-use lamplight::scenario::link;
+use lamplight::scene::open;
 use lamplight::scene::registry::PROTOCOLS;
-use lamplight::scene::{Workbench, open};
-use lamplight::wire::Host;
 use lamplight_scenario::attachment::{Attachment, Place};
 use lamplight_scenario::plan::Edition;
+use lamplight_scene::Workbench;
+use lamplight_scene::lang::Lang;
+use lamplight_scene::scenario::link;
+use lamplight_wire::Host;
 use serde_json::Value;
 
 /// The folders of `stored/`.

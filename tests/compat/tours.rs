@@ -2,8 +2,9 @@
 
 use std::fs;
 
-use lamplight::lang::Lang;
-use lamplight::scene::registry::{PROTOCOLS, run_script};
+use lamplight::scene::registry::PROTOCOLS;
+use lamplight_scene::lang::Lang;
+use lamplight_scene::registry::run_script;
 use serde::Deserialize;
 
 use crate::structure::families;

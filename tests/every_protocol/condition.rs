@@ -1,8 +1,8 @@
 //! Conditions in the vocabulary of each protocol.
 
-use lamplight::lang::Lang;
-use lamplight::scene::condition::parse;
 use lamplight::scene::registry::PROTOCOLS;
+use lamplight_scene::condition::parse;
+use lamplight_scene::lang::Lang;
 use proptest::prelude::*;
 
 /// Words that conditions are made of, for texts that are nearly right.

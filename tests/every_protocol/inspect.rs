@@ -1,8 +1,8 @@
 //! Tests of `scene::inspect`.
 
-use lamplight::protocol::NodeId;
-use lamplight::scene::{Lang, Selection};
-use lamplight::sim::Address;
+use lamplight_protocol::NodeId;
+use lamplight_scene::{Lang, Selection};
+use lamplight_sim::Address;
 
 #[test]
 fn each_field_of_a_node_has_a_key_of_its_own_that_no_language_changes() {

@@ -14,4 +14,5 @@ mod stage;
 mod typed_input;
 mod wire;
 
-use lamplight::scene::registry::{PROTOCOLS, open};
+use lamplight::scene::open;
+use lamplight::scene::registry::PROTOCOLS;

@@ -1,6 +1,6 @@
 //! What the stage shows of each protocol.
 
-use lamplight::lang::Lang;
+use lamplight_scene::lang::Lang;
 
 #[test]
 fn every_protocol_that_ships_has_a_picture() {

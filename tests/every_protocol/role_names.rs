@@ -3,13 +3,14 @@
 use std::cell::RefCell;
 use std::future::ready;
 
-use lamplight::protocol::NodeId;
-use lamplight::scene::registry::{PROTOCOLS, run_script};
-use lamplight::scene::script::Report;
-use lamplight::scene::{Action, Lang, Selection, Workbench, condition};
-use lamplight::sim::Address;
-use lamplight::wire::experiment::Experiment;
-use lamplight::wire::{Host, Remote, at_once};
+use lamplight::scene::registry::PROTOCOLS;
+use lamplight_protocol::NodeId;
+use lamplight_scene::registry::run_script;
+use lamplight_scene::script::Report;
+use lamplight_scene::{Action, Lang, Selection, Workbench, condition};
+use lamplight_sim::Address;
+use lamplight_wire::experiment::Experiment;
+use lamplight_wire::{Host, Remote, at_once};
 use serde_json::json;
 
 /// n1 and n2 are brokers, n3 is the producer, n4 the consumer and n5 the controller.

@@ -1,8 +1,8 @@
 //! The scripts of the manual, and the printer's round trip for each protocol.
 
-use lamplight::scenario::Scenario;
-use lamplight::scene::Portray;
-use lamplight::scene::script::print;
+use lamplight_scene::Portray;
+use lamplight_scene::scenario::Scenario;
+use lamplight_scene::script::print;
 
 use super::common::{assert_round_trip, passed};
 use crate::families::each_protocol;

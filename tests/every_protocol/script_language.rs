@@ -1,7 +1,8 @@
 //! Results, durations, refusals and verdicts in the scripts of many families.
 
-use lamplight::lang::Lang;
-use lamplight::scene::registry::{PROTOCOLS, run_script};
+use lamplight::scene::registry::PROTOCOLS;
+use lamplight_scene::lang::Lang;
+use lamplight_scene::registry::run_script;
 
 use super::common::{error_text, passed, report};
 

@@ -1,6 +1,7 @@
 //! Tests of `scene::stage`.
 
-use lamplight::scene::{Lang, catalogue, open};
+use lamplight::scene::{catalogue, open};
+use lamplight_scene::Lang;
 
 /// The minimum distance, as a fraction of the width of a stage that is 0.7 times as high.
 const CLIENT_TO_NODE: f32 = 0.085;

@@ -1,8 +1,8 @@
 //! Scenario files as people type them, for the fields of each protocol.
 
-use lamplight::lang::Lang;
 use lamplight::scene::catalogue;
-use lamplight::scene::registry::protocol_of;
+use lamplight_scene::lang::Lang;
+use lamplight_scene::registry::protocol_of;
 use serde_json::{Value, json};
 
 use super::common::opened;

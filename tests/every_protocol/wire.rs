@@ -1,9 +1,10 @@
 //! What a page sees through the wire is what the run is, for each protocol.
 
-use lamplight::scene::workbench::Layouts;
-use lamplight::scene::{Command, Lang, Player, Selection, catalogue, open};
-use lamplight::sim::Address;
-use lamplight::wire::PanelsWanted;
+use lamplight::scene::{catalogue, open};
+use lamplight_scene::workbench::Layouts;
+use lamplight_scene::{Command, Lang, Player, Selection};
+use lamplight_sim::Address;
+use lamplight_wire::PanelsWanted;
 
 use super::common::{now, open_in, remote};
 
@@ -29,16 +30,16 @@ fn what_is_seen_through_the_wire_is_what_the_run_is() {
             assert_eq!(now(remote.told(true, lang)).unwrap().sentence, bench.sentence(cursor, lang));
             assert_eq!(now(remote.metrics()), Some(bench.metrics()));
             assert_eq!(now(remote.conditions()), bench.conditions());
-            assert_eq!(now(remote.look_for(lang)).as_deref(), bench.look_for(lang));
+            assert_eq!(now(remote.introduction(lang)).0.as_deref(), bench.look_for(lang));
             assert_eq!(now(remote.branches()), Some(bench.branches()));
             assert_eq!(now(remote.space_time(0, 400_000, 500)), Some(bench.space_time(0, 400_000, 500)));
-            let node = Selection::Party(Address::Node(lamplight::protocol::NodeId(0)));
+            let node = Selection::Party(Address::Node(lamplight_protocol::NodeId(0)));
             let wanted = PanelsWanted {
                 circle: true,
                 story: vec![(1, cursor)],
                 table: Some(0),
                 pending: Some(50),
-                inspect: vec![Selection::Message(lamplight::sim::EventId(u32::MAX)), node],
+                inspect: vec![Selection::Message(lamplight_sim::EventId(u32::MAX)), node],
                 lang,
             };
             let (panels, circle) = now(remote.panels(wanted)).unwrap();

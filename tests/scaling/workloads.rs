@@ -1,7 +1,7 @@
 //! Work whose size can be multiplied, for `tests/scaling.rs` and `benches/scaling.rs`.
 
-use lamplight::protocol::consistent_hashing::{Algorithm, Node, Settings};
-use lamplight::scene::Workbench;
+use lamplight_hashing::protocol::{Algorithm, Node, Settings};
+use lamplight_scene::Workbench;
 use serde_json::{Value, json};
 
 /// Opens a scenario file and records `steps` steps, as the page does.

@@ -3,7 +3,8 @@
 use lamplight_lang::Lang;
 use lamplight_protocol::NodeId;
 use lamplight_scene::Workbench;
-use lamplight_scene::registry::{Progress, begin_among};
+use lamplight_scene::registry::Progress;
+use lamplight_scene::source::begin;
 use lamplight_sim::{EventId, Intervention};
 use serde_json::{Value, json};
 
@@ -115,7 +116,7 @@ fn a_run_that_rests_before_its_cursor_opens_with_its_interventions() {
     let acts = json!([{"step": 4_000, "act": {"crash": {"node": 1}}}]);
     let file =
         json!({"format": 1, "protocol": "paxos", "preset": "calm", "cursor": 5_000, "interventions": acts});
-    let mut opening = begin_among(PROTOCOLS, &file.to_string(), None).map_err(|error| error.cause).unwrap();
+    let mut opening = begin(PROTOCOLS, &file.to_string(), None).map_err(|error| error.cause).unwrap();
     for _ in 0..20 {
         match opening.go_on(10) {
             Progress::OnItsWay(more) => opening = more,

@@ -1,7 +1,7 @@
 //! The protocols of the four core families. The root crate's registry has the same functions for all families.
 
 use lamplight_lang::Lang;
-use lamplight_scene::registry::{Opened, Protocol, ScenarioCard, begin_file_among, finish, line, open_among};
+use lamplight_scene::registry::{Opened, Protocol, ScenarioCard, finish, line, open_among};
 
 pub(crate) static PROTOCOLS: &[Protocol] = &[
     line::<lamplight_raft::Server>(),
@@ -22,5 +22,5 @@ pub(crate) fn open(source: &str) -> Opened {
 }
 
 pub(crate) fn open_file(bytes: &[u8], length: u64, seed: Option<u64>) -> Opened {
-    finish(begin_file_among(PROTOCOLS, bytes, length, seed))
+    finish(lamplight_scene::source::begin_file(PROTOCOLS, bytes, length, seed))
 }

@@ -5,7 +5,7 @@ use lamplight_paxos::protocol::synod::Synod;
 use lamplight_raft::Server;
 use lamplight_scene::condition::{Vocabulary, parse};
 use lamplight_scene::registry::protocol_of;
-use lamplight_scene::settings::{Setting, SettingValue, SettingsError, open_with};
+use lamplight_scene::settings::{Setting, SettingValue, rebuild};
 use lamplight_scene::source;
 use lamplight_wire::Host;
 use serde_json::{Value, json};
@@ -209,12 +209,12 @@ fn settings_are_read_as_typed_and_a_misspelt_one_is_refused() {
     let file = opened("raft/calm").json();
     let with = |path: &str, word: &str| {
         let setting = Setting { path: path.to_owned(), value: SettingValue::Word(word.to_owned()) };
-        open_with(PROTOCOLS, &file, &[setting])
+        rebuild(PROTOCOLS, &file, &[setting])
     };
     let changed: Value =
         serde_json::from_str(&with("options.electionTimeoutUsMax", "900 ms").unwrap().json()).unwrap();
     assert_eq!(changed["setup"]["options"]["election_timeout_us_max"], 900_000);
-    let Err(SettingsError::Other(cause)) = with("nodess", "3") else { panic!("the setting is ignored") };
+    let Err(cause) = with("nodess", "3") else { panic!("the setting is ignored") };
     assert_eq!(cause.to_string(), "setup: unknown field `nodess`: did you mean `nodes`?");
 }
 

@@ -61,8 +61,8 @@ fn what_depends_on_members_and_keys_alone_crosses_once() {
         slowdown: None,
         lang: Lang::En,
     };
-    host.ask(&encode(&open));
-    let circle = encode(&Request::Panels(PanelsWanted { circle: true, ..PanelsWanted::default() }));
+    host.ask(&Request::encode(&open));
+    let circle = Request::encode(&Request::Panels(PanelsWanted { circle: true, ..PanelsWanted::default() }));
     let (first, second) = (host.ask(&circle).len(), host.ask(&circle).len());
     assert!(first > 1_000 && second * 4 < first, "{first} bytes, then {second}");
 }
@@ -70,11 +70,11 @@ fn what_depends_on_members_and_keys_alone_crosses_once() {
 /// Until the page has the newest build, its engine may be of another one.
 #[test]
 fn a_request_of_another_version_is_refused_by_its_version() {
-    let mut bytes = encode(&Request::Link);
+    let mut bytes = Request::encode(&Request::Link);
     bytes[0] = VERSION + 1;
-    assert_eq!(decode(&bytes), Err(Wrong::Version(VERSION)));
-    assert_eq!(decode(&[]), Err(Wrong::Malformed));
-    assert_eq!(decode(&vec![VERSION; REQUEST_BYTES_MAX + 1]), Err(Wrong::TooLong));
+    assert_eq!(Request::decode(&bytes), Err(Wrong::Version(VERSION)));
+    assert_eq!(Request::decode(&[]), Err(Wrong::Malformed));
+    assert_eq!(Request::decode(&vec![VERSION; REQUEST_BYTES_MAX + 1]), Err(Wrong::TooLong));
 }
 
 #[test]
@@ -245,16 +245,18 @@ impl Carrier for Says {
 /// One request of each kind, with figures far out of range: each takes little time even so.
 fn requests() -> Vec<Request> {
     let lang = Lang::Zh;
+    let layouts = lamplight_scene::workbench::Layouts::Both;
     vec![
         Request::Command {
             command: Command::Select(Some(Selection::Step(7))),
             glides: true,
             hurries: true,
+            layouts,
             lang,
         },
-        Request::Command { command: Command::Step(-1), glides: true, hurries: true, lang },
+        Request::Command { command: Command::Step(-1), glides: true, hurries: true, layouts, lang },
         Request::Tick { elapsed_us: 16_000 },
-        Request::Stage { lang },
+        Request::Stage { layouts, lang },
         Request::Traffic,
         Request::Sentence { with_tape: true, lang },
         Request::Panels(PanelsWanted {
@@ -290,9 +292,9 @@ fn extreme_figures_are_answered() {
     for source in ["raft/calm", "paxos/calm", "two-phase-commit/commit", "consistent-hashing/join"] {
         let mut host = host();
         let (source, lang) = (Source::Text(source.to_owned()), Lang::En);
-        host.ask(&encode(&Request::Open { source, seed: Some(u64::MAX), slowdown: Some(0), lang }));
+        host.ask(&Request::encode(&Request::Open { source, seed: Some(u64::MAX), slowdown: Some(0), lang }));
         for request in requests() {
-            assert_eq!(host.ask(&encode(&request)).first(), Some(&0), "{request:?}");
+            assert_eq!(host.ask(&Request::encode(&request)).first(), Some(&0), "{request:?}");
         }
     }
 }
@@ -302,7 +304,7 @@ fn extreme_figures_are_answered() {
 fn a_million_inputs_are_errors_or_requests_and_never_a_panic() {
     use rand::{Rng, SeedableRng};
     let mut random = rand_pcg::Pcg64::seed_from_u64(7);
-    let whole: Vec<Vec<u8>> = requests().iter().map(encode).collect();
+    let whole: Vec<Vec<u8>> = requests().iter().map(Request::encode).collect();
     let mut good = 0u32;
     for round in 0..1_000_000u32 {
         let mut bytes = whole[round as usize % whole.len()].clone();
@@ -314,10 +316,10 @@ fn a_million_inputs_are_errors_or_requests_and_never_a_panic() {
                 _ => bytes.insert(at, random.next_u32() as u8),
             }
         }
-        if let Ok(request) = decode(&bytes) {
+        if let Ok(request) = Request::decode(&bytes) {
             good += 1;
             // What was read can be written, and is read as the same again.
-            assert_eq!(decode(&encode(&request)), Ok(request));
+            assert_eq!(Request::decode(&Request::encode(&request)), Ok(request));
         }
     }
     assert!(good > 10_000, "most inputs are so wrong that they test nothing: {good}");
@@ -375,7 +377,7 @@ fn a_comparison_has_the_picture_that_each_branch_shows_by_itself() {
     let node = lamplight_protocol::NodeId(1);
     apply(Command::Act(Intervention::Crash { node, unsynced: Unsynced::Kept, unsent: 0 }));
     apply(Command::SeekTo(60));
-    let (comparison, [here, there]) = now(remote.compare_pictures(0, lang)).unwrap().unwrap();
+    let (comparison, [here, there]) = now(remote.compare(0, lang)).unwrap().unwrap();
     assert_eq!(Some(&here), now(remote.frame(lang)).as_ref());
 
     let mut original = open("raft/calm").ok().unwrap();

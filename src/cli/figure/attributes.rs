@@ -100,7 +100,9 @@ mod tests {
 
     #[test]
     fn an_attribute_with_choices_accepts_only_those() {
-        for (name, word) in [("controls", "faults"), ("views", "diagram"), ("theme", "dark"), ("loading", "eager")] {
+        for (name, word) in
+            [("controls", "faults"), ("views", "diagram"), ("theme", "dark"), ("loading", "eager")]
+        {
             assert!(check(name, word).is_ok() && check(name, "other").is_err(), "{name}");
         }
     }

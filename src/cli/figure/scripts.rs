@@ -11,9 +11,9 @@ use super::{Figure, find};
 use crate::lang::Lang;
 use crate::scene::ink::escape;
 use crate::scene::player::ScriptSource;
-use lamplight::scene::registry::PROTOCOLS;
 use crate::scene::script::protocol_of;
 use crate::scene::settings::{Setting, overrides};
+use lamplight::scene::registry::PROTOCOLS;
 
 /// What a `figure` line can set, as in `src/embed/figure-line.ts`.
 const SCRIPT_ATTRIBUTES: &str = "start end until speed autoplay loop controls views drawing theme lang loading caption point challenge height";

@@ -138,7 +138,7 @@ pub(in crate::cli) fn run(
     output: &mut dyn Write,
 ) -> Result<Ending, CliError> {
     let (Some(name), Some(path)) = (&args.challenge, &options.class) else {
-        return super::run_with(args, options.json, output);
+        return super::run(args, options.json, output);
     };
     let challenge = Challenge::named(name)?;
     let bytes = read(path).map_err(|error| CliError::File { path: path.clone(), error })?;

@@ -41,7 +41,7 @@ impl Portray for Counter {
             }
         };
         let picture = Picture::new(Part::Peers(moment.node_ids().map(peer).collect()).into())
-            .headline(Self::headline_text(&Self::headline(moment.cluster), lang), Tone::Plain, "")
+            .headline(Self::headline_text(&Self::headline(moment.cluster), &lang), Tone::Plain, "")
             .explain(Symbol::Timer, word!(lang, "gossip timer", "gossip 定时器"));
         Some(picture)
     }
@@ -91,7 +91,8 @@ impl Portray for Counter {
         sums().min().zip(sums().max())
     }
 
-    fn headline_text(headline: &Self::Headline, lang: Lang) -> String {
+    fn headline_text(headline: &Self::Headline, names: &dyn Names) -> String {
+        let lang = names.lang();
         match headline {
             None => say!(lang, "No replica is up.", "没有运行中的副本。"),
             Some((min, max)) if min == max => {
@@ -101,11 +102,12 @@ impl Portray for Counter {
         }
     }
 
-    fn message_text(Gossip(counts): &Gossip, lang: Lang) -> String {
-        say!(lang, "Gossip with the vector {counts:?}", "Gossip，向量 {counts:?}")
+    fn message_text(Gossip(counts): &Gossip, names: &dyn Names) -> String {
+        say!(names.lang(), "Gossip with the vector {counts:?}", "Gossip，向量 {counts:?}")
     }
 
-    fn reason_text(why: &Reason, node: NodeId, lang: Lang) -> String {
+    fn reason_text(why: &Reason, node: NodeId, names: &dyn Names) -> String {
+        let lang = names.lang();
         match why {
             Reason::Starts(own) => {
                 say!(lang, "{node} starts with count {own}.", "{node} 启动，计数为 {own}。")
@@ -138,7 +140,8 @@ impl Portray for Counter {
         }
     }
 
-    fn fields(&self, _: &Options, lang: Lang) -> Vec<Field> {
+    fn fields(&self, _: &Options, names: &dyn Names) -> Vec<Field> {
+        let lang = names.lang();
         vec![
             Field::new("sum", word!(lang, "sum", "总数"), self.sum().to_string())
                 .hint(meaning!(lang, "g-counter")),
@@ -168,11 +171,7 @@ impl Portray for Counter {
         vec![Prompt { label: say!(lang, "Add one", "加一"), example: "add".to_owned() }]
     }
 
-    fn answer_text(reply: &Reply, lang: Lang) -> String {
-        Self::named_answer(reply, &lang)
-    }
-
-    fn named_answer(reply: &Reply, names: &dyn Names) -> String {
+    fn answer_text(reply: &Reply, names: &dyn Names) -> String {
         let lang = names.lang();
         match reply {
             Reply::Added(node, own) => {
@@ -197,8 +196,9 @@ impl Portray for Counter {
 
     fn violation_text(
         LostIncrement { node, acknowledged, own }: &LostIncrement,
-        lang: Lang,
+        names: &dyn Names,
     ) -> (String, String) {
+        let lang = names.lang();
         let facts = say!(
             lang,
             "{node} acknowledged count {acknowledged}, but now has {own}.",

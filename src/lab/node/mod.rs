@@ -7,7 +7,7 @@ use std::sync::Arc;
 
 use lamplight_protocol::wal::{self, Recovered};
 use lamplight_protocol::{
-    Cause, ClientId, Commands, Disposition, Effects, Input, Lane, NodeId, OptionError, Participant, Problem,
+    ClientId, Commands, Disposition, Effects, Input, Lane, NodeId, OptionError, Participant, Problem,
     RequestId, Setup, Standing, Surroundings, SyncId, Watched,
 };
 use lamplight_sim::{Cluster, ClusterSetup};
@@ -237,13 +237,13 @@ impl Participant for Foreign {
 
     fn option_errors(options: &Options, nodes: u16) -> Vec<OptionError> {
         if let Some(tape) = &options.tape {
-            let differs = Cause::custom("differs from the tape's", "与录制文件中的不同");
+            let differs = Problem::custom("differs from the tape's", "与录制文件中的不同");
             return Vec::from_iter((!tape.fits(nodes)).then(|| OptionError::new("nodes", differs)));
         }
         let size =
             Problem::of_range(nodes.into(), 1, NODES_MAX).map(|problem| OptionError::new("nodes", problem));
         let length = (options.program.source.len() > PROGRAM_BYTES_MAX)
-            .then(|| OptionError::new("program", Cause::custom("is larger than 64 KB", "超过 64 KB")));
+            .then(|| OptionError::new("program", Problem::custom("is larger than 64 KB", "超过 64 KB")));
         size.into_iter().chain(length).collect()
     }
 

@@ -190,7 +190,7 @@ impl Portray for Foreign {
         options.tape.as_ref()?.role(node, lang)
     }
 
-    fn named_reason(why: &Reason, node: NodeId, names: &dyn Names) -> String {
+    fn reason_text(why: &Reason, node: NodeId, names: &dyn Names) -> String {
         sentence::reason(*why, &names.of(node), names.lang())
     }
 
@@ -266,7 +266,8 @@ impl Portray for Foreign {
         }
     }
 
-    fn headline_text(headline: &Headline, lang: Lang) -> String {
+    fn headline_text(headline: &Headline, names: &dyn Names) -> String {
+        let lang = names.lang();
         match headline {
             Headline::Violated(Property::NoErrors) => say!(lang, "The program has an error.", "程序出错。"),
             Headline::Violated(property) => {
@@ -290,8 +291,8 @@ impl Portray for Foreign {
         say!(lang, "program", "程序")
     }
 
-    fn message_text(message: &Message, lang: Lang) -> String {
-        sentence::message(message, lang)
+    fn message_text(message: &Message, names: &dyn Names) -> String {
+        sentence::message(message, names.lang())
     }
 
     fn message_fields(message: &Message, _: Lang) -> Vec<Field> {
@@ -301,10 +302,6 @@ impl Portray for Foreign {
                 Field::shown(clipped(&name, NAME_CHARS_MAX), clipped(&value.to_string(), FIELD_CHARS_MAX))
             })
             .collect()
-    }
-
-    fn reason_text(why: &Reason, node: NodeId, lang: Lang) -> String {
-        sentence::reason(*why, &node.to_string(), lang)
     }
 
     fn reason_weight(why: &Reason) -> u8 {
@@ -317,7 +314,7 @@ impl Portray for Foreign {
         }
     }
 
-    fn fields(&self, _: &Options, _: Lang) -> Vec<Field> {
+    fn fields(&self, _: &Options, _: &dyn Names) -> Vec<Field> {
         let fields = self.view().0.iter().take(FIELD_ITEMS_MAX);
         fields
             .map(|(name, shown)| {
@@ -358,10 +355,10 @@ impl Portray for Foreign {
         if prompts.is_empty() { Self::commands(lang) } else { prompts }
     }
 
-    fn answer_text(answer: &Answer, lang: Lang) -> String {
+    fn answer_text(answer: &Answer, names: &dyn Names) -> String {
         match answer {
             Answer::Response(body) => body.text(),
-            Answer::Timeout => say!(lang, "timeout", "超时"),
+            Answer::Timeout => say!(names.lang(), "timeout", "超时"),
         }
     }
 
@@ -372,7 +369,8 @@ impl Portray for Foreign {
         }
     }
 
-    fn violation_text(violation: &Violation, lang: Lang) -> (String, String) {
+    fn violation_text(violation: &Violation, names: &dyn Names) -> (String, String) {
+        let lang = names.lang();
         (violation.property.name(lang).to_owned(), violation.facts.get(lang).to_owned())
     }
 

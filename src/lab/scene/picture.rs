@@ -125,7 +125,7 @@ fn clients(moment: &Moment) -> Option<Block> {
             match (&client.outstanding, moment.cluster.result(client.id)) {
                 (Some(request), _) => say!(lang, "{id} sent {}", "{id} 已发送 {}", request.command.text()),
                 (None, Some(answer)) => {
-                    say!(lang, "{id} got {}", "{id} 得到 {}", Foreign::answer_text(answer, lang))
+                    say!(lang, "{id} got {}", "{id} 得到 {}", Foreign::answer_text(answer, &lang))
                 }
                 (None, None) => say!(lang, "{id} is idle", "{id} 空闲"),
             }

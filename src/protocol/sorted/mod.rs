@@ -17,4 +17,3 @@ pub use long::{LongMap, LongSet};
 pub use map::SortedMap;
 pub use set::SortedSet;
 pub use shared::{SharedMap, SharedSet};
-

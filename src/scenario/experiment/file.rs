@@ -8,8 +8,8 @@ use serde_json::{Map, Value};
 use super::definition::{ExperimentError, ExperimentFile, KINDS};
 use crate::FieldKind;
 use crate::json::JSON_BYTES_MAX;
-use crate::normalize::{FieldKinds, canonical};
 use crate::lang::Lang;
+use crate::normalize::{FieldKinds, canonical};
 use crate::spelling::{same_name, whole_number};
 use crate::{numbers, slips, text};
 

@@ -100,7 +100,7 @@ pub(super) fn without_rule<P: Portray>(
     for index in [origin(original, index), index] {
         original.run_on(&mut original.at(index), index + 1, &mut deciding);
     }
-    let mut rules = deciding.0.iter().filter_map(|index| P::RULES.get(usize::from(index)));
+    let mut rules = deciding.0.iter().filter_map(|index| P::RULES.iter().find(|rule| rule.index == index));
     rules.find_map(|rule| demonstration(run, original, rule, from, lang).filter(|_| is_intact))
 }
 

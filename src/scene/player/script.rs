@@ -196,7 +196,8 @@ impl Player {
     fn open_saved(&self, saved: &SavedRun) -> Option<Box<dyn Workbench>> {
         let Some(link) = &saved.link else { return self.bench.copy() };
         let script = self.script.as_ref()?;
-        let mut bench = registry::finish(source::begin(script.source.as_ref()?.protocols, link, None)).ok()?;
+        let mut bench =
+            registry::finish(source::begin(script.source.as_ref()?.protocols, link, None)).ok()?;
         bench.open_branches(link).ok()?;
         bench.name_after(&script.guide);
         Some(bench).filter(|it| it.protocol() == self.bench.protocol())

@@ -50,7 +50,8 @@ impl Account {
                 outputs.push(telling::named_effect(effect, names));
             }
         }
-        let fields = detail.after.as_ref().map(|node| node.fields(options, &names.lang())).unwrap_or_default();
+        let fields =
+            detail.after.as_ref().map(|node| node.fields(options, &names.lang())).unwrap_or_default();
         Some(Account {
             node,
             reasons: by_weight(reasons),

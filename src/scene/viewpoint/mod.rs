@@ -83,8 +83,8 @@ pub(crate) fn evidence<P: Portray>(
 ) -> Evidence {
     let history = History::of(recording, decision, Viewpoint { node, is_deciding: true }, usize::MAX);
     let broken = broken_rules(P::RULES, &value_of(&now.setup().options));
-    let rules = (0..).zip(P::RULES).filter(|(_, rule)| broken.iter().any(|it| it.name == rule.name));
-    let mut search = RuleBreaker { rules: rules.map(|(at, _)| at).collect(), node, found: None };
+    let rules = P::RULES.iter().filter(|rule| broken.iter().any(|it| it.name == rule.name));
+    let mut search = RuleBreaker { rules: rules.map(|rule| rule.index).collect(), node, found: None };
     recording.run_on(&mut recording.at(0), now.steps(), &mut search);
     Evidence {
         node: node.to_string(),

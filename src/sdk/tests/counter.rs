@@ -231,3 +231,18 @@ fn the_engine_describes_its_scenarios() {
     let point = run("scenario numbers/restart\nwait until n2.count = 2").run.unwrap().cursor();
     assert_eq!((&scenarios[0]["seed"], &scenarios[0]["point"]), (&9.into(), &point.into()));
 }
+
+#[test]
+fn a_liveness_violation_is_recognized_from_its_link() {
+    let shrink = |link: &str, steps| {
+        let mut job = lamplight_search::Job::shrink::<Node<Counter>>(link, steps, Lang::En).unwrap();
+        while !job.advance(50_000) {}
+        serde_json::to_value(job.progress(Lang::En)).unwrap()["result"].take()
+    };
+    let failure = Check::new().bug("silent").shrink_steps(0).run::<Counter>().unwrap_err();
+    let result = shrink(failure.link.as_ref().unwrap(), 100_000);
+    assert_eq!(result["kind"], "liveness");
+    assert_eq!(result["property"], "Liveness after repair");
+    let again = shrink(result["link"].as_str().unwrap(), 0);
+    assert_eq!((&again["evidence"], &again["link"]), (&result["evidence"], &result["link"]));
+}

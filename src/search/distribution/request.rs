@@ -6,9 +6,9 @@ use serde_json::{Map, Value, json};
 
 use crate::lang::Lang;
 use crate::scene::Portray;
+use crate::scene::load::load;
 use crate::scene::scenario::json;
 use crate::scene::settings::{self, Setting, SettingValue};
-use crate::scene::load::load;
 use crate::sim::{ClusterSetup, Intervention, limits};
 use crate::{say, word};
 

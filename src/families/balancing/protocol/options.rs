@@ -3,7 +3,7 @@
 use std::ops::Range;
 
 use lamplight_protocol::load::{Discipline, Distribution};
-use lamplight_protocol::{Cause, NODES_MAX, NodeId, OptionError, Problem, rules};
+use lamplight_protocol::{NODES_MAX, NodeId, OptionError, Problem, rules};
 use serde::{Deserialize, Serialize};
 
 /// The node that generates the traffic.
@@ -186,7 +186,7 @@ impl Options {
             return invalid;
         }
         let mut refuse = |field, english: &str, chinese: &str| {
-            invalid.push(OptionError::new(field, Cause::custom(english, chinese)));
+            invalid.push(OptionError::new(field, Problem::custom(english, chinese)));
         };
         let least = self.balancers + 2;
         if nodes < least {

@@ -188,7 +188,8 @@ impl Portray for Balancing {
         (metrics.summary(cluster.now_us()), metrics.queued)
     }
 
-    fn headline_text((recent, queued): &Self::Headline, lang: Lang) -> String {
+    fn headline_text((recent, queued): &Self::Headline, names: &dyn Names) -> String {
+        let lang = names.lang();
         let mut text = String::new();
         if let Some(percent) = recent.success_percent {
             text += &say!(lang, "Success rate over 2 s: {percent}%. ", "2 秒内的成功率 {percent}%。");
@@ -207,11 +208,7 @@ impl Portray for Balancing {
         messages::timer_name(timer, lang).to_owned()
     }
 
-    fn message_text(message: &Message, lang: Lang) -> String {
-        Self::named_message(message, &lang)
-    }
-
-    fn named_message(message: &Message, names: &dyn Names) -> String {
+    fn message_text(message: &Message, names: &dyn Names) -> String {
         messages::message(message, &|id| names.of(id), names.lang())
     }
 
@@ -219,11 +216,7 @@ impl Portray for Balancing {
         messages::fields(message, lang)
     }
 
-    fn reason_text(why: &Reason, node: NodeId, lang: Lang) -> String {
-        Self::named_reason(why, node, &lang)
-    }
-
-    fn named_reason(why: &Reason, node: NodeId, names: &dyn Names) -> String {
+    fn reason_text(why: &Reason, node: NodeId, names: &dyn Names) -> String {
         reasons::text(why, node, names)
     }
 
@@ -235,8 +228,8 @@ impl Portray for Balancing {
         reasons::weight(why)
     }
 
-    fn fields(&self, options: &Options, lang: Lang) -> Vec<Field> {
-        inspector::fields(self, options, lang)
+    fn fields(&self, options: &Options, names: &dyn Names) -> Vec<Field> {
+        inspector::fields(self, options, names.lang())
     }
 
     fn tables(nodes: &[Option<Self>], options: &Options, lang: Lang) -> Vec<Table> {
@@ -267,11 +260,7 @@ impl Portray for Balancing {
         }]
     }
 
-    fn answer_text(outcome: &Outcome, lang: Lang) -> String {
-        Self::named_answer(outcome, &lang)
-    }
-
-    fn named_answer(outcome: &Outcome, names: &dyn Names) -> String {
+    fn answer_text(outcome: &Outcome, names: &dyn Names) -> String {
         messages::outcome(*outcome, &|id| names.of(id), names.lang())
     }
 
@@ -303,11 +292,7 @@ impl Portray for Balancing {
         properties::examples(lang)
     }
 
-    fn violation_text(violation: &Violation, lang: Lang) -> (String, String) {
-        Self::named_violation(violation, &lang)
-    }
-
-    fn named_violation(violation: &Violation, names: &dyn Names) -> (String, String) {
+    fn violation_text(violation: &Violation, names: &dyn Names) -> (String, String) {
         let (name, facts) = violations::text(violation, names);
         (name.to_owned(), facts)
     }

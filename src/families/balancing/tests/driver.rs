@@ -30,7 +30,7 @@ pub(crate) struct Driver {
 impl Driver {
     pub(crate) fn new(servers: u16, options: Value) -> Driver {
         let (nodes, options): (u16, Options) = (servers + 2, serde_json::from_value(options).unwrap());
-        Balancing::validate(&options, nodes).unwrap();
+        assert_eq!(Balancing::option_errors(&options, nodes), []);
         let mut stream = Stream::new(1, 1);
         let (setup, disk) = (
             Setup { id: BALANCER, nodes, options: &options },

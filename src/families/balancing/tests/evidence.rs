@@ -23,7 +23,7 @@ fn a_finding_is_in_both_languages() {
 /// With `timeouts_skip_budget`, the balancer's own count still has tokens, and the retry is only scheduled.
 #[test]
 fn a_retry_over_budget_is_not_said_to_be_sent() {
-    let (_, sentence) = Balancing::violation_text(&Violation::OverBudget { balancer: NodeId(1) }, Lang::En);
+    let (_, sentence) = Balancing::violation_text(&Violation::OverBudget { balancer: NodeId(1) }, &Lang::En);
     assert!(sentence.starts_with("n2 decides to retry or hedge, but its earlier retries"), "{sentence}");
 }
 

@@ -3,7 +3,7 @@
 use std::ops::Range;
 
 use lamplight_protocol::load::Distribution;
-use lamplight_protocol::{Cause, NodeId, OptionError, Problem, rules};
+use lamplight_protocol::{NodeId, OptionError, Problem, rules};
 use serde::{Deserialize, Serialize};
 
 const APPS_MAX: u16 = 8;
@@ -241,7 +241,7 @@ impl Options {
         }
         let (low, high) = (self.apps + 2, self.apps + 1 + CACHES_MAX);
         if !(low..=high).contains(&nodes) {
-            let problem = Cause::custom(
+            let problem = Problem::custom(
                 &format!(
                     "must be from {low} to {high}: the application servers, 1 to 16 cache nodes and a database"
                 ),
@@ -250,7 +250,7 @@ impl Options {
             invalid.push(OptionError::new("nodes", problem));
         }
         if self.eject_us > 0 && self.mode != Mode::CacheAside {
-            let problem = Cause::custom(
+            let problem = Problem::custom(
                 "must be 0 unless mode is cache_aside: the other modes need one fixed owner per key",
                 "mode 不是 cache_aside 时必须为 0：其他模式要求每个键固定属于一个节点",
             );

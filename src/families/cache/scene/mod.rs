@@ -257,8 +257,9 @@ impl Portray for Cache {
 
     fn headline_text(
         &Headline { reads, stale_reads, queries, failures, lost_writes, queries_received, rejections }: &Headline,
-        lang: Lang,
+        names: &dyn Names,
     ) -> String {
+        let lang = names.lang();
         let mut text = say!(
             lang,
             "Reads answered: {reads} ({stale_reads} stale). Database reads: {queries_received} received, {queries} served.",
@@ -289,19 +290,15 @@ impl Portray for Cache {
         describe::timer_name(timer, lang).to_owned()
     }
 
-    fn message_text(message: &Message, lang: Lang) -> String {
-        messages::text(message, lang)
+    fn message_text(message: &Message, names: &dyn Names) -> String {
+        messages::text(message, names.lang())
     }
 
     fn message_fields(message: &Message, lang: Lang) -> Vec<Field> {
         messages::fields(message, lang)
     }
 
-    fn reason_text(why: &Reason, node: NodeId, lang: Lang) -> String {
-        Self::named_reason(why, node, &lang)
-    }
-
-    fn named_reason(why: &Reason, node: NodeId, names: &dyn Names) -> String {
+    fn reason_text(why: &Reason, node: NodeId, names: &dyn Names) -> String {
         reasons::text(*why, node, names)
     }
 
@@ -313,8 +310,8 @@ impl Portray for Cache {
         reasons::weight(*why)
     }
 
-    fn fields(&self, options: &Options, lang: Lang) -> Vec<Field> {
-        facts::fields(self, options, lang)
+    fn fields(&self, options: &Options, names: &dyn Names) -> Vec<Field> {
+        facts::fields(self, options, names.lang())
     }
 
     fn tables(nodes: &[Option<Self>], options: &Options, lang: Lang) -> Vec<Table> {
@@ -349,11 +346,12 @@ impl Portray for Cache {
     fn result_text(answer: &Answer) -> String {
         match answer {
             Answer::Row(row) if row.exists() => row.value.to_string(),
-            other => Self::answer_text(other, Lang::En),
+            other => Self::answer_text(other, &Lang::En),
         }
     }
 
-    fn answer_text(answer: &Answer, lang: Lang) -> String {
+    fn answer_text(answer: &Answer, names: &dyn Names) -> String {
+        let lang = names.lang();
         match answer {
             Answer::Row(row) => describe::row_text(*row, lang),
             Answer::Unavailable => say!(lang, "unavailable", "不可用"),
@@ -394,8 +392,8 @@ impl Portray for Cache {
         properties::examples(lang)
     }
 
-    fn violation_text(violation: &Violation, lang: Lang) -> (String, String) {
-        properties::violation_text(violation, lang)
+    fn violation_text(violation: &Violation, names: &dyn Names) -> (String, String) {
+        properties::violation_text(violation, names.lang())
     }
 
     fn trace_state(&self, _: Option<&Self>) -> Value {

@@ -24,7 +24,7 @@ fn a_finding_is_in_both_languages() {
 fn a_stale_read_states_only_what_the_monitor_saw() {
     let violation = Violation::StaleRead(Guarantee::ReadAfterInvalidation, Key(1), Row::default(), 2);
     assert_eq!(
-        Cache::violation_text(&violation, Lang::En).1,
+        Cache::violation_text(&violation, &Lang::En).1,
         "a read of k1 found no row, but the database had marked the invalidation for v2 as complete before the read began."
     );
 }

@@ -44,7 +44,7 @@ fn leases_are_named_beside_jitter() {
 
 #[test]
 fn a_start_is_not_called_a_recovery() {
-    assert!(!Cache::reason_text(&Reason::Recovers, NodeId(0), Lang::En).contains("recovers"));
+    assert!(!Cache::reason_text(&Reason::Recovers, NodeId(0), &Lang::En).contains("recovers"));
 }
 
 #[test]

@@ -4,7 +4,7 @@ use std::marker::PhantomData;
 
 use lamplight_protocol::wal::{Recovered, Tail};
 use lamplight_protocol::{
-    Disposition, Effects, Input, Invalid, NodeId, Participant, RuleName, Setup, Surroundings,
+    Disposition, Effects, Input, NodeId, OptionError, Participant, RuleName, Setup, Surroundings,
 };
 
 use super::coordinator::Coordinator;
@@ -179,8 +179,8 @@ impl<V: Variant> Participant for Node<V> {
     const TIMERS: &'static [&'static str] = TIMERS;
     const RULES: &'static [RuleName] = V::RULES;
 
-    fn validate(options: &Self::Options, nodes: u16) -> Result<(), Vec<Invalid>> {
-        V::validate(options, nodes)
+    fn option_errors(options: &Self::Options, nodes: u16) -> Vec<OptionError> {
+        V::validate(options, nodes).err().unwrap_or_default()
     }
 
     fn break_rule(options: &mut Self::Options, index: u8) {

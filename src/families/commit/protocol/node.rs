@@ -7,7 +7,7 @@ use std::fmt::Debug;
 use std::hash::Hash;
 use std::marker::PhantomData;
 
-use lamplight_protocol::{Effects, Invalid, NodeId, RuleName, Setup};
+use lamplight_protocol::{Effects, NodeId, OptionError, RuleName, Setup};
 use serde::{Serialize, de::DeserializeOwned};
 
 use super::coordinator::Coordinator;
@@ -34,7 +34,7 @@ pub trait Variant: Copy + Eq + Debug + Hash + Serialize + 'static {
     ///
     /// # Errors
     /// All that is wrong.
-    fn validate(options: &Self::Options, nodes: u16) -> Result<(), Vec<Invalid>>;
+    fn validate(options: &Self::Options, nodes: u16) -> Result<(), Vec<OptionError>>;
 
     /// The rules broken on purpose, to be changed.
     fn break_rules(options: &mut Self::Options) -> &mut BreakRules;

@@ -2,7 +2,7 @@
 //! either protocol adds.
 
 use lamplight_protocol::rules::RuleName;
-use lamplight_protocol::{Invalid, Problem, rules};
+use lamplight_protocol::{OptionError, Problem, rules};
 use serde::{Deserialize, Serialize};
 
 use super::transaction::{COORDINATOR, KEY_BYTES_MAX, Outcome, Place, VALUE_MAX};
@@ -319,7 +319,7 @@ impl TwoPhaseOptions {
     ///
     /// # Errors
     /// All that is wrong.
-    pub fn validate(&self, nodes: u16) -> Result<(), Vec<Invalid>> {
+    pub fn validate(&self, nodes: u16) -> Result<(), Vec<OptionError>> {
         let mut problems = Vec::new();
         self.resources.validate(nodes, &mut problems);
         timeout("vote_timeout_us", self.vote_timeout_us, &mut problems);
@@ -382,18 +382,18 @@ impl ThreePhaseOptions {
     ///
     /// # Errors
     /// All that is wrong.
-    pub fn validate(&self, nodes: u16) -> Result<(), Vec<Invalid>> {
+    pub fn validate(&self, nodes: u16) -> Result<(), Vec<OptionError>> {
         let mut problems = Vec::new();
         self.resources.validate(nodes, &mut problems);
         for (field, value) in [("latency_us_max", self.latency_us_max), ("sync_us_max", self.sync_us_max)] {
             let problem = Problem::of_range(value, 0, TIMEOUT_US_MAX);
-            problems.extend(problem.map(|problem| Invalid::new(field, problem)));
+            problems.extend(problem.map(|problem| OptionError::new(field, problem)));
         }
         timeout("answer_timeout_us", self.answer_timeout_us, &mut problems);
         timeout("decision_timeout_us", self.decision_timeout_us, &mut problems);
         // A clock that is off by half of the time that passes bounds nothing any more.
         if let Some(problem) = Problem::of_range(self.clock_drift_ppm_max.into(), 0, 499_999) {
-            problems.push(Invalid::new("clock_drift_ppm_max", problem));
+            problems.push(OptionError::new("clock_drift_ppm_max", problem));
         } else if problems.is_empty() {
             self.validate_timeouts(&mut problems);
         }
@@ -430,22 +430,23 @@ impl ThreePhaseOptions {
     }
 
     /// The time-outs against the bounds.
-    fn validate_timeouts(&self, problems: &mut Vec<Invalid>) {
+    fn validate_timeouts(&self, problems: &mut Vec<OptionError>) {
         let least_us = self.least_answer_us();
         if u128::from(self.answer_timeout_us) < least_us {
-            problems.push(Invalid::new("answer_timeout_us", Problem::AnswerTimeoutTooShort { least_us }));
+            problems.push(OptionError::new("answer_timeout_us", Problem::AnswerTimeoutTooShort { least_us }));
         }
         let least_us = self.least_decision_us();
         if u128::from(self.decision_timeout_us) < least_us {
-            problems.push(Invalid::new("decision_timeout_us", Problem::DecisionTimeoutTooShort { least_us }));
+            problems
+                .push(OptionError::new("decision_timeout_us", Problem::DecisionTimeoutTooShort { least_us }));
         }
     }
 }
 
 impl ResourceOptions {
-    pub(super) fn validate(&self, nodes: u16, problems: &mut Vec<Invalid>) {
+    pub(super) fn validate(&self, nodes: u16, problems: &mut Vec<OptionError>) {
         if nodes < 2 {
-            problems.push(Invalid::new("nodes", Problem::NobodyKeepsValues));
+            problems.push(OptionError::new("nodes", Problem::NobodyKeepsValues));
         }
         for (field, value) in [
             ("resources.work_timeout_us", self.work_timeout_us),
@@ -455,18 +456,18 @@ impl ResourceOptions {
             timeout(field, value, problems);
         }
         let problem = Problem::of_range(self.outcomes_kept.into(), 1, OUTCOMES_KEPT_MAX);
-        problems.extend(problem.map(|problem| Invalid::new("resources.outcomes_kept", problem)));
+        problems.extend(problem.map(|problem| OptionError::new("resources.outcomes_kept", problem)));
         let too_far = Problem::TooFarFromZero { most: VALUE_MAX.unsigned_abs() };
         if self.opening_balance.unsigned_abs() > VALUE_MAX.unsigned_abs() {
-            problems.push(Invalid::new("resources.opening_balance", too_far.clone()));
+            problems.push(OptionError::new("resources.opening_balance", too_far.clone()));
         }
         if self.balances.len() > BALANCES_MAX {
             let problem = Problem::TooMany { count: self.balances.len(), most: BALANCES_MAX };
-            problems.push(Invalid::new("resources.balances", problem));
+            problems.push(OptionError::new("resources.balances", problem));
         }
         for Balance { at, balance } in self.balances.iter().take(BALANCES_MAX) {
             let mut refuse =
-                |problem| problems.push(Invalid::new(format!("resources.balances[{at}]"), problem));
+                |problem| problems.push(OptionError::new(format!("resources.balances[{at}]"), problem));
             if at.site == COORDINATOR || at.site.0 >= nodes {
                 refuse(Problem::NoResourceManager);
             }
@@ -480,9 +481,9 @@ impl ResourceOptions {
     }
 }
 
-fn timeout(field: &str, value: u64, problems: &mut Vec<Invalid>) {
+fn timeout(field: &str, value: u64, problems: &mut Vec<OptionError>) {
     let problem = Problem::of_range(value, 1, TIMEOUT_US_MAX);
-    problems.extend(problem.map(|problem| Invalid::new(field, problem)));
+    problems.extend(problem.map(|problem| OptionError::new(field, problem)));
 }
 
 #[cfg(test)]

@@ -7,7 +7,7 @@ use lamplight_scene::detail::Detail;
 use lamplight_scene::facts::{ClusterFactOf, FactOf, Verb};
 use lamplight_scene::model::{Cell, Field, Outline, Prompt, Quorum, Table, Tone};
 use lamplight_scene::moment::Moment;
-use lamplight_scene::names::{Names, Naming, Role, Roles, WithArticles, sentence};
+use lamplight_scene::names::{Names, Role, Roles, WithArticles};
 use lamplight_scene::picture::Picture;
 use lamplight_scene::playback::traffic::TokenLabel;
 use lamplight_scene::playback::{Because, Cue, Decision, Parties};
@@ -186,12 +186,7 @@ impl<V: Drawn> Portray for Node<V> {
         headline::of(&views(cluster.nodes()))
     }
 
-    fn headline_text(headline: &Headline, lang: Lang) -> String {
-        let naming = Naming::new(1, &|node, lang| Some(roles::role(node, lang)));
-        sentence(&naming.names(lang), &|names| headline::text(headline, names))
-    }
-
-    fn named_headline(headline: &Headline, names: &dyn Names) -> String {
+    fn headline_text(headline: &Headline, names: &dyn Names) -> String {
         headline::text(headline, names)
     }
 
@@ -210,11 +205,7 @@ impl<V: Drawn> Portray for Node<V> {
         describe::timer_name(timer, lang)
     }
 
-    fn message_text(message: &Message, lang: Lang) -> String {
-        Self::named_message(message, &lang)
-    }
-
-    fn named_message(message: &Message, names: &dyn Names) -> String {
+    fn message_text(message: &Message, names: &dyn Names) -> String {
         messages::text(message, names)
     }
 
@@ -222,16 +213,12 @@ impl<V: Drawn> Portray for Node<V> {
         messages::fields(message, lang)
     }
 
-    fn reason_text(why: &Self::Reason, node: NodeId, lang: Lang) -> String {
-        Self::named_reason(why, node, &lang)
-    }
-
-    fn fields(&self, options: &Self::Options, lang: Lang) -> Vec<Field> {
-        fields(self.into(), &Roles::<Self>::new(options, lang))
-    }
-
-    fn named_fields(&self, _: &Self::Options, names: &dyn Names) -> Vec<Field> {
-        fields(self.into(), names)
+    fn fields(&self, options: &Self::Options, names: &dyn Names) -> Vec<Field> {
+        // Outside a run, the fields still say `coordinator`.
+        match names.of_run() {
+            Some(_) => fields(self.into(), names),
+            None => fields(self.into(), &Roles::<Self>::new(options, names.lang())),
+        }
     }
 
     fn omit_recovery(tables: &mut [Table], crashed: NodeId) {
@@ -256,7 +243,7 @@ impl<V: Drawn> Portray for Node<V> {
         command.to_string()
     }
 
-    fn named_command(command: &Command, names: &dyn Names) -> String {
+    fn command_in_sentence(command: &Command, names: &dyn Names) -> String {
         beats::named_command(command, names)
     }
 
@@ -268,23 +255,19 @@ impl<V: Drawn> Portray for Node<V> {
         commands::prompts(lang)
     }
 
-    fn answer_text(answer: &Answer, lang: Lang) -> String {
-        Self::named_answer(answer, &lang)
-    }
-
     fn result_text(answer: &Answer) -> String {
-        commands::values_read(answer).unwrap_or_else(|| Self::answer_text(answer, Lang::En))
+        commands::values_read(answer).unwrap_or_else(|| Self::answer_text(answer, &Lang::En))
     }
 
     fn former_result_text(answer: &Answer) -> Option<String> {
-        Some(Self::answer_text(answer, Lang::En))
+        Some(Self::answer_text(answer, &Lang::En))
     }
 
     fn is_success(answer: &Answer) -> bool {
         matches!(answer, Answer::Committed { .. })
     }
 
-    fn named_answer(answer: &Answer, names: &dyn Names) -> String {
+    fn answer_text(answer: &Answer, names: &dyn Names) -> String {
         commands::answer_text(answer, &WithArticles(names))
     }
 
@@ -304,11 +287,7 @@ impl<V: Drawn> Portray for Node<V> {
         properties::examples(lang)
     }
 
-    fn violation_text(violation: &ViolationOf<Self>, lang: Lang) -> (String, String) {
-        Self::named_violation(violation, &lang)
-    }
-
-    fn named_violation(violation: &ViolationOf<Self>, names: &dyn Names) -> (String, String) {
+    fn violation_text(violation: &ViolationOf<Self>, names: &dyn Names) -> (String, String) {
         violations::text(violation, &WithArticles(names))
     }
 
@@ -328,7 +307,7 @@ impl<V: Drawn> Portray for Node<V> {
         because::of(decision)
     }
 
-    fn named_reason(why: &Reason, node: NodeId, names: &dyn Names) -> String {
+    fn reason_text(why: &Reason, node: NodeId, names: &dyn Names) -> String {
         let names = WithArticles(names);
         broken_reasons::text(why, node, &names).unwrap_or_else(|| reasons::text(why, node, &names))
     }

@@ -7,9 +7,8 @@ use lamplight_commit::protocol::node::Variant;
 use lamplight_commit::protocol::three_phase::ThreePhase;
 use lamplight_commit::protocol::two_phase::TwoPhase;
 use lamplight_commit::protocol::{
-    BreakRules, Command, Operation, ResourceOptions, ThreePhaseCommit, ThreePhaseOptions, TwoPhaseOptions,
+    BreakRules, Command, Operation, ResourceOptions, ThreePhaseOptions, TwoPhaseOptions,
 };
-use lamplight_protocol::Participant;
 
 /// Time-outs that are as short as the world allows: whatever is longer only waits longer.
 fn three_phase() -> ThreePhaseOptions {
@@ -23,7 +22,7 @@ fn three_phase() -> ThreePhaseOptions {
         resources: resources(),
         ..ThreePhaseOptions::default()
     };
-    assert_eq!(ThreePhaseCommit::validate(&options, 4), Ok(()));
+    assert_eq!(options.validate(4), Ok(()));
     options
 }
 

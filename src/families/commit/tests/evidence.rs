@@ -43,7 +43,7 @@ fn a_finding_of_paxos_commit_is_in_both_languages() {
 fn locks_that_were_never_counted_are_not_said_to_have_dwindled() {
     let violation =
         CommitViolation::LockReleasedInDoubt { transaction: T, site: NodeId(1), held: 0, left: 0 };
-    let (_, facts) = TwoPhaseCommit::violation_text(&violation, Lang::En);
+    let (_, facts) = TwoPhaseCommit::violation_text(&violation, &Lang::En);
     assert!(facts.ends_with("lacks the exclusive lock on an account that it wrote."), "{facts}");
 }
 
@@ -51,7 +51,7 @@ fn locks_that_were_never_counted_are_not_said_to_have_dwindled() {
 fn a_participant_is_not_said_to_have_announced_a_decision() {
     let violation =
         CommitViolation::LostDecision { transaction: T, node: NodeId(1), decided: Outcome::Commit };
-    let (_, facts) = TwoPhaseCommit::violation_text(&violation, Lang::En);
+    let (_, facts) = TwoPhaseCommit::violation_text(&violation, &Lang::En);
     assert!(facts.contains("acknowledged the decision to commit t1.1"), "{facts}");
 }
 
@@ -60,7 +60,7 @@ fn narration_does_not_claim_what_a_broken_rule_skips() {
     let told = |break_rules| {
         let options = TwoPhaseOptions { break_rules, ..TwoPhaseOptions::default() };
         let names = Roles::<TwoPhaseCommit>::new(&options, Lang::En);
-        TwoPhaseCommit::named_reason(&Reason::VotesYes { transaction: T }, NodeId(1), &names)
+        TwoPhaseCommit::reason_text(&Reason::VotesYes { transaction: T }, NodeId(1), &names)
     };
     assert!(told(BreakRules::default()).contains("holds its locks"));
     let broken = BreakRules { release_locks_with_the_vote: true, ..BreakRules::default() };

@@ -8,8 +8,8 @@ mod types;
 
 use lamplight_protocol::wal::{Recovered, Tail};
 use lamplight_protocol::{
-    AfterSync, Cause, ClientId, Commands, Disposition, Effects, Input, Lane, NodeId, OptionError,
-    Participant, Problem, RequestId, RuleName, Setup, Standing, Surroundings, SyncId, Watched,
+    AfterSync, ClientId, Commands, Disposition, Effects, Input, Lane, NodeId, OptionError, Participant,
+    Problem, RequestId, RuleName, Setup, Standing, Surroundings, SyncId, Watched,
 };
 pub use monitor::{Durability, LostIncrement};
 pub use types::{BreakRules, Command, Gossip, GossipTimer, Options, OwnCount, Reason, Reply, Rule};
@@ -93,7 +93,7 @@ impl Participant for Counter {
         let mut invalid = Vec::from_iter(range.map(|problem| OptionError::new("gossip_us", problem)));
         if nodes < 2 {
             let problem =
-                Cause::custom("must be at least 2: gossip needs a peer", "至少为 2：gossip 需要另一个节点");
+                Problem::custom("must be at least 2: gossip needs a peer", "至少为 2：gossip 需要另一个节点");
             invalid.push(OptionError::new("nodes", problem));
         }
         invalid

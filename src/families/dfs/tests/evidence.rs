@@ -42,7 +42,7 @@ fn a_gluster_finding_is_in_both_languages() {
 fn a_stale_read_of_a_missing_file_quotes_no_text() {
     let violation = Violation::StaleRead(NodeId(0), Word::new("doc").unwrap(), Word::default());
     assert_eq!(
-        Gluster::violation_text(&violation, Lang::En).1,
+        Gluster::violation_text(&violation, &Lang::En).1,
         "n1 found no file doc, but a write to it had been acknowledged."
     );
 }

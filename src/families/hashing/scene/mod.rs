@@ -287,7 +287,8 @@ impl Portray for Server {
         headline::of(cluster)
     }
 
-    fn headline_text(headline: &Headline, lang: Lang) -> String {
+    fn headline_text(headline: &Headline, names: &dyn Names) -> String {
+        let lang = names.lang();
         headline::text(headline, &lang)
     }
 
@@ -311,19 +312,15 @@ impl Portray for Server {
         .to_owned()
     }
 
-    fn message_text(message: &Message, lang: Lang) -> String {
-        messages::text(message, lang)
+    fn message_text(message: &Message, names: &dyn Names) -> String {
+        messages::text(message, names.lang())
     }
 
     fn message_fields(message: &Message, lang: Lang) -> Vec<Field> {
         messages::fields(message, lang)
     }
 
-    fn reason_text(why: &Reason, node: NodeId, lang: Lang) -> String {
-        reasons::text(why, node, lang)
-    }
-
-    fn named_reason(why: &Reason, node: NodeId, names: &dyn Names) -> String {
+    fn reason_text(why: &Reason, node: NodeId, names: &dyn Names) -> String {
         let lang = names.lang();
         broken_reasons::text(why, node, names.broken_rules(), lang)
             .unwrap_or_else(|| reasons::text(why, node, lang))
@@ -351,7 +348,8 @@ impl Portray for Server {
         reasons::weight(why)
     }
 
-    fn fields(&self, options: &Options, lang: Lang) -> Vec<Field> {
+    fn fields(&self, options: &Options, names: &dyn Names) -> Vec<Field> {
+        let lang = names.lang();
         let entry = self.entry();
         let hints: usize = self.data().map(|(_, held)| held.hints.len()).sum();
         let stray = self.data().filter(|(place, _)| !self.keeps(place, options)).count();
@@ -473,7 +471,7 @@ impl Portray for Server {
         command_text(command)
     }
 
-    fn named_command(command: &Command, names: &dyn Names) -> String {
+    fn command_in_sentence(command: &Command, names: &dyn Names) -> String {
         let is_hidden = |value: &str| is_for_picture(names) && is_generated(value);
         match command {
             Command::Put { key, value, .. } if is_hidden(value) => format!("put {key}"),
@@ -520,15 +518,11 @@ impl Portray for Server {
         ]
     }
 
-    fn answer_text(answer: &Answer, lang: Lang) -> String {
-        answer_text(answer, lang)
-    }
-
     fn is_success(answer: &Answer) -> bool {
         matches!(answer, Answer::Versions { .. } | Answer::Written { .. })
     }
 
-    fn named_answer(answer: &Answer, names: &dyn Names) -> String {
+    fn answer_text(answer: &Answer, names: &dyn Names) -> String {
         match answer {
             Answer::Versions { siblings } if !siblings.is_empty() && !siblings.are_deleted() => {
                 Vec::from_iter(siblings.iter().map(|it| named_value(version_text(it), names))).join(" | ")
@@ -643,8 +637,8 @@ impl Portray for Server {
         properties::examples(lang)
     }
 
-    fn violation_text(violation: &ViolationOf<Server>, lang: Lang) -> (String, String) {
-        reasons::violation(violation, lang)
+    fn violation_text(violation: &ViolationOf<Server>, names: &dyn Names) -> (String, String) {
+        reasons::violation(violation, names.lang())
     }
 
     /// How the node stands to the ring, how many keys and hints it holds, the keys that became durable, and what waits for

@@ -24,8 +24,8 @@ pub(super) fn step_text(detail: &Detail<Server>, names: &dyn Names) -> Option<St
             let wait = leave_wait(node, lang)?;
             let offer =
                 leading_effect(&detail.effects).filter(|effect| effect.why != Reason::HasKeysOfOthers);
-            let offer = offer
-                .map(|effect| Server::named_reason(&effect.why, node.id(), names) + word!(lang, " ", ""));
+            let offer =
+                offer.map(|effect| Server::reason_text(&effect.why, node.id(), names) + word!(lang, " ", ""));
             Some(offer.unwrap_or_default() + &wait)
         }
         _ => None,

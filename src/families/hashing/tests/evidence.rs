@@ -25,14 +25,14 @@ fn a_finding_is_in_both_languages() {
 #[test]
 fn a_key_that_was_given_up_is_not_said_to_be_deleted() {
     let violation = Violation::KeyAlwaysOwned { position: 0, owner: NodeId(1), by: NodeId(0) };
-    let (_, facts) = Server::violation_text(&violation, Lang::En);
+    let (_, facts) = Server::violation_text(&violation, &Lang::En);
     assert!(facts.starts_with("n1 gave up a key"), "{facts}");
 }
 
 #[test]
 fn narration_does_not_claim_what_a_broken_rule_skips() {
     let told = |options: &Options, why| {
-        Server::named_reason(&why, NodeId(0), &Roles::<Server>::new(options, Lang::En))
+        Server::reason_text(&why, NodeId(0), &Roles::<Server>::new(options, Lang::En))
     };
     let (mut options, stored) = (Options::default(), Reason::StoredDurably { position: 0 });
     assert!(told(&options, stored).contains("is now durable"));

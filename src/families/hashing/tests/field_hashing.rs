@@ -57,7 +57,7 @@ impl Run {
         let scenario = json::read::<Server>(text).unwrap();
         let mut setup = (*scenario.setup).clone();
         adjust(&mut setup);
-        setup.validate().unwrap();
+        setup.check().unwrap();
         let cluster = Cluster::new(Arc::new(setup), scenario.seed);
         Run { cluster, scratch: Scratch::default(), seen: Violations::default() }
     }

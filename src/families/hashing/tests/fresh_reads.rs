@@ -45,7 +45,7 @@ struct Run {
 
 impl Run {
     fn new(setup: ClusterSetup<Server>, seed: u64) -> Run {
-        setup.validate().unwrap();
+        setup.check().unwrap();
         Run {
             cluster: Cluster::new(Arc::new(setup), seed),
             scratch: Scratch::default(),
@@ -159,7 +159,7 @@ fn reads_are_fresh_and_complete_through_a_join_a_leave_and_a_removal_with_every_
     let unweighted = Algorithm::ALL.map(|algorithm| strict(algorithm, &[]));
     let weighted = Algorithm::ALL.map(|algorithm| strict(algorithm, &[1, 4, 1, 2, 1, 3, 4]));
     let valid: Vec<_> =
-        unweighted.into_iter().chain(weighted).filter(|setup| setup.validate().is_ok()).collect();
+        unweighted.into_iter().chain(weighted).filter(|setup| setup.check().is_ok()).collect();
     assert_eq!(valid.len(), 13);
     for setup in valid {
         let mut run = Run::new(setup, 1);

@@ -53,7 +53,7 @@ impl Run {
     /// A cluster that has started and is idle.
     fn ready(nodes: u16, options: Options) -> Run {
         let setup = ClusterSetup { nodes, clients: 16, options, ..ClusterSetup::default() };
-        setup.validate().unwrap();
+        setup.check().unwrap();
         let cluster = Cluster::new(Arc::new(setup), 1);
         let mut run = Run { cluster, scratch: Scratch::default(), seen: Seen::default() };
         run.for_us(300_000);

@@ -22,7 +22,7 @@ impl Watcher<Server> for Reasons {
 
 fn run(name: &str, seed: u64, until_us: u64) -> Recording<Server> {
     let setup = (Server::preset(name).unwrap().setup)();
-    setup.validate().unwrap();
+    setup.check().unwrap();
     let mut recording = Recording::new(Arc::new(setup), seed);
     recording.record_until(until_us, u32::MAX).unwrap();
     recording

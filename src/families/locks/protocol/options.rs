@@ -2,7 +2,7 @@
 
 use std::ops::Range;
 
-use lamplight_protocol::{Cause, NodeId, OptionError, Problem, rules};
+use lamplight_protocol::{NodeId, OptionError, Problem, rules};
 use serde::{Deserialize, Serialize};
 
 pub(crate) const WORKERS_MAX: u16 = 16;
@@ -131,14 +131,14 @@ impl Options {
         }
         let (low, high) = (self.workers + 2, self.workers + 1 + SERVERS_MAX);
         if !(low..=high).contains(&nodes) {
-            let problem = Cause::custom(
+            let problem = Problem::custom(
                 &format!("must be from {low} to {high}: the workers, a storage node and 1 to 9 lock servers"),
                 &format!("必须在 {low} 到 {high} 之间：工作节点、一个存储节点和 1 到 9 个锁服务器"),
             );
             invalid.push(OptionError::new("nodes", problem));
         }
         if self.uses_redis() && self.work_us >= self.validity_us() {
-            let problem = Cause::custom(
+            let problem = Problem::custom(
                 "must be less than 90% of ttl_us: workers do not extend a Redis lock",
                 "必须小于 ttl_us 的 90%：工作节点不会为 Redis 锁续期",
             );

@@ -217,11 +217,7 @@ impl Portray for Locks {
         Headline { believers: monitor.believers, holder: monitor.holder, counter, wakeups: monitor.wakeups }
     }
 
-    fn headline_text(headline: &Headline, lang: Lang) -> String {
-        Self::named_headline(headline, &lang)
-    }
-
-    fn named_headline(headline: &Headline, names: &dyn Names) -> String {
+    fn headline_text(headline: &Headline, names: &dyn Names) -> String {
         let (lang, name) = (names.lang(), |node| names.of(node));
         let mut text = match (headline.believers.first().map(name), headline.holder.map(name)) {
             _ if headline.believers.len() > 1 => {
@@ -268,11 +264,7 @@ impl Portray for Locks {
         crate::describe::timer_name(timer, lang).to_owned()
     }
 
-    fn message_text(message: &Message, lang: Lang) -> String {
-        Self::named_message(message, &lang)
-    }
-
-    fn named_message(message: &Message, names: &dyn Names) -> String {
+    fn message_text(message: &Message, names: &dyn Names) -> String {
         messages::text(message, names)
     }
 
@@ -280,11 +272,7 @@ impl Portray for Locks {
         messages::fields(message, lang)
     }
 
-    fn reason_text(why: &Reason, node: NodeId, lang: Lang) -> String {
-        Self::named_reason(why, node, &lang)
-    }
-
-    fn named_reason(why: &Reason, node: NodeId, names: &dyn Names) -> String {
+    fn reason_text(why: &Reason, node: NodeId, names: &dyn Names) -> String {
         reasons::text(why, node, names)
     }
 
@@ -296,8 +284,8 @@ impl Portray for Locks {
         reasons::weight(why, Self::is_milestone(why))
     }
 
-    fn fields(&self, _: &Options, lang: Lang) -> Vec<Field> {
-        facts::fields(self, lang)
+    fn fields(&self, _: &Options, names: &dyn Names) -> Vec<Field> {
+        facts::fields(self, names.lang())
     }
 
     fn tables(nodes: &[Option<Self>], options: &Options, lang: Lang) -> Vec<Table> {
@@ -359,10 +347,10 @@ impl Portray for Locks {
         ]
     }
 
-    fn answer_text(answer: &Answer, lang: Lang) -> String {
+    fn answer_text(answer: &Answer, names: &dyn Names) -> String {
         match answer {
             Answer::Value(value) => value.to_string(),
-            Answer::Unavailable => say!(lang, "unavailable", "不可用"),
+            Answer::Unavailable => say!(names.lang(), "unavailable", "不可用"),
         }
     }
 
@@ -401,11 +389,7 @@ impl Portray for Locks {
         properties::examples(lang)
     }
 
-    fn violation_text(violation: &Violation, lang: Lang) -> (String, String) {
-        Self::named_violation(violation, &lang)
-    }
-
-    fn named_violation(violation: &Violation, names: &dyn Names) -> (String, String) {
+    fn violation_text(violation: &Violation, names: &dyn Names) -> (String, String) {
         properties::violation_text(violation, names)
     }
 

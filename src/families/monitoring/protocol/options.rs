@@ -1,6 +1,6 @@
 //! Options, the roles of the nodes, and the rules that can be broken.
 
-use lamplight_protocol::{Cause, NodeId, OptionError, Problem, rules};
+use lamplight_protocol::{NodeId, OptionError, Problem, rules};
 use serde::{Deserialize, Serialize};
 
 use super::promql::Expr;
@@ -145,14 +145,14 @@ impl Default for Options {
 impl Options {
     pub(crate) fn errors(&self, nodes: u16) -> Vec<OptionError> {
         let mut invalid = Vec::new();
-        let mut refuse = |field: &str, problem: Option<Cause>| {
+        let mut refuse = |field: &str, problem: Option<Problem>| {
             invalid.extend(problem.map(|problem| OptionError::new(field, problem)));
         };
-        let syntax = |text: &str| Expr::parse(text).err().map(Cause::from);
+        let syntax = |text: &str| Expr::parse(text).err().map(Problem::from);
         // Prometheus counts time in milliseconds.
         let duration = |us: u64, low, high| {
-            let whole = || Cause::custom("must be a whole number of milliseconds", "必须是整数毫秒");
-            Problem::of_range(us, low, high).map(Cause::from).or((!us.is_multiple_of(1_000)).then(whole))
+            let whole = || Problem::custom("must be a whole number of milliseconds", "必须是整数毫秒");
+            Problem::of_range(us, low, high).map(Problem::from).or((!us.is_multiple_of(1_000)).then(whole))
         };
         for (field, value, low, high) in [
             ("rate", self.rate.into(), 0, RATE_MAX.into()),
@@ -163,7 +163,7 @@ impl Options {
             ("log_buffer", self.log_buffer.into(), 1, LOG_BUFFER_MAX.into()),
             ("log_flush_us", self.log_flush_us, INTERVAL_US_MIN, DURATION_US_MAX),
         ] {
-            refuse(field, Problem::of_range(value, low, high).map(Cause::from));
+            refuse(field, Problem::of_range(value, low, high).map(Problem::from));
         }
         refuse("scrape_interval_us", duration(self.scrape_interval_us, INTERVAL_US_MIN, DURATION_US_MAX));
         refuse("traffic_query", syntax(&self.traffic_query));
@@ -179,7 +179,7 @@ impl Options {
             refuse(&field("keep_firing_for_us"), duration(rule.keep_firing_for_us, 0, FOR_US_MAX));
         }
         if !(FIRST_SERVER + 1..=FIRST_SERVER + SERVERS_MAX).contains(&nodes) {
-            let problem = Cause::custom(
+            let problem = Problem::custom(
                 "must be from 5 to 16: the source, Prometheus, the log index, the pager and 1 to 12 servers",
                 "必须在 5 到 16 之间：请求源、Prometheus、日志索引、通知器和 1 到 12 台服务器",
             );
@@ -189,17 +189,17 @@ impl Options {
     }
 }
 
-fn name_problem(name: &str, is_repeated: bool) -> Option<Cause> {
+fn name_problem(name: &str, is_repeated: bool) -> Option<Problem> {
     let is_valid = name.len() <= NAME_BYTES_MAX
         && name.starts_with(|letter: char| letter.is_ascii_alphabetic())
         && name.bytes().all(|byte| byte.is_ascii_alphanumeric() || byte == b'_');
     if !is_valid {
-        return Some(Cause::custom(
+        return Some(Problem::custom(
             "must be 1 to 24 letters, digits or underscores, starting with a letter",
             "必须由 1 到 24 个字母、数字或下划线组成，并以字母开头",
         ));
     }
-    is_repeated.then(|| Cause::custom("is also the name of an earlier rule", "与前面的规则重名"))
+    is_repeated.then(|| Problem::custom("is also the name of an earlier rule", "与前面的规则重名"))
 }
 
 rules! {

@@ -7,7 +7,7 @@ mod convert;
 mod guard;
 mod selector;
 
-use lamplight_protocol::Cause;
+use lamplight_protocol::Problem;
 
 pub(crate) use self::selector::Selector;
 use super::metrics::{LabelSet, Labels};
@@ -157,9 +157,9 @@ pub(crate) struct SyntaxError {
     pub(crate) chinese: String,
 }
 
-impl From<SyntaxError> for Cause {
-    fn from(error: SyntaxError) -> Cause {
-        Cause::custom(&error.english, &error.chinese)
+impl From<SyntaxError> for Problem {
+    fn from(error: SyntaxError) -> Problem {
+        Problem::custom(&error.english, &error.chinese)
     }
 }
 

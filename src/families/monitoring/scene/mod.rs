@@ -234,11 +234,7 @@ impl Portray for Monitoring {
         }
     }
 
-    fn headline_text(headline: &Headline, lang: Lang) -> String {
-        Self::named_headline(headline, &lang)
-    }
-
-    fn named_headline(headline: &Headline, machines: &dyn Names) -> String {
+    fn headline_text(headline: &Headline, machines: &dyn Names) -> String {
         let lang = machines.lang();
         let mut text = match headline.firing.as_deref() {
             None => say!(lang, "{} is down.", "{} 未运行。", roles::prometheus(machines)),
@@ -270,19 +266,15 @@ impl Portray for Monitoring {
         describe::timer_name(timer, lang).to_owned()
     }
 
-    fn message_text(message: &Message, lang: Lang) -> String {
-        messages::text(message, lang)
+    fn message_text(message: &Message, names: &dyn Names) -> String {
+        messages::text(message, names.lang())
     }
 
     fn message_fields(message: &Message, lang: Lang) -> Vec<Field> {
         messages::fields(message, lang)
     }
 
-    fn reason_text(why: &Reason, node: NodeId, lang: Lang) -> String {
-        Self::named_reason(why, node, &lang)
-    }
-
-    fn named_reason(why: &Reason, node: NodeId, names: &dyn Names) -> String {
+    fn reason_text(why: &Reason, node: NodeId, names: &dyn Names) -> String {
         reasons::text(why, node, names)
     }
 
@@ -294,8 +286,8 @@ impl Portray for Monitoring {
         reasons::weight(why, Self::is_milestone(why))
     }
 
-    fn fields(&self, options: &Options, lang: Lang) -> Vec<Field> {
-        facts::fields(self, options, lang)
+    fn fields(&self, options: &Options, names: &dyn Names) -> Vec<Field> {
+        facts::fields(self, options, names.lang())
     }
 
     fn tables(nodes: &[Option<Self>], options: &Options, lang: Lang) -> Vec<Table> {
@@ -318,11 +310,7 @@ impl Portray for Monitoring {
         commands::commands(lang)
     }
 
-    fn answer_text(answer: &Answer, lang: Lang) -> String {
-        Self::named_answer(answer, &lang)
-    }
-
-    fn named_answer(answer: &Answer, names: &dyn Names) -> String {
+    fn answer_text(answer: &Answer, names: &dyn Names) -> String {
         messages::answer_text(answer, names)
     }
 
@@ -354,11 +342,7 @@ impl Portray for Monitoring {
         properties::examples(lang)
     }
 
-    fn violation_text(violation: &Violation, lang: Lang) -> (String, String) {
-        Self::named_violation(violation, &lang)
-    }
-
-    fn named_violation(violation: &Violation, names: &dyn Names) -> (String, String) {
+    fn violation_text(violation: &Violation, names: &dyn Names) -> (String, String) {
         violations::text(violation, names)
     }
 

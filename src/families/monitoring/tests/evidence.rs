@@ -23,7 +23,7 @@ fn a_finding_is_in_both_languages() {
 /// The count includes copies that have left retention.
 #[test]
 fn duplicates_are_not_said_to_be_retained() {
-    let (_, sentence) = Monitoring::violation_text(&Violation::Idempotence { copies: 2 }, Lang::En);
+    let (_, sentence) = Monitoring::violation_text(&Violation::Idempotence { copies: 2 }, &Lang::En);
     assert!(sentence.ends_with("the index has stored 2 duplicates."), "{sentence}");
 }
 

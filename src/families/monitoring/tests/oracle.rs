@@ -34,7 +34,7 @@ fn record_with(run: &str, options: &[(&str, Value)]) -> Recording<Monitoring> {
         setup["options"][name] = value.clone();
     }
     let setup: ClusterSetup<Monitoring> = serde_json::from_value(setup).unwrap();
-    setup.validate().unwrap();
+    setup.check().unwrap();
     let mut recording = Recording::new(Arc::new(setup), 1);
     recording.record_until(15_300_000, 20_000).unwrap();
     recording

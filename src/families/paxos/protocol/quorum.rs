@@ -4,7 +4,7 @@
 //! meet every quorum of phase 2, so that a new ballot hears of any value that may have been chosen before it.
 //! Two quorums of the same phase need not meet (Howard, Malkhi and Spiegelman, "Flexible Paxos").
 
-use lamplight_protocol::{Invalid, Problem};
+use lamplight_protocol::{OptionError, Problem};
 use serde::{Deserialize, Serialize};
 
 /// The size of a quorum in each phase.
@@ -35,15 +35,15 @@ impl Quorums {
     }
 
     /// Reports sizes that no cluster of so many acceptors can be run with.
-    pub fn validate(self, acceptors: u16, allow_disjoint: bool, problems: &mut Vec<Invalid>) {
+    pub fn validate(self, acceptors: u16, allow_disjoint: bool, problems: &mut Vec<OptionError>) {
         for (field, size) in [("phase_1_quorum", self.phase_1), ("phase_2_quorum", self.phase_2)] {
             let problem = Problem::of_range(size.into(), 1, acceptors.into());
-            problems.extend(problem.map(|problem| Invalid::new(field, problem)));
+            problems.extend(problem.map(|problem| OptionError::new(field, problem)));
         }
         if !self.intersect(acceptors) && !allow_disjoint {
             let Quorums { phase_1, phase_2 } = self;
             let problem = Problem::QuorumsMiss { phase_1, phase_2, acceptors };
-            problems.push(Invalid::new("phase_1_quorum", problem));
+            problems.push(OptionError::new("phase_1_quorum", problem));
         }
     }
 }

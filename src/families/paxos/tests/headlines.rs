@@ -173,6 +173,6 @@ fn a_reused_ballot_chooses_only_the_value_that_a_quorum_accepted() {
     let scenario = json::read::<Synod>(file).unwrap();
     let mut recording = Recording::new(scenario.setup.clone(), scenario.seed);
     recording.record_until(u64::MAX, 57).unwrap();
-    let headline = Synod::headline_text(&Synod::headline(recording.head()), Lang::En);
+    let headline = Synod::headline_text(&Synod::headline(recording.head()), &Lang::En);
     assert!(headline.starts_with("“v2” is chosen"), "{headline}");
 }

@@ -196,7 +196,7 @@ fn proposers_acceptors_and_learners_can_be_different_nodes() {
 #[test]
 fn a_small_phase_2_quorum_chooses_although_a_majority_is_down() {
     let mut options = Options { phase_2_quorum: Some(2), ..Options::default() };
-    assert!(Synod::validate(&options, 5).is_err(), "a majority in phase 1 may miss two acceptors");
+    assert!(options.validate(5).is_err(), "a majority in phase 1 may miss two acceptors");
     options.phase_1_quorum = Some(4);
     let mut run = Run::new(ClusterSetup { options, ..setup(5, 1) }, 1);
     run.ask(0, propose("x"));

@@ -18,7 +18,7 @@ const ACT_US: u64 = 500_000;
 /// The run of a preset up to a moment, and not a step further.
 fn run(name: &str, seed: u64, until_us: u64) -> Recording<MultiPaxos> {
     let setup = (MultiPaxos::preset(name).unwrap().setup)();
-    setup.validate().unwrap();
+    setup.check().unwrap();
     let mut recording = Recording::new(Arc::new(setup), seed);
     recording.record_until(until_us, u32::MAX).unwrap();
     recording.fork(recording.steps_at(until_us))

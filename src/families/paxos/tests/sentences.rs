@@ -19,7 +19,7 @@ where
     P::Options: Default,
 {
     let mut options = P::Options::default();
-    let text = |options: &P::Options, lang| P::named_reason(&why, N3, &Roles::<P>::new(options, lang));
+    let text = |options: &P::Options, lang| P::reason_text(&why, N3, &Roles::<P>::new(options, lang));
     let usual = Lang::ALL.map(|lang| text(&options, lang));
     P::break_rule(&mut options, P::RULES.iter().find(|known| known.name == rule).unwrap().index);
     assert!(Lang::ALL.iter().all(|lang| !usual.contains(&text(&options, *lang))), "{rule}");
@@ -33,18 +33,18 @@ fn a_ballot_that_was_only_accepted_is_not_called_a_forgotten_promise() {
         (Some(LOW), "n3 promised or accepted ballot 2.n1, but allows the lower ballot 1.n2."),
     ] {
         let violation = synod::Violation::PromisesKept { node: N3, promised: HIGH, now };
-        assert_eq!(Synod::violation_text(&violation, Lang::En).1, expected);
+        assert_eq!(Synod::violation_text(&violation, &Lang::En).1, expected);
         let violation = multi::Violation::PromisesKept { node: N3, promised: HIGH, now };
-        assert_eq!(MultiPaxos::violation_text(&violation, Lang::En).1, expected);
+        assert_eq!(MultiPaxos::violation_text(&violation, &Lang::En).1, expected);
     }
 }
 
 #[test]
 fn a_lost_acceptance_is_told_in_words() {
     let violation = synod::Violation::AcceptedNeverGoesBack { node: N3, accepted: HIGH, now: None };
-    assert!(Synod::violation_text(&violation, Lang::En).1.ends_with("holds no accepted proposal."));
+    assert!(Synod::violation_text(&violation, &Lang::En).1.ends_with("holds no accepted proposal."));
     let violation = multi::Violation::AcceptedNeverGoesBack { slot: 4, node: N3, accepted: HIGH, now: None };
-    assert!(MultiPaxos::violation_text(&violation, Lang::En).1.ends_with("no accepted proposal for it."));
+    assert!(MultiPaxos::violation_text(&violation, &Lang::En).1.ends_with("no accepted proposal for it."));
 }
 
 /// Acceptors may hold the value without having said so, or under different ballots.
@@ -52,9 +52,9 @@ fn a_lost_acceptance_is_told_in_words() {
 fn a_value_learned_too_early_is_compared_with_what_acceptors_reported() {
     let proposal = synod::Proposal { ballot: HIGH, value: "tea".into() };
     let violation = synod::Violation::LearnedOnlyIfChosen { node: N3, proposal };
-    assert!(Synod::violation_text(&violation, Lang::En).1.contains("no quorum has reported"));
+    assert!(Synod::violation_text(&violation, &Lang::En).1.contains("no quorum has reported"));
     let violation = multi::Violation::LearnedOnlyIfChosen { slot: 4, node: N3, value: multi::Value::NoOp };
-    assert!(MultiPaxos::violation_text(&violation, Lang::En).1.contains("no quorum has reported"));
+    assert!(MultiPaxos::violation_text(&violation, &Lang::En).1.contains("no quorum has reported"));
 }
 
 #[test]

@@ -2,7 +2,7 @@
 
 use std::ops::Range;
 
-use lamplight_protocol::{Cause, NodeId, OptionError, Problem, rules};
+use lamplight_protocol::{NodeId, OptionError, Problem, rules};
 use serde::{Deserialize, Serialize};
 
 use super::Assignor;
@@ -208,7 +208,7 @@ impl Options {
         }
         let (low, high) = (self.first_controller() + 1, self.first_controller() + CONTROLLERS_MAX);
         if !(low..=high).contains(&nodes) {
-            let problem = Cause::custom(
+            let problem = Problem::custom(
                 &format!(
                     "must be from {low} to {high}: the brokers, producers, consumers and 1 to 5 controllers"
                 ),
@@ -219,12 +219,12 @@ impl Options {
         for (field, value) in [("session_us", self.session_us), ("replica_lag_us", self.replica_lag_us)] {
             if value < 2 * self.heartbeat_us {
                 let problem =
-                    Cause::custom("must be at least twice heartbeat_us", "至少为 heartbeat_us 的两倍");
+                    Problem::custom("must be at least twice heartbeat_us", "至少为 heartbeat_us 的两倍");
                 invalid.push(OptionError::new(field, problem));
             }
         }
         if self.idempotent && self.acks != Acks::All {
-            let problem = Cause::custom("must be off unless acks is all", "acks 不是 all 时必须关闭");
+            let problem = Problem::custom("must be off unless acks is all", "acks 不是 all 时必须关闭");
             invalid.push(OptionError::new("idempotent", problem));
         }
         invalid

@@ -279,11 +279,7 @@ impl Portray for Queue {
         }
     }
 
-    fn headline_text(headline: &Headline, lang: Lang) -> String {
-        Self::named_headline(headline, &lang)
-    }
-
-    fn named_headline(headline: &Headline, names: &dyn Names) -> String {
+    fn headline_text(headline: &Headline, names: &dyn Names) -> String {
         let (lang, mut text) = (names.lang(), String::new());
         if let lost @ 1.. = headline.lost {
             let verb = if lost == 1 { "record is" } else { "records are" };
@@ -329,11 +325,7 @@ impl Portray for Queue {
         .to_owned()
     }
 
-    fn message_text(message: &Message, lang: Lang) -> String {
-        Self::named_message(message, &lang)
-    }
-
-    fn named_message(message: &Message, names: &dyn Names) -> String {
+    fn message_text(message: &Message, names: &dyn Names) -> String {
         messages::text(message, names)
     }
 
@@ -341,11 +333,7 @@ impl Portray for Queue {
         vec![Field::shown(word!(lang, "content", "内容"), messages::content(message, &lang))]
     }
 
-    fn reason_text(why: &Reason, node: NodeId, lang: Lang) -> String {
-        Self::named_reason(why, node, &lang)
-    }
-
-    fn named_reason(why: &Reason, node: NodeId, names: &dyn Names) -> String {
+    fn reason_text(why: &Reason, node: NodeId, names: &dyn Names) -> String {
         reasons::text(why, node, names)
     }
 
@@ -357,8 +345,8 @@ impl Portray for Queue {
         reasons::weight(why, Self::is_milestone(why))
     }
 
-    fn fields(&self, _: &Options, lang: Lang) -> Vec<Field> {
-        facts::fields(self, lang)
+    fn fields(&self, _: &Options, names: &dyn Names) -> Vec<Field> {
+        facts::fields(self, names.lang())
     }
 
     fn tables(nodes: &[Option<Self>], options: &Options, lang: Lang) -> Vec<Table> {
@@ -430,7 +418,8 @@ impl Portray for Queue {
         ]
     }
 
-    fn answer_text(answer: &Answer, lang: Lang) -> String {
+    fn answer_text(answer: &Answer, names: &dyn Names) -> String {
+        let lang = names.lang();
         match answer {
             Answer::Stored(receipt) => {
                 say!(lang, "p{}, offset {}", "p{}，位移 {}", receipt.partition, receipt.offset)
@@ -470,11 +459,7 @@ impl Portray for Queue {
         )
     }
 
-    fn violation_text(violation: &Violation, lang: Lang) -> (String, String) {
-        Self::named_violation(violation, &lang)
-    }
-
-    fn named_violation(violation: &Violation, names: &dyn Names) -> (String, String) {
+    fn violation_text(violation: &Violation, names: &dyn Names) -> (String, String) {
         properties::violation_text(violation, names)
     }
 

@@ -22,7 +22,7 @@ fn a_finding_is_in_both_languages() {
 }
 
 fn sentence(violation: Violation) -> String {
-    Queue::violation_text(&violation, Lang::En).1
+    Queue::violation_text(&violation, &Lang::En).1
 }
 
 /// After a retry, the same record can be at the same offset in an entry of another epoch.

@@ -26,7 +26,7 @@ fn violations(setup: ClusterSetup<Queue>) -> BTreeSet<String> {
     struct Names(BTreeSet<String>);
     impl Watcher<Queue> for Names {
         fn step(&mut self, _: &Cluster<Queue>, step: &Step<'_, Queue>) {
-            self.0.extend(step.violation.map(|violation| Queue::violation_text(violation, Lang::En).0));
+            self.0.extend(step.violation.map(|violation| Queue::violation_text(violation, &Lang::En).0));
         }
     }
     let (mut cluster, mut names) = (Cluster::new(Arc::new(setup), 1), Names(BTreeSet::new()));

@@ -1,7 +1,7 @@
 //! What an operator configures.
 
 use lamplight_protocol::sorted::SortedMap;
-use lamplight_protocol::{Invalid, NODES_MAX, NodeSet, Problem, rules};
+use lamplight_protocol::{NODES_MAX, NodeSet, OptionError, Problem, rules};
 use serde::{Deserialize, Serialize};
 
 use super::Configuration;
@@ -269,10 +269,10 @@ impl Options {
     ///
     /// # Errors
     /// All that is wrong, one line for each option.
-    pub fn validate(&self, nodes: u16) -> Result<(), Vec<Invalid>> {
+    pub fn validate(&self, nodes: u16) -> Result<(), Vec<OptionError>> {
         let mut wrong = Vec::new();
         let mut within = |field: &str, value: u64, low: u64, high: u64| {
-            wrong.extend(Problem::of_range(value, low, high).map(|problem| Invalid::new(field, problem)));
+            wrong.extend(Problem::of_range(value, low, high).map(|problem| OptionError::new(field, problem)));
         };
         within("nodes", u64::from(nodes), 1, u64::from(NODES_MAX));
         within("heartbeat_interval_us", self.heartbeat_interval_us, 100, DURATION_US_MAX);
@@ -286,19 +286,19 @@ impl Options {
         within("log_tail_entries", u64::from(self.log_tail_entries), 0, 1_000_000);
         within("snapshot_chunk_bytes_max", u64::from(self.snapshot_chunk_bytes_max), 16, 1 << 20);
         if self.election_timeout_us_max < self.election_timeout_us_min {
-            wrong.push(Invalid::new(
+            wrong.push(OptionError::new(
                 "election_timeout_us_max",
                 Problem::LessThan { other: "election_timeout_us_min" },
             ));
         } else if self.election_timeout_us_max == self.election_timeout_us_min && nodes > 1 {
-            wrong.push(Invalid::new(
+            wrong.push(OptionError::new(
                 "election_timeout_us_max",
                 Problem::TimeoutsEqual { other: "election_timeout_us_min" },
             ));
         }
         // One lost heartbeat must not start an election (Raft §5.6: broadcast time ≪ election timeout).
         if self.election_timeout_us_min < self.heartbeat_interval_us.saturating_mul(2) {
-            wrong.push(Invalid::new(
+            wrong.push(OptionError::new(
                 "election_timeout_us_min",
                 Problem::LessThanTwice { other: "heartbeat_interval_us" },
             ));
@@ -306,22 +306,22 @@ impl Options {
         self.validate_initial_logs(nodes, &mut wrong);
         if let Some(voters) = self.voters {
             if voters.is_empty() {
-                wrong.push(Invalid::new("voters", Problem::NobodyHasRole));
+                wrong.push(OptionError::new("voters", Problem::NobodyHasRole));
             }
             if let Some(node) = voters.without(NodeSet::all(nodes)).first() {
-                wrong.push(Invalid::new("voters", Problem::NoSuchNode { node: node.0, nodes }));
+                wrong.push(OptionError::new("voters", Problem::NoSuchNode { node: node.0, nodes }));
             }
         }
         if let Some(learners) = self.learners {
             if self.voters.is_none() && self.initial_configuration(nodes).voters.is_empty() {
-                wrong.push(Invalid::new("voters", Problem::NobodyHasRole));
+                wrong.push(OptionError::new("voters", Problem::NobodyHasRole));
             }
             if let Some(node) = learners.without(NodeSet::all(nodes)).first() {
-                wrong.push(Invalid::new("learners", Problem::NoSuchNode { node: node.0, nodes }));
+                wrong.push(OptionError::new("learners", Problem::NoSuchNode { node: node.0, nodes }));
             }
         }
         let drift = Problem::of_range(self.clock_drift_ppm_max.into(), 0, DRIFT_PPM_MAX.into());
-        wrong.extend(drift.map(|problem| Invalid::new("clock_drift_ppm_max", problem)));
+        wrong.extend(drift.map(|problem| OptionError::new("clock_drift_ppm_max", problem)));
         if wrong.is_empty() { Ok(()) } else { Err(wrong) }
     }
 
@@ -349,10 +349,10 @@ impl Options {
         voters == 1 || round_trip_us.saturating_mul(2) <= self.election_timeout_us_max
     }
 
-    fn validate_initial_logs(&self, nodes: u16, wrong: &mut Vec<Invalid>) {
+    fn validate_initial_logs(&self, nodes: u16, wrong: &mut Vec<OptionError>) {
         const FIELD: &str = "initial_logs";
         if self.initial_logs.len() > usize::from(nodes) {
-            wrong.push(Invalid::new(FIELD, Problem::MoreThanNodes));
+            wrong.push(OptionError::new(FIELD, Problem::MoreThanNodes));
         }
         // Log Matching (Raft §5.3) holds in every reachable state, so logs that contradict it are refused:
         // whatever stands before an entry is the same in each log that holds the entry.
@@ -361,19 +361,19 @@ impl Options {
             let name = node + 1;
             if terms.len() > INITIAL_ENTRIES_MAX {
                 let problem = Problem::TooMany { count: terms.len(), most: INITIAL_ENTRIES_MAX };
-                wrong.push(Invalid::new(FIELD, problem));
+                wrong.push(OptionError::new(FIELD, problem));
                 continue;
             }
             let mut before = 0;
             for (position, term) in terms.iter().copied().enumerate() {
                 let index = position + 1;
                 if term == 0 || term < before || term > TERM_MAX {
-                    wrong.push(Invalid::new(FIELD, Problem::TermsFall { node: name }));
+                    wrong.push(OptionError::new(FIELD, Problem::TermsFall { node: name }));
                     break;
                 }
                 if *term_before.entry((index, term)).or_insert(before) != before {
                     let problem = Problem::LogsContradict { node: name, index, term };
-                    wrong.push(Invalid::new(FIELD, problem));
+                    wrong.push(OptionError::new(FIELD, problem));
                     break;
                 }
                 before = term;

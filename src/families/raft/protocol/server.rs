@@ -3,7 +3,7 @@
 use lamplight_protocol::key_value::{Command, Outcome, Store};
 use lamplight_protocol::wal::Recovered;
 use lamplight_protocol::{
-    ClientId, Disposition, Effects, Input, Invalid, NodeId, Participant, RequestId, RuleName, Setup,
+    ClientId, Disposition, Effects, Input, NodeId, OptionError, Participant, RequestId, RuleName, Setup,
     Surroundings, SyncId,
 };
 
@@ -29,8 +29,8 @@ impl Participant for Server {
     const TIMERS: &'static [&'static str] = Timer::NAMES;
     const RULES: &'static [RuleName] = Rule::NAMES;
 
-    fn validate(options: &Options, nodes: u16) -> Result<(), Vec<Invalid>> {
-        options.validate(nodes)
+    fn option_errors(options: &Options, nodes: u16) -> Vec<OptionError> {
+        options.validate(nodes).err().unwrap_or_default()
     }
 
     fn break_rule(options: &mut Options, index: u8) {

@@ -266,8 +266,8 @@ impl Portray for Server {
         headline::of(cluster)
     }
 
-    fn headline_text(headline: &Headline, lang: Lang) -> String {
-        headline::text(headline, lang)
+    fn headline_text(headline: &Headline, names: &dyn Names) -> String {
+        headline::text(headline, names.lang())
     }
 
     fn move_label(action: &InterventionOf<Self>, names: &dyn Names) -> Option<String> {
@@ -311,22 +311,18 @@ impl Portray for Server {
         .to_owned()
     }
 
-    fn message_text(message: &Message<Store>, lang: Lang) -> String {
-        messages::text(message, lang)
+    fn message_text(message: &Message<Store>, names: &dyn Names) -> String {
+        messages::text(message, names.lang())
     }
 
     fn message_fields(message: &Message<Store>, lang: Lang) -> Vec<Field> {
         messages::fields(message, lang)
     }
 
-    fn reason_text(why: &Reason, node: NodeId, lang: Lang) -> String {
-        reasons::text(why, node, lang)
-    }
-
-    fn named_reason(why: &Reason, node: NodeId, names: &dyn Names) -> String {
+    fn reason_text(why: &Reason, node: NodeId, names: &dyn Names) -> String {
         let lang = names.lang();
         broken_reasons::text(why, node, names.broken_rules(), lang)
-            .unwrap_or_else(|| Self::reason_text(why, node, lang))
+            .unwrap_or_else(|| reasons::text(why, node, lang))
     }
 
     fn reason_in_step(why: &Reason, step: &Detail<Self>, names: &dyn Names) -> Option<String> {
@@ -361,11 +357,7 @@ impl Portray for Server {
         weights::weight(why)
     }
 
-    fn fields(&self, options: &Options, lang: Lang) -> Vec<Field> {
-        fields(self, options, &lang)
-    }
-
-    fn named_fields(&self, options: &Options, names: &dyn Names) -> Vec<Field> {
+    fn fields(&self, options: &Options, names: &dyn Names) -> Vec<Field> {
         fields(self, options, names)
     }
 
@@ -408,7 +400,7 @@ impl Portray for Server {
         key_value::command_text(command)
     }
 
-    fn named_command(command: &Self::Command, names: &dyn Names) -> String {
+    fn command_in_sentence(command: &Self::Command, names: &dyn Names) -> String {
         key_value::named_command(command, names)
     }
 
@@ -420,10 +412,6 @@ impl Portray for Server {
         key_value::prompts(lang)
     }
 
-    fn answer_text(answer: &Answer<Outcome>, lang: Lang) -> String {
-        Self::named_answer(answer, &lang)
-    }
-
     fn is_success(answer: &Answer<Outcome>) -> bool {
         matches!(answer, Answer::Done(outcome) if outcome.is_success())
     }
@@ -433,7 +421,7 @@ impl Portray for Server {
         key_value::short_outcome_text(outcome, names.lang())
     }
 
-    fn named_answer(answer: &Answer<Outcome>, names: &dyn Names) -> String {
+    fn answer_text(answer: &Answer<Outcome>, names: &dyn Names) -> String {
         let lang = names.lang();
         match answer {
             Answer::Done(outcome) => key_value::named_outcome(outcome, names),
@@ -499,8 +487,8 @@ impl Portray for Server {
         properties::examples(lang)
     }
 
-    fn violation_text(violation: &ViolationOf<Self>, lang: Lang) -> (String, String) {
-        violations::violation(violation, lang)
+    fn violation_text(violation: &ViolationOf<Self>, names: &dyn Names) -> (String, String) {
+        violations::violation(violation, names.lang())
     }
 
     fn trace_state(&self, before: Option<&Self>) -> Value {

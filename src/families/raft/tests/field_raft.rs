@@ -59,7 +59,7 @@ struct Story {
 
 impl Story {
     fn of(setup: ClusterSetup<Server>, seed: u64) -> Story {
-        setup.validate().unwrap();
+        setup.check().unwrap();
         Story {
             cluster: Cluster::new(Arc::new(setup), seed),
             scratch: Scratch::default(),

@@ -39,7 +39,7 @@ impl Run {
             }],
             ..ClusterSetup::default()
         };
-        assert_eq!(setup.validate(), Ok(()));
+        assert_eq!(setup.check(), Ok(()));
         Run {
             cluster: Cluster::new(Arc::new(setup), seed),
             scratch: Scratch::default(),

@@ -39,7 +39,7 @@ impl Story {
     }
 
     fn with(seed: u64, setup: ClusterSetup<Server>) -> Story {
-        assert_eq!(setup.validate(), Ok(()));
+        assert_eq!(setup.check(), Ok(()));
         let cluster = Cluster::new(Arc::new(setup), seed);
         Story { cluster, scratch: Scratch::default(), violations: Violations::default() }
     }

@@ -16,7 +16,7 @@ const ACT_US: u64 = 500_000;
 pub(crate) fn run(name: &str, seed: Option<u64>, until_us: u64) -> Recording<Server> {
     let preset = Server::preset(name).unwrap();
     let setup = (preset.setup)();
-    setup.validate().unwrap();
+    setup.check().unwrap();
     let mut recording = Recording::new(Arc::new(setup), seed.unwrap_or(preset.seed));
     recording.record_until(until_us, u32::MAX).unwrap();
     recording.fork(recording.steps_at(until_us))

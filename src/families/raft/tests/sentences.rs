@@ -12,7 +12,7 @@ const N1: NodeId = NodeId(0);
 const N2: NodeId = NodeId(1);
 
 fn facts(violation: Violation) -> String {
-    Server::violation_text(&violation, Lang::En).1
+    Server::violation_text(&violation, &Lang::En).1
 }
 
 #[test]
@@ -38,7 +38,7 @@ fn narration_does_not_claim_what_a_broken_rule_skips() {
     ] {
         let mut options = Options::default();
         let text =
-            |options: &Options| Server::named_reason(&why, N1, &Roles::<Server>::new(options, Lang::En));
+            |options: &Options| Server::reason_text(&why, N1, &Roles::<Server>::new(options, Lang::En));
         assert!(text(&options).contains(claim), "{rule}");
         Server::break_rule(
             &mut options,

@@ -1,6 +1,6 @@
 //! Options, and the rules that can be broken.
 
-use lamplight_protocol::{Cause, OptionError, Problem, rules};
+use lamplight_protocol::{OptionError, Problem, rules};
 use serde::{Deserialize, Serialize};
 
 const PERIOD_US_MIN: u64 = 10_000;
@@ -139,7 +139,7 @@ impl Options {
         let in_range = invalid.is_empty();
         let mut refuse = |is_wrong: bool, field: &str, english: &str, chinese: &str| {
             if is_wrong {
-                invalid.push(OptionError::new(field, Cause::custom(english, chinese)));
+                invalid.push(OptionError::new(field, Problem::custom(english, chinese)));
             }
         };
         refuse(

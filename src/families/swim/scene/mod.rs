@@ -183,7 +183,8 @@ impl Portray for Swim {
         }
     }
 
-    fn headline_text(headline: &Headline, lang: Lang) -> String {
+    fn headline_text(headline: &Headline, names: &dyn Names) -> String {
+        let lang = names.lang();
         let Headline { dead, suspected, detection_us, false_positives } = *headline;
         let mut text = String::new();
         if !dead.is_empty() {
@@ -214,16 +215,16 @@ impl Portray for Swim {
         crate::describe::timer_name(timer, lang)
     }
 
-    fn message_text(message: &Message, lang: Lang) -> String {
-        messages::text(message, lang)
+    fn message_text(message: &Message, names: &dyn Names) -> String {
+        messages::text(message, names.lang())
     }
 
     fn message_fields(message: &Message, lang: Lang) -> Vec<Field> {
         messages::fields(message, lang)
     }
 
-    fn reason_text(why: &Reason, node: NodeId, lang: Lang) -> String {
-        reasons::text(why, node, lang)
+    fn reason_text(why: &Reason, node: NodeId, names: &dyn Names) -> String {
+        reasons::text(why, node, names.lang())
     }
 
     fn reason_source(why: &Reason) -> &'static str {
@@ -234,8 +235,8 @@ impl Portray for Swim {
         reasons::weight(why, Self::is_milestone(why))
     }
 
-    fn fields(&self, options: &Options, lang: Lang) -> Vec<Field> {
-        facts::fields(self, options, lang)
+    fn fields(&self, options: &Options, names: &dyn Names) -> Vec<Field> {
+        facts::fields(self, options, names.lang())
     }
 
     fn tables(nodes: &[Option<Self>], options: &Options, lang: Lang) -> Vec<Table> {
@@ -269,11 +270,7 @@ impl Portray for Swim {
         vec![prompt(word!(lang, "List the members", "列出成员"), "members")]
     }
 
-    fn answer_text(answer: &Answer, lang: Lang) -> String {
-        Self::named_answer(answer, &lang)
-    }
-
-    fn named_answer(answer: &Answer, names: &dyn Names) -> String {
+    fn answer_text(answer: &Answer, names: &dyn Names) -> String {
         match answer {
             Answer::Members(_, members) => words::names(*members, names),
             Answer::Unavailable => say!(names.lang(), "unavailable", "不可用"),
@@ -296,8 +293,8 @@ impl Portray for Swim {
         controls::operations(self, lang)
     }
 
-    fn violation_text(violation: &Violation, lang: Lang) -> (String, String) {
-        properties::violation(violation, lang)
+    fn violation_text(violation: &Violation, names: &dyn Names) -> (String, String) {
+        properties::violation(violation, names.lang())
     }
 
     fn trace_state(&self, _: Option<&Self>) -> Value {

@@ -26,7 +26,7 @@ fn a_finding_is_in_both_languages() {
 fn an_ack_from_another_node_is_not_said_to_be_forwarded() {
     let why = Reason::Acked { target: NodeId(1), helper: Some(NodeId(2)) };
     assert_eq!(
-        Swim::reason_text(&why, NodeId(0), Lang::En),
+        Swim::reason_text(&why, NodeId(0), &Lang::En),
         "n1 takes an Ack from n3 as n2's response, so the probe succeeds."
     );
 }

@@ -28,7 +28,7 @@ pub(crate) struct Run {
 
 impl Run {
     pub(crate) fn new(setup: ClusterSetup<Swim>, seed: u64) -> Run {
-        setup.validate().unwrap();
+        setup.check().unwrap();
         Run { cluster: Cluster::new(Arc::new(setup), seed), scratch: Scratch::default() }
     }
 

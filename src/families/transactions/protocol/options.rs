@@ -2,7 +2,7 @@
 
 use std::ops::Range;
 
-use lamplight_protocol::{Cause, HasRules, NodeId, OptionError, Problem, rules};
+use lamplight_protocol::{HasRules, NodeId, OptionError, Problem, rules};
 use serde::{Deserialize, Serialize};
 
 use super::{Key, Routes, ShardId};
@@ -173,7 +173,7 @@ impl Options {
         let sizes = || (1..=REPLICAS_MAX).map(|replicas| self.nodes(replicas));
         if errors.is_empty() && !sizes().any(|size| size == nodes) {
             let sizes: Vec<_> = sizes().map(|size| size.to_string()).collect();
-            let cause = Cause::custom(
+            let cause = Problem::custom(
                 &format!(
                     "must be one of {}: the gateways, and 1 to {REPLICAS_MAX} replicas each for PD and every shard",
                     sizes.join(", ")

@@ -187,8 +187,8 @@ impl Portray for Transactions {
         headline::of(cluster)
     }
 
-    fn headline_text(headline: &Headline, lang: Lang) -> String {
-        headline::text(headline, lang)
+    fn headline_text(headline: &Headline, names: &dyn Names) -> String {
+        headline::text(headline, names.lang())
     }
 
     /// Raft's timers always run, so only the wait for a response is drawn.
@@ -225,11 +225,7 @@ impl Portray for Transactions {
         messages::gist(message, lang)
     }
 
-    fn message_text(message: &Message, lang: Lang) -> String {
-        Self::named_message(message, &lang)
-    }
-
-    fn named_message(message: &Message, names: &dyn Names) -> String {
+    fn message_text(message: &Message, names: &dyn Names) -> String {
         messages::text(Self::message_kind(message), message, names)
     }
 
@@ -237,11 +233,7 @@ impl Portray for Transactions {
         messages::fields(message, &lang)
     }
 
-    fn reason_text(why: &Reason, node: NodeId, lang: Lang) -> String {
-        Self::named_reason(why, node, &lang)
-    }
-
-    fn named_reason(why: &Reason, node: NodeId, names: &dyn Names) -> String {
+    fn reason_text(why: &Reason, node: NodeId, names: &dyn Names) -> String {
         reasons::text(why, node, names)
     }
 
@@ -253,8 +245,8 @@ impl Portray for Transactions {
         reasons::weight(why)
     }
 
-    fn fields(&self, _: &Options, lang: Lang) -> Vec<Field> {
-        inspector::fields(self, lang)
+    fn fields(&self, _: &Options, names: &dyn Names) -> Vec<Field> {
+        inspector::fields(self, names.lang())
     }
 
     fn tables(nodes: &[Option<Self>], options: &Options, lang: Lang) -> Vec<Table> {
@@ -277,8 +269,8 @@ impl Portray for Transactions {
         commands::prompts(lang)
     }
 
-    fn answer_text(answer: &Answer, lang: Lang) -> String {
-        commands::answer_text(answer, lang)
+    fn answer_text(answer: &Answer, names: &dyn Names) -> String {
+        commands::answer_text(answer, names.lang())
     }
 
     fn result_text(answer: &Answer) -> String {
@@ -316,11 +308,7 @@ impl Portray for Transactions {
         }
     }
 
-    fn violation_text(violation: &Violation, lang: Lang) -> (String, String) {
-        Self::named_violation(violation, &lang)
-    }
-
-    fn named_violation(violation: &Violation, names: &dyn Names) -> (String, String) {
+    fn violation_text(violation: &Violation, names: &dyn Names) -> (String, String) {
         properties::violation_text(violation, names)
     }
 

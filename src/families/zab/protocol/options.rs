@@ -2,7 +2,7 @@
 
 use std::sync::Arc;
 
-use lamplight_protocol::{Cause, NodeId, OptionError, Problem, rules};
+use lamplight_protocol::{NodeId, OptionError, Problem, rules};
 use serde::{Deserialize, Serialize};
 
 use super::{Change, Txn, Zxid};
@@ -135,7 +135,7 @@ impl Options {
         }
         let mut require = |holds: bool, field: &str, english: &str, chinese: &str| {
             if !holds && invalid.iter().all(|known| known.field != field) {
-                invalid.push(OptionError::new(field, Cause::custom(english, chinese)));
+                invalid.push(OptionError::new(field, Problem::custom(english, chinese)));
             }
         };
         require(

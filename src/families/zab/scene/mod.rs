@@ -217,7 +217,8 @@ impl Portray for Zab {
         headline::of(cluster)
     }
 
-    fn headline_text(headline: &Headline, lang: Lang) -> String {
+    fn headline_text(headline: &Headline, names: &dyn Names) -> String {
+        let lang = names.lang();
         headline::text(headline, &lang)
     }
 
@@ -225,19 +226,15 @@ impl Portray for Zab {
         timer_name(timer, lang)
     }
 
-    fn message_text(message: &Message, lang: Lang) -> String {
-        message_text(message, lang)
+    fn message_text(message: &Message, names: &dyn Names) -> String {
+        message_text(message, names.lang())
     }
 
     fn message_fields(message: &Message, lang: Lang) -> Vec<Field> {
         message_fields(message, lang)
     }
 
-    fn reason_text(why: &Reason, node: NodeId, lang: Lang) -> String {
-        reason_text(why, node, lang)
-    }
-
-    fn named_reason(why: &Reason, node: NodeId, names: &dyn Names) -> String {
+    fn reason_text(why: &Reason, node: NodeId, names: &dyn Names) -> String {
         reasons::named_reason(why, node, names)
     }
 
@@ -249,7 +246,8 @@ impl Portray for Zab {
         reason_weight(why)
     }
 
-    fn fields(&self, _: &Options, lang: Lang) -> Vec<Field> {
+    fn fields(&self, _: &Options, names: &dyn Names) -> Vec<Field> {
+        let lang = names.lang();
         match self {
             Zab::Server(server) => inspector::server_fields(server, lang),
             Zab::Application(application) => inspector::application_fields(application, lang),
@@ -283,14 +281,10 @@ impl Portray for Zab {
         {
             return data.to_string();
         }
-        Self::answer_text(answer, Lang::En)
+        Self::answer_text(answer, &Lang::En)
     }
 
-    fn answer_text(answer: &Answer, lang: Lang) -> String {
-        Self::named_answer(answer, &lang)
-    }
-
-    fn named_answer(answer: &Answer, names: &dyn Names) -> String {
+    fn answer_text(answer: &Answer, names: &dyn Names) -> String {
         let lang = names.lang();
         match answer {
             Answer::Done(done) => crate::describe::result_text(&done.result, lang),
@@ -326,11 +320,7 @@ impl Portray for Zab {
         properties::examples(lang)
     }
 
-    fn violation_text(violation: &Violation, lang: Lang) -> (String, String) {
-        violations::text(violation, &lang)
-    }
-
-    fn named_violation(violation: &Violation, names: &dyn Names) -> (String, String) {
+    fn violation_text(violation: &Violation, names: &dyn Names) -> (String, String) {
         violations::text(violation, names)
     }
 

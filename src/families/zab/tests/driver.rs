@@ -25,7 +25,7 @@ impl Watcher<Zab> for Seen {
     }
 
     fn step(&mut self, _: &Cluster<Zab>, step: &Step<'_, Zab>) {
-        self.violations.extend(step.violation.map(|violation| Zab::violation_text(violation, Lang::En).0));
+        self.violations.extend(step.violation.map(|violation| Zab::violation_text(violation, &Lang::En).0));
         let Some(node) = step.party.and_then(|party| party.node()) else { return };
         for effect in step.effects {
             self.reasons.push((node, effect.why));

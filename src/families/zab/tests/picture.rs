@@ -44,8 +44,8 @@ fn a_lost_commit_is_shown_only_where_it_happened() {
 fn an_application_is_named_by_its_role_and_a_server_by_its_address() {
     let (options, why) = (Options::default(), Reason::Responds(NodeId(3)));
     let names = Roles::<Zab>::new(&options, Lang::En);
-    assert_eq!(Zab::named_reason(&why, NodeId(0), &names), "n1 sends the result to app 1.");
-    assert_eq!(Zab::reason_text(&why, NodeId(0), Lang::En), "n1 sends the result to n4.");
+    assert_eq!(Zab::reason_text(&why, NodeId(0), &names), "n1 sends the result to app 1.");
+    assert_eq!(Zab::reason_text(&why, NodeId(0), &Lang::En), "n1 sends the result to n4.");
 }
 
 #[test]

@@ -1,6 +1,6 @@
 //! The options of Paxos Commit, and the placement of its acceptors.
 
-use lamplight_protocol::{Cause, NodeId, NodeSet, OptionError, Problem, rules};
+use lamplight_protocol::{NodeId, NodeSet, OptionError, Problem, rules};
 use serde::{Deserialize, Serialize};
 
 #[cfg(feature = "schema")]
@@ -145,7 +145,7 @@ impl PaxosCommitOptions {
                 .extend(Problem::of_range(value, min, max).map(|problem| OptionError::new(field, problem)));
         }
         if self.faults <= FAULTS_MAX && nodes <= 2 * self.faults {
-            let problem = Cause::custom(
+            let problem = Problem::custom(
                 "is too large: the cluster needs at least 2F + 1 nodes for its acceptors",
                 "过大：集群至少需要 2F + 1 个节点来充当接受者",
             );

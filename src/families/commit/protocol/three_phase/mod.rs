@@ -11,7 +11,7 @@
 mod recovered;
 mod termination;
 
-use lamplight_protocol::{Invalid, NodeId, RuleName};
+use lamplight_protocol::{NodeId, OptionError, RuleName};
 use serde::Serialize;
 
 use super::coordinator::{Phase, count};
@@ -35,7 +35,7 @@ impl Variant for ThreePhase {
     const NAME: &'static str = "three-phase-commit";
     const RULES: &'static [RuleName] = THREE_PHASE_RULES;
 
-    fn validate(options: &ThreePhaseOptions, nodes: u16) -> Result<(), Vec<Invalid>> {
+    fn validate(options: &ThreePhaseOptions, nodes: u16) -> Result<(), Vec<OptionError>> {
         options.validate(nodes)
     }
 

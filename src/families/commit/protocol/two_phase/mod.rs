@@ -9,7 +9,7 @@ mod one_phase;
 mod operation;
 mod termination;
 
-use lamplight_protocol::{Invalid, NodeId, RuleName};
+use lamplight_protocol::{NodeId, OptionError, RuleName};
 use serde::Serialize;
 
 pub use self::operation::TwoPhaseOperation;
@@ -34,7 +34,7 @@ impl Variant for TwoPhase {
     const NAME: &'static str = "two-phase-commit";
     const RULES: &'static [RuleName] = TWO_PHASE_RULES;
 
-    fn validate(options: &TwoPhaseOptions, nodes: u16) -> Result<(), Vec<Invalid>> {
+    fn validate(options: &TwoPhaseOptions, nodes: u16) -> Result<(), Vec<OptionError>> {
         options.validate(nodes)
     }
 

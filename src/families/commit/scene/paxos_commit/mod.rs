@@ -182,8 +182,8 @@ impl Portray for PaxosCommit {
         headline::of(cluster)
     }
 
-    fn headline_text(headline: &PaxosCommitHeadline, lang: Lang) -> String {
-        headline::text(headline, &|t| t.to_string(), lang)
+    fn headline_text(headline: &PaxosCommitHeadline, names: &dyn Names) -> String {
+        headline::text(headline, &|t| t.to_string(), names.lang())
     }
 
     fn timer_rank(timer: Timer) -> Option<u8> {
@@ -199,11 +199,7 @@ impl Portray for PaxosCommit {
         describe::timer_name(timer, lang)
     }
 
-    fn message_text(message: &Message, lang: Lang) -> String {
-        Self::named_message(message, &lang)
-    }
-
-    fn named_message(message: &Message, names: &dyn Names) -> String {
+    fn message_text(message: &Message, names: &dyn Names) -> String {
         let kind = || <Self as lamplight_protocol::Participant>::message_kind_name(message);
         match message.txn().filter(|_| is_for_picture(names)).map(|txn| super::beats::transaction_tag(txn.id))
         {
@@ -216,16 +212,12 @@ impl Portray for PaxosCommit {
         messages::fields(message, lang)
     }
 
-    fn reason_text(why: &Reason, node: NodeId, lang: Lang) -> String {
-        Self::named_reason(why, node, &lang)
-    }
-
     fn step_text(detail: &Detail<Self>, names: &dyn Names) -> Option<String> {
         reasons::delayed_report(detail, names)
             .or_else(|| refusals::of_checkpoint(detail, |node| node.duty, names))
     }
 
-    fn named_reason(why: &Reason, node: NodeId, names: &dyn Names) -> String {
+    fn reason_text(why: &Reason, node: NodeId, names: &dyn Names) -> String {
         reasons::text(why, node, names)
     }
 
@@ -243,8 +235,8 @@ impl Portray for PaxosCommit {
         }
     }
 
-    fn fields(&self, _: &PaxosCommitOptions, lang: Lang) -> Vec<Field> {
-        inspector::fields(self, lang)
+    fn fields(&self, _: &PaxosCommitOptions, names: &dyn Names) -> Vec<Field> {
+        inspector::fields(self, names.lang())
     }
 
     fn tables(nodes: &[Option<Self>], options: &PaxosCommitOptions, lang: Lang) -> Vec<Table> {
@@ -260,7 +252,7 @@ impl Portray for PaxosCommit {
         command.to_string()
     }
 
-    fn named_command(command: &Command, names: &dyn Names) -> String {
+    fn command_in_sentence(command: &Command, names: &dyn Names) -> String {
         super::beats::named_command(command, names)
     }
 
@@ -272,23 +264,19 @@ impl Portray for PaxosCommit {
         commands::prompts(lang)
     }
 
-    fn answer_text(answer: &Answer, lang: Lang) -> String {
-        Self::named_answer(answer, &lang)
-    }
-
     fn result_text(answer: &Answer) -> String {
-        super::commands::values_read(answer).unwrap_or_else(|| Self::answer_text(answer, Lang::En))
+        super::commands::values_read(answer).unwrap_or_else(|| Self::answer_text(answer, &Lang::En))
     }
 
     fn former_result_text(answer: &Answer) -> Option<String> {
-        Some(Self::answer_text(answer, Lang::En))
+        Some(Self::answer_text(answer, &Lang::En))
     }
 
     fn is_success(answer: &Answer) -> bool {
         matches!(answer, Answer::Committed { .. })
     }
 
-    fn named_answer(answer: &Answer, names: &dyn Names) -> String {
+    fn answer_text(answer: &Answer, names: &dyn Names) -> String {
         commands::answer_text(answer, names)
     }
 
@@ -310,11 +298,7 @@ impl Portray for PaxosCommit {
         (self.duty == Duty::TakesPart).then_some(prompt).into_iter().collect()
     }
 
-    fn violation_text(violation: &Violation, lang: Lang) -> (String, String) {
-        Self::named_violation(violation, &lang)
-    }
-
-    fn named_violation(violation: &Violation, names: &dyn Names) -> (String, String) {
+    fn violation_text(violation: &Violation, names: &dyn Names) -> (String, String) {
         properties::violation_text(violation, names)
     }
 

@@ -66,7 +66,7 @@ pub(crate) struct Run<V: Variant> {
 
 impl<V: Variant> Run<V> {
     pub(crate) fn new(setup: ClusterSetup<Node<V>>, seed: u64) -> Self {
-        if let Err(problems) = setup.validate() {
+        if let Err(problems) = setup.check() {
             panic!("{problems:?}");
         }
         Run {

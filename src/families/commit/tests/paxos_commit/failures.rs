@@ -19,7 +19,7 @@ fn crash(
 }
 
 fn field(cluster: &Cluster<PaxosCommit>, node: u16, key: &str) -> String {
-    let fields = cluster.node(NodeId(node)).unwrap().fields(&cluster.setup().options, Lang::En);
+    let fields = cluster.node(NodeId(node)).unwrap().fields(&cluster.setup().options, &Lang::En);
     fields.into_iter().find(|field| field.key == key).map(|field| field.value).unwrap_or_default()
 }
 
@@ -138,7 +138,7 @@ fn a_participant_that_gives_up_may_have_waited_for_a_lock() {
     let against = Some(AbortCause::GaveUp { site: NodeId(1), why: GaveUp::NotAsked });
     let why = Reason::ForcesVote { t: TransactionId::default(), against };
     for (lang, lock) in [(Lang::En, "lock"), (Lang::Zh, "锁")] {
-        assert!(PaxosCommit::reason_text(&why, NodeId(1), lang).contains(lock));
+        assert!(PaxosCommit::reason_text(&why, NodeId(1), &lang).contains(lock));
     }
 }
 
@@ -179,7 +179,7 @@ fn invalid_options_are_refused_by_field() {
     let refused = |nodes, change: fn(&mut PaxosCommitOptions)| {
         let mut options = PaxosCommitOptions::default();
         change(&mut options);
-        let problems = PaxosCommit::validate(&options, nodes).err().unwrap_or_default();
+        let problems = PaxosCommit::option_errors(&options, nodes);
         problems.into_iter().map(|invalid| invalid.field).collect::<Vec<_>>()
     };
     assert_eq!(refused(3, |_| {}), [""; 0]);

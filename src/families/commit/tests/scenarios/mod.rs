@@ -58,7 +58,7 @@ pub(super) struct Run<V: Staged> {
 impl<V: Staged> Run<V> {
     pub(super) fn of(name: &str, seed: u64, until_us: u64) -> Run<V> {
         let setup = (Node::<V>::preset(name).unwrap().setup)();
-        setup.validate().unwrap();
+        setup.check().unwrap();
         let mut recording = Recording::new(Arc::new(setup), seed);
         // A cluster that comes to rest earlier stays as it is.
         let _ = recording.record_until(until_us, u32::MAX);

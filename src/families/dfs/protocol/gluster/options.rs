@@ -2,7 +2,7 @@
 
 use std::ops::Range;
 
-use lamplight_protocol::{Cause, NodeId, NodeSet, OptionError, rules};
+use lamplight_protocol::{NodeId, NodeSet, OptionError, Problem, rules};
 use serde::{Deserialize, Serialize};
 
 use super::hash::placement_hash;
@@ -117,7 +117,7 @@ impl Options {
         }
         let [a, b, c, d] = [1, 2, 3, SETS_MAX].map(|sets| self.mounts + 1 + sets * self.replica);
         if ![a, b, c, d].contains(&nodes) {
-            let problem = Cause::custom(
+            let problem = Problem::custom(
                 &format!(
                     "must be {a}, {b}, {c} or {d}: the mounts, the self-heal daemon and 1 to 4 replica sets"
                 ),
@@ -126,7 +126,7 @@ impl Options {
             invalid.push(OptionError::new("nodes", problem));
         }
         if self.arbiter && (self.replica != 3 || !self.quorum) {
-            let problem = Cause::custom("needs replica 3 and quorum", "需要 replica 为 3 并启用 quorum");
+            let problem = Problem::custom("needs replica 3 and quorum", "需要 replica 为 3 并启用 quorum");
             invalid.push(OptionError::new("arbiter", problem));
         }
         invalid

@@ -2,7 +2,7 @@
 
 use std::ops::Range;
 
-use lamplight_protocol::{Cause, NodeId, OptionError, rules};
+use lamplight_protocol::{NodeId, OptionError, Problem, rules};
 use serde::{Deserialize, Serialize};
 
 use crate::protocol::out_of_range;
@@ -106,7 +106,7 @@ impl Options {
         }
         let (low, high) = (1 + self.writers + self.min_replication, 1 + self.writers + DATA_NODES_MAX);
         if !(low..=high).contains(&nodes) {
-            let problem = Cause::custom(
+            let problem = Problem::custom(
                 &format!(
                     "must be from {low} to {high}: the NameNode, the writers, and min_replication to 12 DataNodes"
                 ),
@@ -117,7 +117,7 @@ impl Options {
             invalid.push(OptionError::new("nodes", problem));
         }
         if self.min_replication > self.replication {
-            let problem = Cause::custom("must not exceed replication", "不能超过 replication");
+            let problem = Problem::custom("must not exceed replication", "不能超过 replication");
             invalid.push(OptionError::new("min_replication", problem));
         }
         invalid

@@ -249,9 +249,12 @@ impl Portray for Gluster {
         GlusterHeadline { files: count(false), pending: count(true), split: cluster.monitor().split.len() }
     }
 
-    fn headline_text(GlusterHeadline { files, pending, split }: &GlusterHeadline, lang: Lang) -> String {
+    fn headline_text(
+        GlusterHeadline { files, pending, split }: &GlusterHeadline,
+        names: &dyn Names,
+    ) -> String {
         say!(
-            lang,
+            names.lang(),
             "Files on running bricks: {files}. With a blamed copy: {pending}. In split brain: {split}.",
             "运行中 brick 上的文件：{files}。有副本待修复：{pending}。脑裂：{split}。"
         )
@@ -261,11 +264,7 @@ impl Portray for Gluster {
         describe::timer_name(timer, lang).to_owned()
     }
 
-    fn message_text(message: &Message, lang: Lang) -> String {
-        Self::named_message(message, &lang)
-    }
-
-    fn named_message(message: &Message, names: &dyn Names) -> String {
+    fn message_text(message: &Message, names: &dyn Names) -> String {
         messages::text(message, names)
     }
 
@@ -273,11 +272,7 @@ impl Portray for Gluster {
         content_field(messages::content(message, &lang), lang)
     }
 
-    fn reason_text(why: &Reason, node: NodeId, lang: Lang) -> String {
-        Self::named_reason(why, node, &lang)
-    }
-
-    fn named_reason(why: &Reason, node: NodeId, names: &dyn Names) -> String {
+    fn reason_text(why: &Reason, node: NodeId, names: &dyn Names) -> String {
         reasons::text(why, node, names)
     }
 
@@ -289,8 +284,8 @@ impl Portray for Gluster {
         }
     }
 
-    fn fields(&self, _: &Options, lang: Lang) -> Vec<Field> {
-        facts::fields(self, lang)
+    fn fields(&self, _: &Options, names: &dyn Names) -> Vec<Field> {
+        facts::fields(self, names.lang())
     }
 
     fn tables(nodes: &[Option<Self>], options: &Options, lang: Lang) -> Vec<Table> {
@@ -355,12 +350,12 @@ impl Portray for Gluster {
     fn result_text(answer: &Answer) -> String {
         match answer {
             Answer::Data(text) if !text.bytes().is_empty() => text.to_string(),
-            other => Self::answer_text(other, Lang::En),
+            other => Self::answer_text(other, &Lang::En),
         }
     }
 
-    fn answer_text(answer: &Answer, lang: Lang) -> String {
-        describe::answer_text(answer, lang)
+    fn answer_text(answer: &Answer, names: &dyn Names) -> String {
+        describe::answer_text(answer, names.lang())
     }
 
     fn operation_text(Operation::Resolve { node }: &Operation) -> String {
@@ -398,11 +393,7 @@ impl Portray for Gluster {
         bricks.map(resolve).collect()
     }
 
-    fn violation_text(violation: &Violation, lang: Lang) -> (String, String) {
-        Self::named_violation(violation, &lang)
-    }
-
-    fn named_violation(violation: &Violation, names: &dyn Names) -> (String, String) {
+    fn violation_text(violation: &Violation, names: &dyn Names) -> (String, String) {
         let lang = names.lang();
         let [fresh, whole] = invariant_names(lang);
         match violation {

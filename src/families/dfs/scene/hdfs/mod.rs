@@ -229,7 +229,8 @@ impl Portray for Hdfs {
         }
     }
 
-    fn headline_text(headline: &HdfsHeadline, lang: Lang) -> String {
+    fn headline_text(headline: &HdfsHeadline, names: &dyn Names) -> String {
+        let lang = names.lang();
         let HdfsHeadline { missing, under_replicated, lost, .. } = *headline;
         let mut text = match headline.blocks {
             None => say!(lang, "The NameNode is not running.", "NameNode 未在运行。"),
@@ -256,11 +257,7 @@ impl Portray for Hdfs {
         describe::timer_name(timer, lang).to_owned()
     }
 
-    fn message_text(message: &Message, lang: Lang) -> String {
-        Self::named_message(message, &lang)
-    }
-
-    fn named_message(message: &Message, names: &dyn Names) -> String {
+    fn message_text(message: &Message, names: &dyn Names) -> String {
         messages::text(message, names)
     }
 
@@ -268,11 +265,7 @@ impl Portray for Hdfs {
         content_field(messages::content(message, &lang), lang)
     }
 
-    fn reason_text(why: &Reason, node: NodeId, lang: Lang) -> String {
-        Self::named_reason(why, node, &lang)
-    }
-
-    fn named_reason(why: &Reason, node: NodeId, names: &dyn Names) -> String {
+    fn reason_text(why: &Reason, node: NodeId, names: &dyn Names) -> String {
         reasons::text(why, node, names)
     }
 
@@ -284,8 +277,8 @@ impl Portray for Hdfs {
         reasons::weight(why)
     }
 
-    fn fields(&self, options: &Options, lang: Lang) -> Vec<Field> {
-        facts::fields(self, options, lang)
+    fn fields(&self, options: &Options, names: &dyn Names) -> Vec<Field> {
+        facts::fields(self, options, names.lang())
     }
 
     fn tables(nodes: &[Option<Self>], options: &Options, lang: Lang) -> Vec<Table> {
@@ -378,12 +371,12 @@ impl Portray for Hdfs {
     fn result_text(answer: &Answer) -> String {
         match answer {
             Answer::Data(_, text) => text.to_string(),
-            other => Self::answer_text(other, Lang::En),
+            other => Self::answer_text(other, &Lang::En),
         }
     }
 
-    fn answer_text(answer: &Answer, lang: Lang) -> String {
-        describe::answer_text(answer, lang)
+    fn answer_text(answer: &Answer, names: &dyn Names) -> String {
+        describe::answer_text(answer, names.lang())
     }
 
     fn operation_text(operation: &Operation) -> String {
@@ -413,11 +406,7 @@ impl Portray for Hdfs {
         }
     }
 
-    fn violation_text(violation: &Violation, lang: Lang) -> (String, String) {
-        Self::named_violation(violation, &lang)
-    }
-
-    fn named_violation(violation: &Violation, names: &dyn Names) -> (String, String) {
+    fn violation_text(violation: &Violation, names: &dyn Names) -> (String, String) {
         guarantees::violation_text(violation, names)
     }
 

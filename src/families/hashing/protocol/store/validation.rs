@@ -4,7 +4,7 @@ use std::sync::Arc;
 
 use lamplight_protocol::key_value::TEXT_BYTES_MAX;
 use lamplight_protocol::sorted::SortedSet;
-use lamplight_protocol::{Cause, NODES_MAX, NodeId, OptionError, Problem};
+use lamplight_protocol::{NODES_MAX, NodeId, OptionError, Problem};
 
 use super::options::{
     DURATION_US_MAX, INITIAL_DATA_MAX, INITIAL_KEYS_MAX, NAME_CHARS_MAX, Options, REPLICAS_MAX,
@@ -20,11 +20,11 @@ impl Options {
         let weight = weights.find_map(|weight| Problem::of_range((*weight).into(), 1, WEIGHT_MAX.into()));
         let problems = [
             ("weights", (self.weights.len() > nodes.into()).then(|| Problem::MoreThanNodes.into())),
-            ("weights", weight.map(Cause::from)),
-            ("algorithm", self.algorithm_problem().map(Cause::from)),
+            ("weights", weight.map(Problem::from)),
+            ("algorithm", self.algorithm_problem().map(Problem::from)),
             ("server_names", self.name_problem(nodes)),
             ("tokens", self.token_problem(nodes)),
-            ("token_range", Problem::of_range(self.token_range, 0, TOKEN_RANGE_MAX).map(Cause::from)),
+            ("token_range", Problem::of_range(self.token_range, 0, TOKEN_RANGE_MAX).map(Problem::from)),
             ("key_tokens", self.key_problem()),
             ("racks", self.rack_problem(nodes)),
             ("spares", self.spare_problem(nodes)),
@@ -93,7 +93,7 @@ impl Options {
         })
     }
 
-    fn name_problem(&self, nodes: u16) -> Option<Cause> {
+    fn name_problem(&self, nodes: u16) -> Option<Problem> {
         if self.server_names.len() > nodes.into() {
             return Some(Problem::MoreThanNodes.into());
         }
@@ -103,7 +103,7 @@ impl Options {
                 && !name.contains(|it: char| it.is_control() || matches!(it, '\u{fdd0}'..='\u{fdef}'))
         };
         if !self.server_names.iter().all(is_plain) {
-            return Some(Cause::custom(
+            return Some(Problem::custom(
                 &format!("must have 1 to {NAME_CHARS_MAX} printable characters each"),
                 &format!("中的每个名称必须有 1 到 {NAME_CHARS_MAX} 个可打印字符"),
             ));
@@ -113,13 +113,13 @@ impl Options {
         let mut names = (0..).map(NodeId).zip(&self.server_names);
         let (_, name) =
             names.find(|(node, name)| ***name != node.to_string() && !taken.insert(name.to_string()))?;
-        Some(Cause::custom(
+        Some(Problem::custom(
             &format!("has “{name}”, which already means another node"),
             &format!("中的“{name}”已经表示另一个节点"),
         ))
     }
 
-    fn token_problem(&self, nodes: u16) -> Option<Cause> {
+    fn token_problem(&self, nodes: u16) -> Option<Problem> {
         let count = self.tokens.len();
         if count == 0 {
             return None;
@@ -128,29 +128,29 @@ impl Options {
             return Some(Problem::TooMany { count, most: TOKENS_MAX }.into());
         }
         if count < nodes.into() {
-            return Some(Cause::custom(
+            return Some(Problem::custom(
                 &format!("must have a token for each of the {nodes} nodes"),
                 &format!("必须为 {nodes} 个节点各提供一个令牌"),
             ));
         }
         if self.algorithm != Algorithm::Ring || self.weights.iter().any(|weight| *weight != 1) {
-            return Some(Cause::custom(
+            return Some(Problem::custom(
                 "needs the algorithm `ring`, without weights",
                 "只能用于不带权重的 `ring` 算法",
             ));
         }
         let mut seen = SortedSet::new();
         if let Some(token) = self.tokens.iter().find(|token| !seen.insert(**token)) {
-            return Some(Cause::custom(&format!("has {token} twice"), &format!("中的 {token} 出现了两次")));
+            return Some(Problem::custom(&format!("has {token} twice"), &format!("中的 {token} 出现了两次")));
         }
         self.tokens.iter().find_map(|token| self.range_problem(*token))
     }
 
-    fn rack_problem(&self, nodes: u16) -> Option<Cause> {
+    fn rack_problem(&self, nodes: u16) -> Option<Problem> {
         let is_complete = self.racks.is_empty() || self.racks.len() == usize::from(nodes);
         let are_short = self.racks.iter().all(|rack| rack.chars().count() <= NAME_CHARS_MAX);
         (!is_complete || !are_short).then(|| {
-            Cause::custom(
+            Problem::custom(
                 &format!(
                     "must have a name of at most {NAME_CHARS_MAX} characters for each of the {nodes} nodes"
                 ),
@@ -159,32 +159,32 @@ impl Options {
         })
     }
 
-    fn key_problem(&self) -> Option<Cause> {
+    fn key_problem(&self) -> Option<Problem> {
         let count = self.key_tokens.len();
         if count > TOKENS_MAX {
             return Some(Problem::TooMany { count, most: TOKENS_MAX }.into());
         }
         if count > 0 && self.tokens.is_empty() {
-            return Some(Cause::custom("needs `tokens`", "需要同时设置 `tokens`"));
+            return Some(Problem::custom("needs `tokens`", "需要同时设置 `tokens`"));
         }
         repeated_key(self.key_tokens.iter().map(|given| &given.key))
             .or_else(|| self.key_tokens.iter().find_map(|given| self.range_problem(given.token)))
     }
 
-    fn range_problem(&self, token: u64) -> Option<Cause> {
+    fn range_problem(&self, token: u64) -> Option<Problem> {
         let range = self.token_range;
         if (1..=token).contains(&range) {
-            return Some(Cause::custom(
+            return Some(Problem::custom(
                 &format!(
                     "has the token {token}, but every token must be below `token_range`, which is {range}"
                 ),
                 &format!("中有令牌 {token}，但每个令牌都必须小于 `token_range`（当前为 {range}）"),
             ));
         }
-        Problem::of_range(token, 0, TOKEN_RANGE_MAX - 1).map(Cause::from)
+        Problem::of_range(token, 0, TOKEN_RANGE_MAX - 1).map(Problem::from)
     }
 
-    fn spare_problem(&self, nodes: u16) -> Option<Cause> {
+    fn spare_problem(&self, nodes: u16) -> Option<Problem> {
         if self.spares.len() > nodes.into() {
             return Some(Problem::MoreThanNodes.into());
         }
@@ -193,16 +193,16 @@ impl Options {
         }
         let has_no_member = (0..nodes).all(|node| !self.is_initial_member(NodeId(node)));
         (has_no_member && !self.spares.is_empty())
-            .then(|| Cause::custom("must leave at least one member", "必须至少留下一个成员"))
+            .then(|| Problem::custom("must leave at least one member", "必须至少留下一个成员"))
     }
 
-    fn data_problem(&self) -> Option<Cause> {
+    fn data_problem(&self) -> Option<Problem> {
         let count = self.initial_data.len();
         if count > INITIAL_DATA_MAX {
             return Some(Problem::TooMany { count, most: INITIAL_DATA_MAX }.into());
         }
         if self.initial_data.iter().any(|it| it.key.len().max(it.value.len()) > TEXT_BYTES_MAX) {
-            return Some(Cause::custom(
+            return Some(Problem::custom(
                 &format!("has a key or value of more than {TEXT_BYTES_MAX} bytes"),
                 &format!("中有超过 {TEXT_BYTES_MAX} 字节的键或值"),
             ));
@@ -211,10 +211,10 @@ impl Options {
     }
 }
 
-fn repeated_key<'a>(mut keys: impl Iterator<Item = &'a Arc<str>>) -> Option<Cause> {
+fn repeated_key<'a>(mut keys: impl Iterator<Item = &'a Arc<str>>) -> Option<Problem> {
     let mut seen = SortedSet::new();
     let key = keys.find(|key| !seen.insert(*key))?;
-    Some(Cause::custom(&format!("has the key “{key}” twice"), &format!("中的键“{key}”出现了两次")))
+    Some(Problem::custom(&format!("has the key “{key}” twice"), &format!("中的键“{key}”出现了两次")))
 }
 
 #[cfg(test)]

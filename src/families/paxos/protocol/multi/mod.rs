@@ -47,7 +47,7 @@ use lamplight_protocol::disk_clock::DiskClock;
 use lamplight_protocol::key_value::{Command, Store};
 use lamplight_protocol::wal::Recovered;
 use lamplight_protocol::{
-    Disposition, Effects, Input, Invalid, NodeId, NodeSet, Participant, RuleName, Setup, Surroundings,
+    Disposition, Effects, Input, NodeId, NodeSet, OptionError, Participant, RuleName, Setup, Surroundings,
 };
 
 use super::durable::Syncs;
@@ -288,8 +288,8 @@ impl Participant for MultiPaxos {
     const TIMERS: &'static [&'static str] = &["election", "heartbeat", "prepare_again"];
     const RULES: &'static [RuleName] = Rule::NAMES;
 
-    fn validate(options: &Options, nodes: u16) -> Result<(), Vec<Invalid>> {
-        options.validate(nodes)
+    fn option_errors(options: &Options, nodes: u16) -> Vec<OptionError> {
+        options.validate(nodes).err().unwrap_or_default()
     }
 
     fn break_rule(options: &mut Options, index: u8) {

@@ -1,6 +1,6 @@
 //! What an operator configures.
 
-use lamplight_protocol::{Invalid, NODES_MAX, NodeSet, Problem, rules};
+use lamplight_protocol::{NODES_MAX, NodeSet, OptionError, Problem, rules};
 use serde::{Deserialize, Serialize};
 
 use crate::protocol::Quorums;
@@ -199,24 +199,25 @@ impl Options {
     /// All that is wrong with the options for a cluster of this size.
     ///
     /// # Errors
-    /// One [`Invalid`] for each option that cannot be used.
-    pub fn validate(&self, nodes: u16) -> Result<(), Vec<Invalid>> {
+    /// One [`OptionError`] for each option that cannot be used.
+    pub fn validate(&self, nodes: u16) -> Result<(), Vec<OptionError>> {
         let mut problems = Vec::new();
         let problem = Problem::of_range(nodes.into(), 1, NODES_MAX.into());
-        problems.extend(problem.map(|problem| Invalid::new("nodes", problem)));
+        problems.extend(problem.map(|problem| OptionError::new("nodes", problem)));
         for (field, role) in [("proposers", self.proposers), ("acceptors", self.acceptors)] {
             let Some(role) = role else { continue };
             if role.is_empty() {
-                problems.push(Invalid::new(field, Problem::NobodyHasRole));
+                problems.push(OptionError::new(field, Problem::NobodyHasRole));
             }
             if let Some(node) = role.without(NodeSet::all(nodes)).first() {
-                problems.push(Invalid::new(field, Problem::NoSuchNode { node: node.0, nodes }));
+                problems.push(OptionError::new(field, Problem::NoSuchNode { node: node.0, nodes }));
             }
         }
         let disjoint = self.break_rules.allow_disjoint_quorums;
         self.quorums(nodes).validate(self.acceptors(nodes).len(), disjoint, &mut problems);
         let mut within = |field: &str, value: u64, low: u64, high: u64| {
-            problems.extend(Problem::of_range(value, low, high).map(|problem| Invalid::new(field, problem)));
+            problems
+                .extend(Problem::of_range(value, low, high).map(|problem| OptionError::new(field, problem)));
         };
         within("election_timeout_us_min", self.election_timeout_us_min, 1, TIME_US_MAX);
         within("election_timeout_us_max", self.election_timeout_us_max, 1, TIME_US_MAX);
@@ -228,20 +229,20 @@ impl Options {
         within("catch_up_slots_max", u64::from(self.catch_up_slots_max), 1, 1_024);
         within("snapshot_chunk_bytes_max", u64::from(self.snapshot_chunk_bytes_max), 16, 1 << 20);
         if self.election_timeout_us_min > self.election_timeout_us_max {
-            problems.push(Invalid::new(
+            problems.push(OptionError::new(
                 "election_timeout_us_min",
                 Problem::MoreThan { other: "election_timeout_us_max" },
             ));
         }
         if self.election_timeout_us_min == self.election_timeout_us_max && self.proposers(nodes).len() > 1 {
-            problems.push(Invalid::new(
+            problems.push(OptionError::new(
                 "election_timeout_us_max",
                 Problem::TimeoutsEqual { other: "election_timeout_us_min" },
             ));
         }
         if self.heartbeat_interval_us >= self.election_timeout_us_min {
             let problem = Problem::HeartbeatTooSlow { other: "election_timeout_us_min" };
-            problems.push(Invalid::new("heartbeat_interval_us", problem));
+            problems.push(OptionError::new("heartbeat_interval_us", problem));
         }
         if problems.is_empty() { Ok(()) } else { Err(problems) }
     }

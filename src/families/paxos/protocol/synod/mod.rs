@@ -33,7 +33,7 @@ use super::Ballot;
 use acceptor::{Journal, Recorded};
 use lamplight_protocol::wal::{Recovered, Tail};
 use lamplight_protocol::{
-    ClientId, Disposition, Effects, Input, Invalid, NodeId, Participant, RequestId, RuleName, Setup,
+    ClientId, Disposition, Effects, Input, NodeId, OptionError, Participant, RequestId, RuleName, Setup,
     Surroundings, deliberate_bug,
 };
 use proposer::NextStep;
@@ -431,8 +431,8 @@ impl Participant for Synod {
     const TIMERS: &'static [&'static str] = &["resend", "back_off", "ask_again"];
     const RULES: &'static [RuleName] = Rule::NAMES;
 
-    fn validate(options: &Options, nodes: u16) -> Result<(), Vec<Invalid>> {
-        options.validate(nodes)
+    fn option_errors(options: &Options, nodes: u16) -> Vec<OptionError> {
+        options.validate(nodes).err().unwrap_or_default()
     }
 
     fn break_rule(options: &mut Options, index: u8) {

@@ -1,6 +1,6 @@
 //! What an operator configures.
 
-use lamplight_protocol::{Invalid, NODES_MAX, NodeId, NodeSet, Problem, rules};
+use lamplight_protocol::{NODES_MAX, NodeId, NodeSet, OptionError, Problem, rules};
 use serde::{Deserialize, Serialize};
 
 use crate::protocol::Quorums;
@@ -166,21 +166,21 @@ impl Options {
     /// All that is wrong with the options for a cluster of this size.
     ///
     /// # Errors
-    /// One [`Invalid`] for each option that cannot be used.
-    pub fn validate(&self, nodes: u16) -> Result<(), Vec<Invalid>> {
+    /// One [`OptionError`] for each option that cannot be used.
+    pub fn validate(&self, nodes: u16) -> Result<(), Vec<OptionError>> {
         let mut problems = Vec::new();
         let problem = Problem::of_range(nodes.into(), 1, NODES_MAX.into());
-        problems.extend(problem.map(|problem| Invalid::new("nodes", problem)));
+        problems.extend(problem.map(|problem| OptionError::new("nodes", problem)));
         let roles =
             [("proposers", self.proposers), ("acceptors", self.acceptors), ("learners", self.learners)];
         for (field, role) in roles {
             let Some(role) = role else { continue };
             if role.is_empty() && field != "learners" {
-                problems.push(Invalid::new(field, Problem::NobodyHasRole));
+                problems.push(OptionError::new(field, Problem::NobodyHasRole));
             }
             if let Some(node) = role.without(NodeSet::all(nodes)).first() {
                 let NodeId(number) = node;
-                problems.push(Invalid::new(field, Problem::NoSuchNode { node: number, nodes }));
+                problems.push(OptionError::new(field, Problem::NoSuchNode { node: number, nodes }));
             }
         }
         self.quorums(nodes).validate(
@@ -196,12 +196,13 @@ impl Options {
         ];
         for (field, time) in times {
             let problem = Problem::of_range(time, 1, TIME_US_MAX);
-            problems.extend(problem.map(|problem| Invalid::new(field, problem)));
+            problems.extend(problem.map(|problem| OptionError::new(field, problem)));
         }
         let problem = Problem::of_range(self.records_max.into(), 4, 1_000_000);
-        problems.extend(problem.map(|problem| Invalid::new("records_max", problem)));
+        problems.extend(problem.map(|problem| OptionError::new("records_max", problem)));
         if self.back_off_us_min > self.back_off_us_max {
-            problems.push(Invalid::new("back_off_us_min", Problem::MoreThan { other: "back_off_us_max" }));
+            problems
+                .push(OptionError::new("back_off_us_min", Problem::MoreThan { other: "back_off_us_max" }));
         }
         if problems.is_empty() { Ok(()) } else { Err(problems) }
     }

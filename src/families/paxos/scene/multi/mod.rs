@@ -215,8 +215,8 @@ impl Portray for MultiPaxos {
         headline::of(cluster)
     }
 
-    fn headline_text(headline: &Headline, lang: Lang) -> String {
-        headline::text(headline, lang)
+    fn headline_text(headline: &Headline, names: &dyn Names) -> String {
+        headline::text(headline, names.lang())
     }
 
     fn timer_rank(timer: Timer) -> Option<u8> {
@@ -227,7 +227,8 @@ impl Portray for MultiPaxos {
         describe::timer_name(timer, lang).to_owned()
     }
 
-    fn message_text(message: &Message, lang: Lang) -> String {
+    fn message_text(message: &Message, names: &dyn Names) -> String {
+        let lang = names.lang();
         describe::message_text(message, |value| value_text(value, &lang), lang)
     }
 
@@ -235,14 +236,10 @@ impl Portray for MultiPaxos {
         messages::fields(message, lang)
     }
 
-    fn reason_text(why: &Reason, node: NodeId, lang: Lang) -> String {
-        reasons::text(why, node, lang)
-    }
-
-    fn named_reason(why: &Reason, node: NodeId, names: &dyn Names) -> String {
+    fn reason_text(why: &Reason, node: NodeId, names: &dyn Names) -> String {
         let lang = names.lang();
         broken_reasons::text(why, node, names.broken_rules(), lang)
-            .unwrap_or_else(|| Self::reason_text(why, node, lang))
+            .unwrap_or_else(|| reasons::text(why, node, lang))
     }
 
     fn step_text(detail: &Detail<Self>, names: &dyn Names) -> Option<String> {
@@ -285,11 +282,7 @@ impl Portray for MultiPaxos {
         reasons::weight(why)
     }
 
-    fn fields(&self, options: &Options, lang: Lang) -> Vec<Field> {
-        self.named_fields(options, &lang)
-    }
-
-    fn named_fields(&self, _: &Options, names: &dyn Names) -> Vec<Field> {
+    fn fields(&self, _: &Options, names: &dyn Names) -> Vec<Field> {
         let lang = names.lang();
         let mut fields = vec![
             promised_field(self.promised(), lang),
@@ -424,7 +417,7 @@ impl Portray for MultiPaxos {
         key_value::command_text(command)
     }
 
-    fn named_command(command: &Self::Command, names: &dyn Names) -> String {
+    fn command_in_sentence(command: &Self::Command, names: &dyn Names) -> String {
         key_value::named_command(command, names)
     }
 
@@ -436,10 +429,6 @@ impl Portray for MultiPaxos {
         key_value::prompts(lang)
     }
 
-    fn answer_text(answer: &Answer, lang: Lang) -> String {
-        Self::named_answer(answer, &lang)
-    }
-
     fn is_success(answer: &Answer) -> bool {
         matches!(answer, Answer::Done(outcome) if outcome.is_success())
     }
@@ -449,7 +438,7 @@ impl Portray for MultiPaxos {
         key_value::short_outcome_text(outcome, names.lang())
     }
 
-    fn named_answer(answer: &Answer, names: &dyn Names) -> String {
+    fn answer_text(answer: &Answer, names: &dyn Names) -> String {
         let lang = names.lang();
         match answer {
             Answer::Done(outcome) => key_value::named_outcome(outcome, names),
@@ -494,11 +483,7 @@ impl Portray for MultiPaxos {
         super::properties::multi_paxos_examples(lang)
     }
 
-    fn violation_text(violation: &ViolationOf<MultiPaxos>, lang: Lang) -> (String, String) {
-        reasons::violation(violation, lang)
-    }
-
-    fn named_violation(violation: &ViolationOf<MultiPaxos>, names: &dyn Names) -> (String, String) {
+    fn violation_text(violation: &ViolationOf<MultiPaxos>, names: &dyn Names) -> (String, String) {
         (super::named_invariant(violation.invariant(), names), reasons::violation(violation, names.lang()).1)
     }
 

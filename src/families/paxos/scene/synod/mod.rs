@@ -252,8 +252,8 @@ impl Portray for Synod {
         headline::of(cluster)
     }
 
-    fn headline_text(headline: &Headline, lang: Lang) -> String {
-        headline::text(headline, lang)
+    fn headline_text(headline: &Headline, names: &dyn Names) -> String {
+        headline::text(headline, names.lang())
     }
 
     fn timer_rank(timer: Timer) -> Option<u8> {
@@ -264,22 +264,18 @@ impl Portray for Synod {
         describe::timer_name(timer, lang).to_owned()
     }
 
-    fn message_text(message: &Message, lang: Lang) -> String {
-        describe::message_text(message, lang)
+    fn message_text(message: &Message, names: &dyn Names) -> String {
+        describe::message_text(message, names.lang())
     }
 
     fn message_fields(message: &Message, lang: Lang) -> Vec<Field> {
         messages::fields(message, lang)
     }
 
-    fn reason_text(why: &Reason, node: NodeId, lang: Lang) -> String {
-        reasons::text(why, node, lang)
-    }
-
-    fn named_reason(why: &Reason, node: NodeId, names: &dyn Names) -> String {
+    fn reason_text(why: &Reason, node: NodeId, names: &dyn Names) -> String {
         let lang = names.lang();
         broken_reasons::text(why, node, names.broken_rules(), lang)
-            .unwrap_or_else(|| Self::reason_text(why, node, lang))
+            .unwrap_or_else(|| reasons::text(why, node, lang))
     }
 
     fn step_text(detail: &Detail<Self>, names: &dyn Names) -> Option<String> {
@@ -309,11 +305,7 @@ impl Portray for Synod {
         reasons::weight(why)
     }
 
-    fn fields(&self, options: &Options, lang: Lang) -> Vec<Field> {
-        self.named_fields(options, &lang)
-    }
-
-    fn named_fields(&self, _: &Options, names: &dyn Names) -> Vec<Field> {
+    fn fields(&self, _: &Options, names: &dyn Names) -> Vec<Field> {
         let lang = names.lang();
         let (acceptor, proposer) = (self.acceptor(), self.proposer());
         let short = |proposal: Option<&Proposal>| proposal.map_or_else(|| "–".to_owned(), proposal_text);
@@ -437,16 +429,12 @@ impl Portray for Synod {
     fn result_text(answer: &Answer) -> String {
         match answer {
             Answer::Chosen { value } => value.to_string(),
-            other => Self::answer_text(other, Lang::En),
+            other => Self::answer_text(other, &Lang::En),
         }
     }
 
-    fn answer_text(answer: &Answer, lang: Lang) -> String {
-        describe::answer_text(answer, lang)
-    }
-
     /// A caption has a colon before the response, so the response has none.
-    fn named_answer(answer: &Answer, names: &dyn Names) -> String {
+    fn answer_text(answer: &Answer, names: &dyn Names) -> String {
         match answer {
             Answer::Chosen { value } => say!(names.lang(), "“{value}” is chosen", "“{value}”已选定"),
             _ => describe::answer_text(answer, names.lang()),
@@ -481,11 +469,7 @@ impl Portray for Synod {
         super::properties::synod_examples(lang)
     }
 
-    fn violation_text(violation: &ViolationOf<Synod>, lang: Lang) -> (String, String) {
-        reasons::violation(violation, lang)
-    }
-
-    fn named_violation(violation: &ViolationOf<Synod>, names: &dyn Names) -> (String, String) {
+    fn violation_text(violation: &ViolationOf<Synod>, names: &dyn Names) -> (String, String) {
         (super::named_invariant(violation.invariant(), names), reasons::violation(violation, names.lang()).1)
     }
 

@@ -65,7 +65,7 @@ pub(crate) struct Run<P: Participant> {
 
 impl<P: Watched + Commands> Run<P> {
     pub(crate) fn new(setup: ClusterSetup<P>, seed: u64) -> Self {
-        if let Err(problems) = setup.validate() {
+        if let Err(problems) = setup.check() {
             panic!("{problems:?}");
         }
         let mut run = Run {

@@ -24,7 +24,7 @@ impl Names for Given<'_> {
 pub(super) fn sentence(store: &Store<'_>) -> Option<String> {
     let lang = store.lang;
     if let Some(violation) = &store.history.first_violation {
-        return Some(Transactions::named_violation(violation, &Given(store.moment.names())).1);
+        return Some(Transactions::violation_text(violation, &Given(store.moment.names())).1);
     }
     let skew @ WriteSkew { first, first_wrote: a, second, second_wrote: b, others } = store.write_skew()?;
     let value = |key| match store.row(key).and_then(latest_version)? {

@@ -77,7 +77,7 @@ fn result(last: &Finished, lang: Lang) -> Tile {
         _ if last.is_stale => (Fill::Solid, Tone::Bad),
         _ => (Fill::Filled, Tone::Member),
     };
-    Tile::new(text, fill, tone).hint(Gluster::answer_text(&last.answer, lang))
+    Tile::new(text, fill, tone).hint(Gluster::answer_text(&last.answer, &lang))
 }
 
 /// Whether a brick would respond to a mount now.

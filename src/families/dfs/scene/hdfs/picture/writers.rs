@@ -122,5 +122,5 @@ fn result(moment: &Moment, node: NodeId, answer: &Answer) -> Option<Slots> {
     };
     let is_bad = matches!(answer, Answer::Failed(_)) || is_wrong_read(moment, node);
     let tile = Tile::new(text, Fill::Filled, if is_bad { Tone::Bad } else { Tone::Good });
-    Some(slot(header, Some(tile.hint(Hdfs::answer_text(answer, lang)))))
+    Some(slot(header, Some(tile.hint(Hdfs::answer_text(answer, &lang)))))
 }

@@ -9,10 +9,7 @@ use foca::{
     AccumulatingRuntime, Config, Foca, Member, NoCustomBroadcast, OwnedNotification, PostcardCodec, State,
 };
 use lamplight_protocol::wal::Recovered;
-use lamplight_protocol::{
-    ClientId, Commands, Disposition, Effects, Input, Invalid, Lane, Monitor, NodeId, Observation,
-    Participant, Setup, Standing, Surroundings, Watched,
-};
+use lamplight_protocol::{ClientId, Commands, Disposition, Effects, Input, Lane, Monitor, NodeId, Observation, Participant, Setup, Standing, Surroundings, Watched};
 use rand_pcg::Pcg32;
 use serde::{Deserialize, Serialize};
 
@@ -97,10 +94,6 @@ impl Participant for Node {
     const NAME: &'static str = "foca";
     const MESSAGE_KINDS: &'static [&'static str] = &["Datagram"];
     const TIMERS: &'static [&'static str] = &["foca"];
-
-    fn validate(_: &u64, _: u16) -> Result<(), Vec<Invalid>> {
-        Ok(())
-    }
 
     fn format(_: Setup<'_, u64>) -> Vec<()> {
         Vec::new()
