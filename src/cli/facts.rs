@@ -14,7 +14,6 @@ use crate::scene::facts::{
     VERBS_OF_EVERY_NODE, Verb, VerbTest,
 };
 use crate::scene::registry::Protocol;
-use lamplight::scene::registry::PROTOCOLS;
 
 #[derive(Args, Clone, Debug)]
 pub(super) struct FactsArgs {

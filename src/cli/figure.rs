@@ -100,7 +100,7 @@ impl Figure {
     ///
     /// # Errors
     /// What is wrong, and what there is instead.
-    pub(super) fn try_with_notices(&self, lang: Lang) -> Result<Tried, String> {
+    pub(super) fn try_out(&self, lang: Lang) -> Result<Tried, String> {
         self.check_markup()?;
         let lang = self.get("lang").map_or(lang, Lang::from_tag);
         let mut host = Host::new(PROTOCOLS, || 0.0);
@@ -337,7 +337,7 @@ mod tests {
             \"seed\": 7, \"setup\": { \"nodes\": 3 } }</script>\n</lamplight-cluster>\n";
         let figures = find(text);
         assert!(figures[0].room.is_some());
-        let poster = figures[0].try_out(Lang::En).unwrap();
+        let poster = figures[0].try_out(Lang::En).unwrap().poster;
         assert!(poster.svg.starts_with("<svg") && !poster.text.is_empty());
         assert!(wrong(&text.replace("nodes", "knots")).contains("knots"));
     }

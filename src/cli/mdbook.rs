@@ -146,7 +146,7 @@ impl Book {
                 protocols.extend(figure.is_lab().then(|| "lab".to_owned()));
                 continue;
             }
-            match loaded.and_then(|()| figure.try_with_notices(self.lang)) {
+            match loaded.and_then(|()| figure.try_out(self.lang)) {
                 Ok(Tried { poster, captions, notices }) => {
                     if !notices.is_empty() {
                         print_line(format_args!(

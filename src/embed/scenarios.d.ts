@@ -5361,6 +5361,7 @@ export interface ThreePhaseOptions {
     forget_decision_left_to_one?: boolean;
     forget_initiation_at_recovery?: boolean;
     forget_outcomes_asked_for?: boolean;
+    hide_heuristic_damage?: boolean;
     ignore_decision_as_backup?: boolean;
     ignore_earlier_commit?: boolean;
     keep_deadlocks?: boolean;

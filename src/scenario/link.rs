@@ -189,8 +189,7 @@ struct Line<I>(u32, I, #[serde(default)] Option<String>);
 
 /// Reads what an unpacked link says about a run of this protocol. What cannot be read is left out, and said.
 pub fn read<P: Presets>(unpacked: &Unpacked) -> Read<P> {
-    let mut evidence = Evidence::default();
-    evidence.is_first_release = unpacked.version < 2;
+    let mut evidence = Evidence { is_first_release: unpacked.version < 2, ..Evidence::default() };
     let mut error = if unpacked.whole { None } else { Some(LinkError::Damaged) };
     let mut rest: &str = &unpacked.rest;
     let nothing = |error| Read { scenario: None, evidence: Evidence::default(), error: Some(error) };

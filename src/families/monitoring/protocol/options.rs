@@ -152,7 +152,7 @@ impl Options {
         // Prometheus counts time in milliseconds.
         let duration = |us: u64, low, high| {
             let whole = || Problem::custom("must be a whole number of milliseconds", "必须是整数毫秒");
-            Problem::of_range(us, low, high).map(Problem::from).or((!us.is_multiple_of(1_000)).then(whole))
+            Problem::of_range(us, low, high).or((!us.is_multiple_of(1_000)).then(whole))
         };
         for (field, value, low, high) in [
             ("rate", self.rate.into(), 0, RATE_MAX.into()),
@@ -163,13 +163,13 @@ impl Options {
             ("log_buffer", self.log_buffer.into(), 1, LOG_BUFFER_MAX.into()),
             ("log_flush_us", self.log_flush_us, INTERVAL_US_MIN, DURATION_US_MAX),
         ] {
-            refuse(field, Problem::of_range(value, low, high).map(Problem::from));
+            refuse(field, Problem::of_range(value, low, high));
         }
         refuse("scrape_interval_us", duration(self.scrape_interval_us, INTERVAL_US_MIN, DURATION_US_MAX));
         refuse("traffic_query", syntax(&self.traffic_query));
         refuse("latency_query", syntax(&self.latency_query));
         let count = self.alerts.len();
-        refuse("alerts", (count > ALERTS_MAX).then_some(Problem::TooMany { count, most: ALERTS_MAX }.into()));
+        refuse("alerts", (count > ALERTS_MAX).then_some(Problem::TooMany { count, most: ALERTS_MAX }));
         for (at, rule) in self.alerts.iter().enumerate().take(ALERTS_MAX) {
             let field = |name| format!("alerts[{at}].{name}");
             let is_repeated = self.alerts.iter().take(at).any(|other| other.alert == rule.alert);

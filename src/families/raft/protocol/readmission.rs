@@ -5,7 +5,7 @@
 //! A node whose disk was lost has forgotten votes that it cast and entries that it acknowledged. Were it to go
 //! on with an empty disk, it could vote a second time in a term, which elects two leaders, or let a candidate
 //! win whose log lacks an entry that was committed with its help. So it votes for nobody and its
-//! acknowledgements do not count. It writes [`Record::KeptOut`](super::Record::KeptOut) to an empty disk and is out after the next restart, too.
+//! acknowledgements do not count. It writes [`Record::KeptOut`] to an empty disk and is out after the next restart, too.
 //! A synced record that no longer matches its checksum is the same case: what followed it is unknown. Such a file is
 //! left as it is until the node returns, because what can be read of it may be all that is left of the data; the damage
 //! is found again at each start. (Ongaro's
@@ -17,7 +17,7 @@
 //!
 //! 1. It draws a random number, its *incarnation*. An operator allows its return
 //!    ([`Operation::Readmit`](super::Operation::Readmit)); until then it only listens.
-//! 2. It sends the leader [`Message::Readmit`](super::Message::Readmit). The leader replicates to it, as it always did; answers are
+//! 2. It sends the leader [`Message::Readmit`]. The leader replicates to it, as it always did; answers are
 //!    flagged as not counting, and it keeps what it receives in memory.
 //! 3. The leader appends [`Payload::Readmit`] with the node and its incarnation.
 //!    The entry is committed like any other, by a majority of the full cluster, which the node is not part of.

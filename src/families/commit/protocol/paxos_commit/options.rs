@@ -131,7 +131,6 @@ impl PaxosCommitOptions {
     pub(crate) fn errors(&self, nodes: u16) -> Vec<OptionError> {
         let mut problems = Vec::new();
         self.resources().validate(nodes, &mut problems);
-        let mut problems: Vec<OptionError> = problems.into_iter().map(OptionError::from).collect();
         for invalid in &mut problems {
             invalid.field = invalid.field.trim_start_matches("resources.").to_owned();
         }

@@ -19,12 +19,12 @@ impl Options {
         let mut weights = self.weights.iter();
         let weight = weights.find_map(|weight| Problem::of_range((*weight).into(), 1, WEIGHT_MAX.into()));
         let problems = [
-            ("weights", (self.weights.len() > nodes.into()).then(|| Problem::MoreThanNodes.into())),
-            ("weights", weight.map(Problem::from)),
-            ("algorithm", self.algorithm_problem().map(Problem::from)),
+            ("weights", (self.weights.len() > nodes.into()).then_some(Problem::MoreThanNodes)),
+            ("weights", weight),
+            ("algorithm", self.algorithm_problem()),
             ("server_names", self.name_problem(nodes)),
             ("tokens", self.token_problem(nodes)),
-            ("token_range", Problem::of_range(self.token_range, 0, TOKEN_RANGE_MAX).map(Problem::from)),
+            ("token_range", Problem::of_range(self.token_range, 0, TOKEN_RANGE_MAX)),
             ("key_tokens", self.key_problem()),
             ("racks", self.rack_problem(nodes)),
             ("spares", self.spare_problem(nodes)),
@@ -95,7 +95,7 @@ impl Options {
 
     fn name_problem(&self, nodes: u16) -> Option<Problem> {
         if self.server_names.len() > nodes.into() {
-            return Some(Problem::MoreThanNodes.into());
+            return Some(Problem::MoreThanNodes);
         }
         let is_plain = |name: &Arc<str>| {
             (1..=NAME_CHARS_MAX).contains(&name.chars().count())
@@ -125,7 +125,7 @@ impl Options {
             return None;
         }
         if count > TOKENS_MAX {
-            return Some(Problem::TooMany { count, most: TOKENS_MAX }.into());
+            return Some(Problem::TooMany { count, most: TOKENS_MAX });
         }
         if count < nodes.into() {
             return Some(Problem::custom(
@@ -162,7 +162,7 @@ impl Options {
     fn key_problem(&self) -> Option<Problem> {
         let count = self.key_tokens.len();
         if count > TOKENS_MAX {
-            return Some(Problem::TooMany { count, most: TOKENS_MAX }.into());
+            return Some(Problem::TooMany { count, most: TOKENS_MAX });
         }
         if count > 0 && self.tokens.is_empty() {
             return Some(Problem::custom("needs `tokens`", "需要同时设置 `tokens`"));
@@ -181,15 +181,15 @@ impl Options {
                 &format!("中有令牌 {token}，但每个令牌都必须小于 `token_range`（当前为 {range}）"),
             ));
         }
-        Problem::of_range(token, 0, TOKEN_RANGE_MAX - 1).map(Problem::from)
+        Problem::of_range(token, 0, TOKEN_RANGE_MAX - 1)
     }
 
     fn spare_problem(&self, nodes: u16) -> Option<Problem> {
         if self.spares.len() > nodes.into() {
-            return Some(Problem::MoreThanNodes.into());
+            return Some(Problem::MoreThanNodes);
         }
         if let Some(node) = self.spares.iter().find(|node| node.0 >= nodes) {
-            return Some(Problem::NoSuchNode { node: node.0, nodes }.into());
+            return Some(Problem::NoSuchNode { node: node.0, nodes });
         }
         let has_no_member = (0..nodes).all(|node| !self.is_initial_member(NodeId(node)));
         (has_no_member && !self.spares.is_empty())
@@ -199,7 +199,7 @@ impl Options {
     fn data_problem(&self) -> Option<Problem> {
         let count = self.initial_data.len();
         if count > INITIAL_DATA_MAX {
-            return Some(Problem::TooMany { count, most: INITIAL_DATA_MAX }.into());
+            return Some(Problem::TooMany { count, most: INITIAL_DATA_MAX });
         }
         if self.initial_data.iter().any(|it| it.key.len().max(it.value.len()) > TEXT_BYTES_MAX) {
             return Some(Problem::custom(
