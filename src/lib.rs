@@ -60,7 +60,9 @@ pub mod protocol {
 
     /// Placement algorithms, which work without the simulator.
     pub mod consistent_hashing {
-        pub use lamplight_hashing::protocol::{Algorithm, Node, Placement, PlacementError, Settings};
+        pub use lamplight_hashing::protocol::{
+            Algorithm, Node, Placement, PlacementError, Settings, UnknownAlgorithm,
+        };
     }
 }
 

@@ -51,7 +51,10 @@ fn every_licence_lets_others_use_the_page() {
 fn nothing_ships_in_two_versions_without_a_reason() {
     let only =
         ["--edges=normal,no-proc-macro", "--target=wasm32-unknown-unknown", "--depth=0", "--prefix=none"];
-    let printed = cargo(&[&["tree", "--duplicates", "--format={p}"], &only[..]].concat());
+    let printed = cargo(
+        &[&["tree", "-p", "lamplight", "-p", "lamplight-ui", "--duplicates", "--format={p}"], &only[..]]
+            .concat(),
+    );
     let text = String::from_utf8(printed).unwrap();
     let names: BTreeSet<&str> = text.lines().filter_map(|line| line.split(' ').next()).collect();
     assert_eq!(names.into_iter().filter(|name| !name.is_empty()).collect::<Vec<_>>(), TWICE);

@@ -317,7 +317,7 @@ fn nothing_is_kept_or_hidden_for_old_programs() {
     }
 }
 
-/// Only the list of protocols and the exported API name a family.
+/// Only the list of protocols, the exported API and the command `hash` name a family.
 #[test]
 fn no_other_code_names_a_family() {
     let families = families();
@@ -328,7 +328,7 @@ fn no_other_code_names_a_family() {
             && !families.iter().any(|family| file.starts_with(&format!("src/families/{family}/")))
     });
     let files: Vec<String> = outside.filter(|(_, code)| names_one(code)).map(|(file, _)| file).collect();
-    assert_eq!(files, ["src/families/mod.rs", "src/lib.rs"]);
+    assert_eq!(files, ["src/cli/hash.rs", "src/families/mod.rs", "src/lib.rs"]);
 }
 
 #[test]

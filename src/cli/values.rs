@@ -3,7 +3,7 @@
 use std::ops::Range;
 
 use crate::scenario::spelling::{duration_us, join_words, same_name, unquote, whole_number};
-use lamplight_hashing::protocol::{Algorithm, UnknownAlgorithm};
+use lamplight::protocol::consistent_hashing::{Algorithm, UnknownAlgorithm};
 
 /// A whole number that fits `T`.
 pub(super) fn number<T: TryFrom<u64>>(text: &str) -> Result<T, String> {

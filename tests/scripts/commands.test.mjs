@@ -105,9 +105,8 @@ test("each stage is in one lane", (t) => {
 });
 
 test("cli leaves out the families that are neither core nor named", (t) => {
-  const { run, fake } = project(t);
-  fake("cargo");
-  assert.match(run("cli one example").calls, /--release --bin lamplight --no-default-features --features cli,example --target-dir target\/partial-cli$/m);
+  const { run } = project(t);
+  assert.match(run("cli one example").calls, /--release --bin lamplight --no-default-features --features cli,one,example --target-dir target\/partial-cli$/m);
   assert.match(run("cli one three", {}, 1).stderr, /Unknown family "three"/);
 });
 

@@ -21,8 +21,8 @@ import { chineseOf, englishOf, filePath, filesBelow, pagePath, pageSources } fro
 /** @type {Lang[]} */
 const LANGS = ["en", "zh"];
 const SUMMARY_LENGTH = 160;
-/** Other sites link to these pages at the path of their former source. */
-const MOVED = new Map([["docs/internals/ADDING_A_PROTOCOL.md", "docs/guides/ADDING_A_PROTOCOL.md"]]);
+/** Other sites link to these pages in their former folder. */
+const MOVED = new Map([["docs/internals/ADDING_A_PROTOCOL.md", "docs/guides"]]);
 
 /** @param {Parsed["sections"][0]} section */
 function summaryOf({ lead, text }) {
@@ -83,7 +83,7 @@ export function buildManual(root, protocols) {
       const html = render(entry.page, { lang, targets });
       files.set(pagePath(source, lang), manualPage({ entry, entries, sections, summary: summaryOf(sections[0]), html, lang }));
       const former = MOVED.get(entry.source);
-      if (former) files.set(...signpost(former, { entry, entries, lang }));
+      if (former) files.set(...signpost(posix.join(former, posix.basename(entry.source)), { entry, entries, lang }));
     }
     const documents = entries.flatMap(({ page, english }) => searchDocuments(page, english, lang));
     files.set(`search.${lang}.json`, JSON.stringify(documents.map(({ full }) => full)));

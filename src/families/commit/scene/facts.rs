@@ -7,8 +7,7 @@ use lamplight_scene::facts::{FactKind, FactOf, FactValue, Verb, VerbTest};
 use lamplight_scene::{Lang, word};
 
 use super::Drawn;
-use super::picture::account::Account;
-use super::picture::participant;
+use super::picture::account::{self, Account};
 use super::view::View;
 use crate::protocol::{BranchState, COORDINATOR, Coordinator, Duty, Node, Outcome, Phase, Site, Vote};
 
@@ -245,7 +244,7 @@ impl<V: Drawn> FactsOf<V> {
             |node, _| FactValue::Flag(matches!(node.duty(), Duty::Out(_))),
         ),
         FactOf::new("balance", FactKind::Number, balance_meaning, |node, _| {
-            balance(node.site().and_then(participant::account))
+            balance(node.site().and_then(account::of_site))
         }),
         FactOf::new(
             "heuristic",

@@ -8,13 +8,26 @@ use lamplight_scene::picture::{Block, Content, Fill, Label, Slot, Slots, Tile};
 use lamplight_scene::{Portray, say, word};
 
 use crate::protocol::store::Store;
-use crate::protocol::{Key, LockTable, TransactionId};
+use crate::protocol::{Key, LockTable, Site, TransactionId};
 use crate::scene::beats::{transaction_name, transaction_tag};
 
 /// Longer account names are cut.
 const KEY_CHARS_MAX: usize = 6;
 /// How many of a bank's locks or accounts are searched for the one to show.
 pub(super) const KEYS_SEARCHED: usize = 16;
+
+/// A bank updates in place, so the committed balance is in the undo record.
+pub(crate) fn of_site(site: &Site) -> Option<Account<'_>> {
+    let mut account = Account::of(site.store(), site.locks())?;
+    let holder = site.branches().find(|(t, _)| Some(*t) == account.holder);
+    if let Some((_, before)) =
+        holder.and_then(|(_, branch)| branch.undo.iter().find(|(key, _)| key == account.key))
+    {
+        account.pending = Some(account.committed);
+        account.committed = before.value;
+    }
+    Some(account)
+}
 
 pub(crate) struct Account<'a> {
     pub key: &'a Key,

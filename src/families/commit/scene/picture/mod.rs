@@ -7,7 +7,7 @@ pub(super) mod focus;
 mod heuristic;
 mod log;
 pub(super) mod own;
-pub(super) mod participant;
+mod participant;
 pub(super) mod parts;
 mod reader;
 mod total;

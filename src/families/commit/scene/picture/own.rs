@@ -5,7 +5,7 @@ use lamplight_scene::names::Names;
 use lamplight_scene::picture::{Block, Content, Fill, Slots, Tile};
 use lamplight_scene::{say, word};
 
-use super::participant::account;
+use super::account;
 use crate::protocol::{Record, Vote};
 use crate::scene::beats::transaction_tag;
 use crate::scene::records;
@@ -17,7 +17,7 @@ const VOTES_SHOWN: usize = 4;
 pub(in crate::scene) fn state(node: View<'_>, names: &dyn Names) -> Vec<Block> {
     let lang = names.lang();
     let mut slots = Vec::new();
-    if let Some(account) = node.site.and_then(account) {
+    if let Some(account) = node.site.and_then(account::of_site) {
         let change = |after: i64| format!("{:+}", after.saturating_sub(account.committed)).replace('-', "−");
         let pending = account.pending.map(|after| Tile::new(change(after), Fill::Outlined, Tone::Member));
         slots.push(Content::Number(account.committed).under(account.key.to_string()));

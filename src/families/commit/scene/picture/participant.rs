@@ -7,7 +7,7 @@ use lamplight_scene::picture::{Card, Content, Label, Slot};
 use lamplight_scene::{Lang, word};
 use lamplight_sim::Address;
 
-use super::account::{self, Account};
+use super::account;
 use super::evidence::Evidence;
 use super::focus::Focus;
 use super::{log, parts};
@@ -43,7 +43,7 @@ pub(super) fn card<V: Drawn>(
         false => (status, tone),
     };
     let site = moment.state(id).filter(|node| !matches!(node.duty(), Duty::Out(_))).and_then(Node::site);
-    let mut account = site.and_then(account);
+    let mut account = site.and_then(account::of_site);
     if let Some(account) = account.as_mut().filter(|account| account.holder == in_focus) {
         account.is_evidence = focus.is_some_and(|focus| focus.evidence == Some(Evidence::Changes));
     }
@@ -116,17 +116,4 @@ fn status(
         (.., None) => return (Label::default(), Tone::Plain),
     };
     (parts::state_label(t, focus.map(|focus| focus.t), state), tone)
-}
-
-/// A bank updates in place, so the committed balance is in the undo record.
-pub(crate) fn account(site: &Site) -> Option<Account<'_>> {
-    let mut account = Account::of(site.store(), site.locks())?;
-    let holder = site.branches().find(|(t, _)| Some(*t) == account.holder);
-    if let Some((_, before)) =
-        holder.and_then(|(_, branch)| branch.undo.iter().find(|(key, _)| key == account.key))
-    {
-        account.pending = Some(account.committed);
-        account.committed = before.value;
-    }
-    Some(account)
 }
