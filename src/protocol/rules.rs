@@ -210,6 +210,7 @@ macro_rules! deliberate_bug {
     };
 }
 
+/// Without the feature `schema`, the rules have no JSON Schema.
 #[cfg(not(feature = "schema"))]
 #[macro_export]
 macro_rules! rules_schema {
