@@ -80,7 +80,8 @@ pub mod sim {
 pub mod check {
     pub use lamplight_check::Checkable;
 
-    /// Many seeds.
+    /// Many seeds, on several threads.
+    #[cfg(not(target_arch = "wasm32"))]
     pub mod range {
         pub use lamplight_check::range::{Report, check};
     }
