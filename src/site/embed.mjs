@@ -80,8 +80,8 @@ export async function bundleEmbed({ outdir, engines: places, site, entries = ["l
   const engines = enginesModule(places, site);
   const names = firstScenarios().map(([name]) => name).filter((name) => places[name] && name !== "lab");
   const scripts = new Set(Object.values(places).map(({ script }) => script));
-  await build({
-    entryPoints: [...entries, "editor"].map((name) => `./src/embed/${name}`),
+  const bundle = (/** @type {string[]} */ group) => build({
+    entryPoints: group.map((name) => `./src/embed/${name}`),
     nodePaths: nodePaths(),
     outdir,
     bundle: true,
@@ -101,6 +101,7 @@ export async function bundleEmbed({ outdir, engines: places, site, entries = ["l
         setup(build) {
           build.onLoad({ filter: ENGINES_SCRIPT }, () => ({ contents: engines, loader: "js" }));
           build.onLoad({ filter: /src\/embed\/protocol-names\.js$/ }, () => ({ contents: `export const protocols = () => ${quote(names)};`, loader: "js" }));
+          build.onResolve({ filter: /^\.\/copy-figure\.ts$/ }, () => ({ path: "./copy-figure.js", external: true }));
           build.onResolve({ filter: /./ }, ({ path, resolveDir }) => {
             // A module outside src/embed/ names the same file by another path.
             const own = external.find((name) => resolve("src/embed", name) === resolve(resolveDir, path));
@@ -111,8 +112,12 @@ export async function bundleEmbed({ outdir, engines: places, site, entries = ["l
       OWN_SOURCE_MAPS,
     ],
   });
+  await bundle([...entries.filter((name) => name !== "copy-figure"), "editor"]);
+  if (!entries.includes("copy-figure")) return;
+  // It is bundled apart, because each module that it shared with the element would cost every figure a request.
+  await bundle(["copy-figure"]);
   // `copy-figure.ts` puts this file into other pages, where it has no address from which to start a worker.
-  if (entries.includes("copy-figure")) await bundleWhole({ entry: "lamplight", outfile: join(outdir, "inline.js"), engines: "export const ORIGIN = undefined, startWorker = undefined;" });
+  await bundleWhole({ entry: "lamplight", outfile: join(outdir, "inline.js"), engines: "export const ORIGIN = undefined, startWorker = undefined;" });
 }
 
 /**
