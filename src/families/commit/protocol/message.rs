@@ -298,7 +298,7 @@ impl Timer {
     }
 }
 
-/// What stands in the log on disk. Saved runs depend on each record's encoded length, as `encoding.rs` explains.
+/// A record of the log on disk. Saved runs depend on each record's encoded length, as `encoding.rs` explains.
 #[derive(Clone, PartialEq, Eq, Hash, Debug, Serialize, Deserialize)]
 #[serde(remote = "Self", rename_all = "snake_case")]
 pub enum Record {

@@ -33,7 +33,7 @@ use serde_json::{Value, json};
 
 pub use self::headline::Headline;
 pub use self::messages::{face, message_fields, message_text};
-pub use self::reasons::{reason_source, reason_text, reason_weight};
+pub use self::reasons::{reason_source, reason_weight};
 pub use self::tree::tree_view;
 use crate::protocol::{
     Answer, Label, Message, Options, Phase, Reason, Record, Request, Server, State, Timer, Violation, Zab,
@@ -235,7 +235,7 @@ impl Portray for Zab {
     }
 
     fn reason_text(why: &Reason, node: NodeId, names: &dyn Names) -> String {
-        reasons::named_reason(why, node, names)
+        reasons::reason_text(why, node, names)
     }
 
     fn reason_source(why: &Reason) -> &'static str {

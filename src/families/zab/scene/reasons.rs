@@ -3,17 +3,13 @@
 use lamplight_protocol::NodeId;
 use lamplight_scene::lang::plural;
 use lamplight_scene::names::Names;
-use lamplight_scene::{Lang, say};
+use lamplight_scene::say;
 
 use crate::protocol::{Error, Reason, Reason as R, SyncKind, Vote, Zxid};
 
 /// A reason as a sentence about the node whose effect it explains.
-pub fn reason_text(why: &Reason, node: NodeId, lang: Lang) -> String {
-    named_reason(why, node, &lang)
-}
-
-/// [`reason_text`] with these names. Only applications have one, so a node that must be a server is written as it is.
-pub(super) fn named_reason(why: &Reason, id: NodeId, names: &dyn Names) -> String {
+/// Only applications have a name, so a node that must be a server is written as it is.
+pub(super) fn reason_text(why: &Reason, id: NodeId, names: &dyn Names) -> String {
     let (lang, node) = (names.lang(), names.of(id));
     match *why {
         R::Quarantined => say!(
