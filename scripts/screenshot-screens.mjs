@@ -5,8 +5,8 @@ import { spawnSync } from "node:child_process";
 import { existsSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { escape } from "../src/site/html.mjs";
-import { readLab } from "../src/site/labs/content.mjs";
+import { escape } from "../src/tools/site/html.mjs";
+import { readLab } from "../src/tools/site/labs/content.mjs";
 import { drop } from "../tests/e2e/support/drop.js";
 
 /**

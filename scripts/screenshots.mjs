@@ -16,9 +16,9 @@ import { existsSync, readdirSync, readFileSync, rmSync, statSync, writeFileSync 
 import { createRequire } from "node:module";
 import { join, resolve } from "node:path";
 import { fileURLToPath, pathToFileURL } from "node:url";
-import { engineVersion } from "../src/site/engine-version.mjs";
-import { followEngines } from "../src/site/package/npx/add-engines.mjs";
-import { serve } from "../src/site/serve.mjs";
+import { engineVersion } from "../src/tools/site/engine-version.mjs";
+import { followEngines } from "../src/tools/site/package/npx/add-engines.mjs";
+import { serve } from "../src/tools/site/serve.mjs";
 import { exampleEngine } from "../tests/sdk/example.mjs";
 import { SCREENS, scenarioScreen } from "./screenshot-screens.mjs";
 

@@ -3,6 +3,7 @@
 #![cfg_attr(test, allow(clippy::unwrap_used, clippy::expect_used, clippy::indexing_slicing, clippy::panic))]
 
 #[cfg(not(target_arch = "wasm32"))]
+#[path = "tools/cli/mod.rs"]
 mod cli;
 #[cfg(not(target_arch = "wasm32"))]
 mod families;

@@ -1,6 +1,6 @@
 // Runs before anything is painted: a classic script, and short, because the browser waits for it.
 
-// The theme that was chosen, if it is not the system's: `src/ui/prefs.rs` remembers it under this name.
+// The theme that was chosen, if it is not the system's: `src/web/ui/prefs.rs` remembers it under this name.
 try {
   const theme = localStorage.getItem("lamplight.theme");
   if (theme === "light" || theme === "dark") document.documentElement.dataset.theme = theme;

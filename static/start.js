@@ -1,18 +1,18 @@
 // Starts the page. It is a file of its own because the content security policy allows no inline script, and
 // it reads both addresses from the document because their names change with their content.
 
-// `src/site/build-site.mjs` bundles these imports.
-import "../src/analysis/loader.ts";
-import "../src/history/page/element.ts";
-import { addressWith } from "../src/embed/address.ts";
-import { previewTour } from "../src/embed/tour-preview.ts";
-import { deliverDroppedFile } from "../src/lesson/dropped-file.ts";
-import { workOffline } from "../src/offline/page.ts";
+// `src/tools/site/build-site.mjs` bundles these imports.
+import "../src/web/analysis/loader.ts";
+import "../src/tools/history/page/element.ts";
+import { addressWith } from "../src/web/embed/address.ts";
+import { previewTour } from "../src/web/embed/tour-preview.ts";
+import { deliverDroppedFile } from "../src/web/lesson/dropped-file.ts";
+import { workOffline } from "../src/web/offline/page.ts";
 
 // Whoever is on the way to the first page (`early.js`) needs nothing of this one.
 if (document.documentElement.dataset.start === "elsewhere") await new Promise(() => {});
 
-// The workbench opens the tour in any case. If it cannot, it leaves the recording in place (`src/ui/static/browser.js`).
+// The workbench opens the tour in any case. If it cannot, it leaves the recording in place (`src/web/ui/static/browser.js`).
 globalThis.lamplightTourPreview = previewTour().catch(() => false);
 
 const address = (id) => document.getElementById(id).href;

@@ -1,4 +1,4 @@
-//! `lamplight history`: its exit status, flags and JSON. `src/history/` tests the formats and the verdicts.
+//! `lamplight history`: its exit status, flags and JSON. `src/tools/history/` tests the formats and the verdicts.
 
 use std::io::Write;
 use std::process::{Command, Stdio};
@@ -38,7 +38,7 @@ fn the_guides_example_prints_what_the_guide_shows() {
 #[test]
 fn a_tests_folder_is_reported_as_json() {
     let (status, output, _) =
-        history(&["src/history/samples", "--model", "kv", "--json", "--lang", "zh"], "");
+        history(&["src/tools/history/samples", "--model", "kv", "--json", "--lang", "zh"], "");
     let report: Value = serde_json::from_str(&output).unwrap();
     assert_eq!((status, &report["verdict"], &report["key"]), (1, &json!("not-linearizable"), &json!("1")));
     assert_eq!(report["headline"], "不满足线性一致性：键 1");
@@ -91,7 +91,7 @@ fn a_malformed_line_gets_an_error_and_no_verdict() {
 
 #[test]
 fn a_cycle_is_reported_as_the_guide_shows_and_with_typed_edges() {
-    let sample = "src/history/samples/list-append.edn";
+    let sample = "src/tools/history/samples/list-append.edn";
     let (status, output, _) = history(&[sample], "");
     assert!(status == 1 && include_str!("../docs/guides/HISTORIES.md").contains(&output), "{output}");
     let report: Value = serde_json::from_str(&history(&[sample, "--json", "--lang", "zh"], "").1).unwrap();
@@ -113,7 +113,7 @@ fn consistency_models_decide_the_exit_status() {
         ("rw-register.ndjson", "eventual", 2),
         ("set.txt", "serializable", 2),
     ] {
-        let sample = format!("src/history/samples/{sample}");
+        let sample = format!("src/tools/history/samples/{sample}");
         assert_eq!(history(&[&sample, "--consistency-models", models], "").0, status, "{models}");
     }
 }

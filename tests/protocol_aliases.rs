@@ -60,9 +60,9 @@ fn a_protocols_own_name_takes_precedence() {
 #[test]
 fn the_element_and_its_types_have_the_same_aliases() {
     let listed: BTreeMap<&str, &str> =
-        serde_json::from_str(include_str!("../src/embed/protocol-aliases.json")).unwrap();
+        serde_json::from_str(include_str!("../src/web/embed/protocol-aliases.json")).unwrap();
     assert_eq!(listed, BTreeMap::from(ALIASES));
-    let types = include_str!("../src/embed/literals.d.ts").replace('"', "");
+    let types = include_str!("../src/web/embed/literals.d.ts").replace('"', "");
     for (alias, protocol) in ALIASES {
         assert!(types.contains(&format!("  {alias}: {protocol};")), "{alias}");
     }

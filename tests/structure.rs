@@ -37,22 +37,22 @@ fn words_after<'a>(code: &'a str, lead: &'a str) -> impl Iterator<Item = &'a str
 
 /// The shared crates, each with the crates that it may depend on.
 const LAYERS: [(&str, &[&str]); 16] = [
-    ("protocol", &[]),
-    ("lang", &[]),
-    ("guest", &[]),
-    ("ui/support", &[]),
-    ("sim", &["protocol"]),
-    ("check", &["protocol", "sim", "lang"]),
-    ("scenario", &["protocol", "lang", "sim"]),
-    ("draw", &["protocol", "lang", "sim"]),
-    ("scene", &["protocol", "lang", "sim", "check", "scenario", "draw"]),
-    ("search", &["protocol", "sim", "check", "scenario", "scene"]),
-    ("wire", &["protocol", "sim", "scenario", "scene"]),
-    ("history", &["protocol", "lang", "check"]),
-    ("ui", &["protocol", "history", "sim", "scene", "wire", "ui-support"]),
-    ("lab", &["protocol", "sim", "check", "history", "scenario", "scene", "wire"]),
-    ("sdk", &["protocol", "sim", "check", "scenario", "scene", "search", "wire", "sdk-macros"]),
-    ("testkit", &["protocol", "sim", "check", "scene", "wire"]),
+    ("core/protocol", &[]),
+    ("core/lang", &[]),
+    ("tools/guest", &[]),
+    ("web/ui/support", &[]),
+    ("core/sim", &["protocol"]),
+    ("core/check", &["protocol", "sim", "lang"]),
+    ("view/scenario", &["protocol", "lang", "sim"]),
+    ("view/draw", &["protocol", "lang", "sim"]),
+    ("view/scene", &["protocol", "lang", "sim", "check", "scenario", "draw"]),
+    ("view/search", &["protocol", "sim", "check", "scenario", "scene"]),
+    ("view/wire", &["protocol", "sim", "scenario", "scene"]),
+    ("tools/history", &["protocol", "lang", "check"]),
+    ("web/ui", &["protocol", "history", "sim", "scene", "wire", "ui-support"]),
+    ("tools/lab", &["protocol", "sim", "check", "history", "scenario", "scene", "wire"]),
+    ("tools/sdk", &["protocol", "sim", "check", "scenario", "scene", "search", "wire", "sdk-macros"]),
+    ("tools/testkit", &["protocol", "sim", "check", "scene", "wire"]),
 ];
 
 /// `deliberate_bug!` is the one form of a deliberate bug in the functions that the main protocols' READMEs list.
@@ -143,7 +143,7 @@ fn every_registered_protocol_has_an_engine_a_checker_and_digests() {
     }
 }
 
-/// A module by its path below the crate: `src/sim/cluster.rs` is `["sim", "cluster"]`.
+/// A module by its path below the crate: `src/core/sim/cluster.rs` is `["sim", "cluster"]`.
 type ModulePath = Vec<String>;
 
 /// The names that a `use` brings in, each with its whole path: `a::{b, c::d}` is `a::b` and `a::c::d`.
@@ -184,6 +184,8 @@ impl Imports {
             .filter(|(file, _)| !["/bin/", "/tests/", "/benches/"].iter().any(|part| file.contains(part)))
             .map(|(file, code)| {
                 let path = file.trim_start_matches("src/").trim_end_matches(".rs").split('/');
+                // The folder of a layer is not part of a crate's name.
+                let path = path.skip_while(|part| ["core", "view", "web", "tools"].contains(part));
                 let module = path.filter(|part| !["mod", "lib"].contains(part)).map(str::to_owned).collect();
                 (module, file, code)
             })
@@ -310,7 +312,7 @@ fn nothing_is_kept_or_hidden_for_old_programs() {
     let all = sources("src");
     assert!(all.len() > 1_000, "{}", all.len());
     for (name, code) in all {
-        let may_hide = ["src/sdk/lib.rs", "src/sdk/reflect.rs"].contains(&name.as_str());
+        let may_hide = ["src/tools/sdk/lib.rs", "src/tools/sdk/reflect.rs"].contains(&name.as_str());
         assert!(!name.split(['/', '.']).any(|part| part == "compat"), "{name} is a compat module");
         assert!(!code.contains("#[deprecated"), "{name} has a deprecated item");
         assert!(may_hide || !code.contains("doc(hidden)"), "{name} has a hidden item");
@@ -324,11 +326,11 @@ fn no_other_code_names_a_family() {
     let names_one =
         |code: &str| words_after(code, "lamplight_").any(|name| families.iter().any(|family| family == name));
     let outside = sources("src").into_iter().filter(|(file, _)| {
-        !file.starts_with("src/search/tests/")
+        !file.starts_with("src/view/search/tests/")
             && !families.iter().any(|family| file.starts_with(&format!("src/families/{family}/")))
     });
     let files: Vec<String> = outside.filter(|(_, code)| names_one(code)).map(|(file, _)| file).collect();
-    assert_eq!(files, ["src/cli/hash.rs", "src/families/mod.rs", "src/lib.rs"]);
+    assert_eq!(files, ["src/tools/cli/hash.rs", "src/families/mod.rs", "src/lib.rs"]);
 }
 
 #[test]

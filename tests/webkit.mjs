@@ -6,7 +6,7 @@ import assert from "node:assert/strict";
 import { spawn, spawnSync } from "node:child_process";
 import { once } from "node:events";
 import { createServer } from "node:net";
-import { serve } from "../src/site/serve.mjs";
+import { serve } from "../src/tools/site/serve.mjs";
 import { waitFor } from "./e2e/support/reader.js";
 
 const ARROW_RIGHT = "\uE014";

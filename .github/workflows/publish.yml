@@ -49,7 +49,7 @@ jobs:
         # npm accepts provenance only if the manifest names the repository that ran the workflow.
         run: |
           npm pkg set repository.type=git "repository.url=git+$REPOSITORY_URL.git"
-          git grep -lzE '(--git |git\+)URL\b' -- 'README*' docs src/site | xargs -0r sed -i -E "s#(--git |git\+)URL\b#\1$REPOSITORY_URL#g"
+          git grep -lzE '(--git |git\+)URL\b' -- 'README*' docs src/tools/site | xargs -0r sed -i -E "s#(--git |git\+)URL\b#\1$REPOSITORY_URL#g"
       - name: Build and check the site and the package
         run: make build test-all STAGES="page engines site package compat sizes"
       - name: Pack the tarballs

@@ -5,7 +5,7 @@
 
 import { readFileSync } from "node:fs";
 import { deflateRawSync } from "node:zlib";
-import { serve } from "../../src/site/serve.mjs";
+import { serve } from "../../src/tools/site/serve.mjs";
 import { FOLDER, launch } from "./browser.mjs";
 import { median } from "./slow-host.mjs";
 

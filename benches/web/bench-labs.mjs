@@ -1,7 +1,7 @@
 // @ts-check
 // Measures the lab engine of the built site in Node: steps per second, seeks, and the time that each lab's checks take.
 
-import { labIds, readLab } from "../../src/site/labs/content.mjs";
+import { labIds, readLab } from "../../src/tools/site/labs/content.mjs";
 import { firstFailure, interpreter, programOf, sample } from "../../tests/labs/support.mjs";
 
 const STEPS = 20_000;

@@ -9,7 +9,7 @@ import { mkdirSync, readFileSync, readdirSync, writeFileSync } from "node:fs";
 import { join, resolve } from "node:path";
 import { pathToFileURL } from "node:url";
 
-/** @import { Counterexample, Progress, Rules, SearchMethods } from "../../src/search/api/search.d.ts" */
+/** @import { Counterexample, Progress, Rules, SearchMethods } from "../../src/view/search/api/search.d.ts" */
 
 const SLICE_STEPS = 10_000;
 const TARGET = { seconds: 10, share: 0.9, passages: 8, messages: 25 };

@@ -3,7 +3,7 @@
 /* global requestAnimationFrame -- `drag` runs in the page. */
 
 import { createRequire } from "node:module";
-import { serve } from "../../src/site/serve.mjs";
+import { serve } from "../../src/tools/site/serve.mjs";
 
 /** @type {typeof import("../../tests/e2e/node_modules/@playwright/test")} */
 const { chromium } = createRequire(new URL("../../tests/e2e/package.json", import.meta.url))("@playwright/test");

@@ -6,7 +6,7 @@ import { execFileSync } from "node:child_process";
 import { once } from "node:events";
 import { createSecureServer } from "node:http2";
 import { gzipSync } from "node:zlib";
-import { serve } from "../../src/site/serve.mjs";
+import { serve } from "../../src/tools/site/serve.mjs";
 
 /** @import { Browser, Page } from "../../tests/e2e/node_modules/@playwright/test" */
 

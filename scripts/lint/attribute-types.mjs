@@ -1,5 +1,5 @@
 // @ts-check
-// Declarations of the element's attributes and properties, from src/embed/attributes.json.
+// Declarations of the element's attributes and properties, from src/web/embed/attributes.json.
 
 import { readFileSync } from "node:fs";
 
@@ -22,7 +22,7 @@ const WRITABLE = {
 
 export function attributeTypes() {
   /** @type {Record<string, { type: string, words?: string[] }>} */
-  const definitions = JSON.parse(readFileSync("src/embed/attributes.json", "utf8"));
+  const definitions = JSON.parse(readFileSync("src/web/embed/attributes.json", "utf8"));
   const attributes = Object.entries(definitions).map(([name, { type, words = [] }]) => {
     const wordUnion = type === "word" ? words.map((word) => `"${word}"`).join(" | ") : undefined;
     const written = name === "scenario" ? "ScenarioId | (string & {})" : (wordUnion ?? WRITABLE[type]);

@@ -29,8 +29,8 @@ export default defineConfig(
   js.configs.recommended,
   { files: ["**/*.{ts,mts}"], extends: [typescript.configs.strict] },
   { rules: { eqeqeq: "error", "no-var": "error", "prefer-const": "error" } },
-  { files: ["src/**", "static/**", "tests/**"], ignores: ["src/site/**"], languageOptions: { globals: globals.browser } },
-  { files: ["benches/**", "scripts/**", "src/site/**", "tests/**"], languageOptions: { globals: globals.nodeBuiltin } },
+  { files: ["src/**", "static/**", "tests/**"], ignores: ["src/tools/site/**"], languageOptions: { globals: globals.browser } },
+  { files: ["benches/**", "scripts/**", "src/tools/site/**", "tests/**"], languageOptions: { globals: globals.nodeBuiltin } },
   {
     files: ["{benches,src,static,scripts}/**/*.{js,mjs}"],
     plugins: { lamplight: { rules: { "require-ts-check": requireTsCheck } } },

@@ -6,7 +6,7 @@ import { readFileSync } from "node:fs";
 const DOCUMENT = "docs/reference/CONDITIONS.md";
 
 /**
- * The type of each kind of value, as `values` in src/cli/facts.rs names it.
+ * The type of each kind of value, as `values` in src/tools/cli/facts.rs names it.
  * @type {Record<string, string[]>}
  */
 const KINDS = {

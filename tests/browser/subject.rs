@@ -1,6 +1,6 @@
 //! The protocols under test.
 
-#[path = "../../src/testkit/digests.rs"]
+#[path = "../../src/tools/testkit/digests.rs"]
 #[allow(unreachable_pub, dead_code, reason = "the file belongs to the testkit, which is native only")]
 mod digests;
 

@@ -8,8 +8,8 @@ import { tmpdir } from "node:os";
 import { join, resolve } from "node:path";
 import { test } from "node:test";
 import { pathToFileURL } from "node:url";
-import { GRADED_STEPS, judge } from "../../src/lesson/goals.js";
-import { firstSeed } from "../../src/lesson/variant.js";
+import { GRADED_STEPS, judge } from "../../src/web/lesson/goals.js";
+import { firstSeed } from "../../src/web/lesson/variant.js";
 import { describeRun, storedJson, storedPath } from "./browser-data.mjs";
 
 const folder = resolve(process.env.PACKAGE ?? "target/package");

@@ -1,4 +1,4 @@
-// The runs whose digests are in each family's tests/digests/, as scenario files: those of `src/testkit/digests.rs`.
+// The runs whose digests are in each family's tests/digests/, as scenario files: those of `src/tools/testkit/digests.rs`.
 
 import { existsSync, readFileSync, readdirSync } from "node:fs";
 

@@ -6,8 +6,8 @@ import { createHash } from "node:crypto";
 import { readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { test } from "node:test";
-import { labIds, readLab } from "../../src/site/labs/content.mjs";
-import { serve } from "../../src/site/serve.mjs";
+import { labIds, readLab } from "../../src/tools/site/labs/content.mjs";
+import { serve } from "../../src/tools/site/serve.mjs";
 import { PACKAGE, expect, filesIn, host, stepFigure, temporary, visit } from "./support.mjs";
 
 const PAGE = process.env.PAGE ?? "dist";

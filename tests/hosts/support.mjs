@@ -10,7 +10,7 @@ import { join, resolve } from "node:path";
 import { createInterface } from "node:readline";
 import { after } from "node:test";
 import { stripVTControlCharacters } from "node:util";
-import { serve } from "../../src/site/serve.mjs";
+import { serve } from "../../src/tools/site/serve.mjs";
 
 const { chromium, expect: untimed } = createRequire(resolve("tests/e2e/package.json"))("@playwright/test");
 const TIMEOUT_MS = 60_000;

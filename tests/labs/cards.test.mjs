@@ -5,12 +5,12 @@ import { readFileSync } from "node:fs";
 import { resolve } from "node:path";
 import { test } from "node:test";
 import { pathToFileURL } from "node:url";
-import { scriptWithProgram } from "../../src/embed/script-program.js";
-import { withoutTypes } from "../../src/site/labs/content.mjs";
+import { scriptWithProgram } from "../../src/web/embed/script-program.js";
+import { withoutTypes } from "../../src/tools/site/labs/content.mjs";
 
 const { Cluster } = await import(pathToFileURL(resolve(process.env.PAGE ?? "dist", "embed/cluster.js")));
 
-const program = (name) => withoutTypes(readFileSync(`src/lab/lessons/programs/${name}.js`, "utf8"));
+const program = (name) => withoutTypes(readFileSync(`src/tools/lab/lessons/programs/${name}.js`, "utf8"));
 const texts = ({ shape }) => shape.text ?? (shape.items ?? []).flatMap(texts);
 
 async function open(context, source, lines, lang = "en") {

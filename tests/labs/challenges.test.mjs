@@ -4,16 +4,16 @@ import assert from "node:assert/strict";
 import { resolve } from "node:path";
 import { test } from "node:test";
 import { pathToFileURL } from "node:url";
-import { scriptWithProgram } from "../../src/embed/script-program.js";
-import { goTo, perform } from "../../src/lesson/solution.js";
-import { bundle } from "../../src/site/labs/bundle.mjs";
-import { play } from "../../src/site/lessons/lesson-play.mjs";
-import { challengesText } from "../../src/site/lessons/lesson-sheet.mjs";
-import { readLesson } from "../../src/site/lessons/lesson-text.mjs";
+import { scriptWithProgram } from "../../src/web/embed/script-program.js";
+import { goTo, perform } from "../../src/web/lesson/solution.js";
+import { bundle } from "../../src/tools/site/labs/bundle.mjs";
+import { play } from "../../src/tools/site/lessons/lesson-play.mjs";
+import { challengesText } from "../../src/tools/site/lessons/lesson-sheet.mjs";
+import { readLesson } from "../../src/tools/site/lessons/lesson-text.mjs";
 import { importText } from "./support.mjs";
 
 const { Cluster } = await import(pathToFileURL(resolve(process.env.PAGE ?? "dist", "embed/cluster.js")));
-const { gradeRun } = await importText(bundle("src/lesson/grade.ts", { platform: "node" }));
+const { gradeRun } = await importText(bundle("src/web/lesson/grade.ts", { platform: "node" }));
 
 const PROGRAM = `
 const seen = [];

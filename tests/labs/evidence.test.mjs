@@ -2,7 +2,7 @@
 
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { readLab } from "../../src/site/labs/content.mjs";
+import { readLab } from "../../src/tools/site/labs/content.mjs";
 import { edited, firstFailure, grading, open, runTrial } from "./support.mjs";
 
 // The lab, the mistake, the code on the first cited line, and what is said about it.

@@ -6,7 +6,7 @@ import { mkdirSync, mkdtempSync, readFileSync, rmSync, symlinkSync, writeFileSyn
 import { tmpdir } from "node:os";
 import { dirname, join, resolve } from "node:path";
 import { after, test } from "node:test";
-import { readLab } from "../../src/site/labs/content.mjs";
+import { readLab } from "../../src/tools/site/labs/content.mjs";
 
 const { reference, text } = readLab("echo");
 const cwd = mkdtempSync(join(tmpdir(), "lamplight-"));

@@ -2,7 +2,7 @@
 
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { labIds, readLab } from "../../src/site/labs/content.mjs";
+import { labIds, readLab } from "../../src/tools/site/labs/content.mjs";
 import { engine, sample } from "./support.mjs";
 
 // A program must not see it.

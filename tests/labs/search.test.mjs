@@ -3,7 +3,7 @@
 import assert from "node:assert/strict";
 import { readFileSync, readdirSync } from "node:fs";
 import { test } from "node:test";
-import { labIds, readLab } from "../../src/site/labs/content.mjs";
+import { labIds, readLab } from "../../src/tools/site/labs/content.mjs";
 import { edited, grading, open, runCheck, runTrial, sweepsOf } from "./support.mjs";
 
 const searchOf = (id) => readLab(id).checks.at(-1);

@@ -5,7 +5,7 @@
 import assert from "node:assert/strict";
 import { existsSync } from "node:fs";
 import { test } from "node:test";
-import { labIds, readLab } from "../../src/site/labs/content.mjs";
+import { labIds, readLab } from "../../src/tools/site/labs/content.mjs";
 import { firstFailure, open, programOf, sweepsOf } from "./support.mjs";
 
 const { LAB, SOAK } = process.env;

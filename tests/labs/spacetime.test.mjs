@@ -4,8 +4,8 @@ import assert from "node:assert/strict";
 import { resolve } from "node:path";
 import { test } from "node:test";
 import { pathToFileURL } from "node:url";
-import { scriptWithProgram } from "../../src/embed/script-program.js";
-import { perform } from "../../src/lesson/solution.js";
+import { scriptWithProgram } from "../../src/web/embed/script-program.js";
+import { perform } from "../../src/web/lesson/solution.js";
 
 const { Cluster } = await import(pathToFileURL(resolve(process.env.PAGE ?? "dist", "embed/cluster.js")));
 

@@ -3,7 +3,7 @@
 import assert from "node:assert/strict";
 import { readFileSync, readdirSync } from "node:fs";
 import { join } from "node:path";
-import { bundle } from "../../src/site/labs/bundle.mjs";
+import { bundle } from "../../src/tools/site/labs/bundle.mjs";
 
 export const importText = (text) => import(`data:text/javascript;base64,${Buffer.from(`${text}\n//# sourceURL=bundle.js`).toString("base64")}`);
 
@@ -13,7 +13,7 @@ const script = join(folder, readdirSync(folder).find((name) => /^engine-lab-.*\.
 export const engine = await importText(readFileSync(script, "utf8"));
 export const interpreter = await engine.default({ module_or_path: readFileSync(script.replace(/\.js$/, "_bg.wasm")) });
 
-export const { runCheck, runTrial } = await importText(bundle("src/lab/runtime/checks.ts"));
+export const { runCheck, runTrial } = await importText(bundle("src/tools/lab/runtime/checks.ts"));
 
 export const grading = (workload, program, lang = "en") => ({ grade: engine.grade, options: { workload, playground: false, program }, lang });
 

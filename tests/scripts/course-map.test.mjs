@@ -2,9 +2,9 @@
 
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { electiveTerms } from "../../src/site/course/core-terms.mjs";
-import { placeOf } from "../../src/site/course/lesson-place.mjs";
-import { electivesOf, mapProblems } from "../../src/site/course/map.mjs";
+import { electiveTerms } from "../../src/tools/site/course/core-terms.mjs";
+import { placeOf } from "../../src/tools/site/course/lesson-place.mjs";
+import { electivesOf, mapProblems } from "../../src/tools/site/course/map.mjs";
 
 const entry = (id) => ({ id, label: { en: id, zh: id } });
 const lesson = (course, slug, terms) => ({ course, slug, texts: { en: { file: `${course}/${slug}`, head: { title: slug }, parts: terms.map((id) => ({ is: "term", id })) } } });

@@ -3,9 +3,9 @@ import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "nod
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { test } from "node:test";
-import { addDiscovery, withoutDiscovery } from "../../src/site/discovery.mjs";
-import { preview } from "../../src/site/html.mjs";
-import { textOf } from "../../src/site/package/npx/restamp.mjs";
+import { addDiscovery, withoutDiscovery } from "../../src/tools/site/discovery.mjs";
+import { preview } from "../../src/tools/site/html.mjs";
+import { textOf } from "../../src/tools/site/package/npx/restamp.mjs";
 
 test("pages in both languages name each other, and the sitemap lists them, but not in a copy for another host", (t) => {
   const site = mkdtempSync(join(tmpdir(), "lamplight-discovery-"));

@@ -7,7 +7,7 @@ import { get } from "node:http";
 import { tmpdir } from "node:os";
 import { dirname, join } from "node:path";
 import { after, test } from "node:test";
-import { serve } from "../../src/site/serve.mjs";
+import { serve } from "../../src/tools/site/serve.mjs";
 
 // A package that npx has installed is below a folder whose name starts with a dot.
 const root = mkdtempSync(join(tmpdir(), ".lamplight-"));

@@ -3,8 +3,8 @@
 
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { resolveAction } from "../../src/lesson/solution.js";
-import { interventionsOf } from "../../src/embed/actions.js";
+import { resolveAction } from "../../src/web/lesson/solution.js";
+import { interventionsOf } from "../../src/web/embed/actions.js";
 
 const stage = { headline: "", parties: [], cuts: [], quorums: [], messages: [], now_us: 0 };
 const slider = { label: "Load", unit: "/s", verb: "rate", nodes: [0, 2], min: 10, max: 50, step: 5, value: 20 };

@@ -3,13 +3,13 @@
 import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
 import { test } from "node:test";
-import { firstSeed } from "../../src/lesson/variant.js";
-import { trivialStrategies } from "../../src/site/lessons/lesson-challenges.mjs";
-import { resolveParts } from "../../src/site/lessons/lesson-parts.mjs";
-import { guessable, misusedTerm, tooManyChanges, untaught } from "../../src/site/lessons/lesson-course.mjs";
-import { readClassification, readHistory, strongestModel } from "../../src/site/lessons/lesson-history.mjs";
-import { readGlossary, readLesson, readScenario } from "../../src/site/lessons/lesson-text.mjs";
-import { play } from "../../src/site/lessons/lesson-play.mjs";
+import { firstSeed } from "../../src/web/lesson/variant.js";
+import { trivialStrategies } from "../../src/tools/site/lessons/lesson-challenges.mjs";
+import { resolveParts } from "../../src/tools/site/lessons/lesson-parts.mjs";
+import { guessable, misusedTerm, tooManyChanges, untaught } from "../../src/tools/site/lessons/lesson-course.mjs";
+import { readClassification, readHistory, strongestModel } from "../../src/tools/site/lessons/lesson-history.mjs";
+import { readGlossary, readLesson, readScenario } from "../../src/tools/site/lessons/lesson-text.mjs";
+import { play } from "../../src/tools/site/lessons/lesson-play.mjs";
 
 const prediction = (right, longest) => [0, 1, 2].map((at) => ({ isRight: at === right, answer: at === longest ? "a long answer" : "short" }));
 

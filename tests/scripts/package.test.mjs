@@ -12,7 +12,7 @@ test("the packager refuses a partial site, and keeps the previous package", (t) 
   for (const folder of [site, out]) mkdirSync(folder);
   writeFileSync(join(site, "partial.json"), "{}");
   writeFileSync(join(out, "package.json"), "{}");
-  const { status, stderr } = spawnSync(process.execPath, ["src/site/package/package.mjs", site, out], { encoding: "utf8" });
+  const { status, stderr } = spawnSync(process.execPath, ["src/tools/site/package/package.mjs", site, out], { encoding: "utf8" });
   assert.match(stderr, /^Cannot package .*partial site.*make package/);
   assert.equal(status, 1);
   assert.deepEqual(readdirSync(out), ["package.json"]);

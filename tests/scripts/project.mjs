@@ -34,7 +34,7 @@ export function project(t) {
   write("rust-toolchain.toml", 'channel = "1.0.0"\n');
   write("Cargo.lock", 'name = "wasm-bindgen"\nversion = "0.2.0"\n');
   write("static/catalogue.json", JSON.stringify({ protocols: ["paxos", "chain"].map((name) => ({ name, scenarios: [] })) }));
-  write("src/protocol/lib.rs", "mod wal;\n");
+  write("src/core/protocol/lib.rs", "mod wal;\n");
   for (const [family, protocol] of [["one", "paxos"], ["two", "chain"], ["example", "unregistered"]]) {
     for (const file of ["Cargo.toml", "protocol/mod.rs", `bin/engine-${protocol}.rs`]) write(`src/families/${family}/${file}`);
     for (const profile of ["debug", "preview", "web"]) {
@@ -45,7 +45,7 @@ export function project(t) {
     for (const name of ["engine-lab", "history-checker", "lamplight-page"]) write(`target/wasm32-unknown-unknown/${profile}/${name}.wasm`);
   }
   for (const file of ["index.html", "Trunk.toml", "styles/page.css"]) write(file);
-  write("src/site/build-site.mjs", FAKE_SITE);
+  write("src/tools/site/build-site.mjs", FAKE_SITE);
   write("target/lib/rustlib/wasm32-unknown-unknown/lib");
   write("target/old-bash", "enable -n mapfile readarray 2> /dev/null || true\n");
   for (const name of ["cargo", "cc", "npm", "protoc", "wasm-opt"]) fake(name);

@@ -3,10 +3,10 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { runInNewContext } from "node:vm";
-import { scriptWithProgram } from "../../src/embed/script-program.js";
-import { bundle } from "../../src/site/labs/bundle.mjs";
+import { scriptWithProgram } from "../../src/web/embed/script-program.js";
+import { bundle } from "../../src/tools/site/labs/bundle.mjs";
 
-const load = (path) => import(`data:text/javascript,${encodeURIComponent(bundle(`src/${path}.ts`))}`);
+const load = (path) => import(`data:text/javascript,${encodeURIComponent(bundle(`src/web/${path}.ts`))}`);
 const { isTour, scriptProtocol, stopTexts } = await load("embed/script-source");
 const { figureAttributes } = await load("embed/figure-line");
 const { dedented } = await load("embed/program");

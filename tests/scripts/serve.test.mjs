@@ -7,7 +7,7 @@ import { readdirSync } from "node:fs";
 import { createServer } from "node:net";
 import { join, resolve } from "node:path";
 import { test } from "node:test";
-import { Plan } from "../../src/site/live/plan.mjs";
+import { Plan } from "../../src/tools/site/live/plan.mjs";
 import { project } from "./project.mjs";
 
 const FAMILIES = ["a", "b", "c"];
@@ -44,7 +44,7 @@ async function start(t, args = [], { isCurrent = false } = {}) {
   await once(listener, "listening");
   const connections = on(listener, "connection");
   const env = { ...process.env, TEST_PORT: listener.address().port, CHECK_STATUS: isCurrent ? 0 : 1 };
-  const server = spawn(process.execPath, [resolve("src/site/live/main.mjs"), "--port", "0", "--order", "b", ...args], { cwd: root, env });
+  const server = spawn(process.execPath, [resolve("src/tools/site/live/main.mjs"), "--port", "0", "--order", "b", ...args], { cwd: root, env });
   const closed = once(server, "close");
   let output = "";
   for (const stream of [server.stdout, server.stderr]) stream.on("data", (text) => ((output += text), server.emit("output")));
@@ -135,7 +135,7 @@ test("an edit interrupts the build, is shown first, and is retried after an erro
   assert.equal((await status()).edition, edition + 1);
   assert.equal((await status()).error, undefined);
   assert.match(await get(""), /^<link .*live\/client\.js/);
-  write("src/protocol/shared.rs");
+  write("src/core/protocol/shared.rs");
   await nextBuild("--dev");
 });
 

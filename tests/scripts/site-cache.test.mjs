@@ -2,12 +2,12 @@
 
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { runCache } from "../../src/site/cache.mjs";
+import { runCache } from "../../src/tools/site/cache.mjs";
 import { project } from "./project.mjs";
 
 test("a run is repeated when its text, its engine or the code that drives it changes", async (t) => {
   const { root, write } = project(t);
-  for (const folder of ["embed", "lesson"]) write(`src/${folder}/code.js`);
+  for (const folder of ["embed", "lesson"]) write(`src/web/${folder}/code.js`);
   process.chdir(root);
   let runs = 0;
   const modules = { paxos: "1", chain: "1" };
@@ -20,7 +20,7 @@ test("a run is repeated when its text, its engine or the code that drives it cha
   modules.paxos = "2";
   assert.equal(await build("edited", { acceptsOlderEngine: true }), 2);
   assert.equal(await build("edited"), 3);
-  write("src/embed/code.js", "changed");
+  write("src/web/embed/code.js", "changed");
   assert.equal(await build("edited"), 4);
   write("target/site-cache/dev/lesson", "damaged");
   assert.equal(await build("edited"), 5);

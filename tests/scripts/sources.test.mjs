@@ -44,8 +44,8 @@ const reachedBy = (some) => new Set(some.flatMap(({ root }) => modulesOf(root)))
 
 test("a module declares every Rust file, or a doc test includes it", () => {
   const reached = reachedBy(targets);
-  const docTests = files.filter((file) => /^src\/\w+\/doc\/.*\.md$/.test(file)).map(read).join("");
-  const isIncluded = (file) => docTests.includes(`"/../${relative("src", file)}"`);
+  const docTests = files.filter((file) => /^src\/\w+\/\w+\/doc\/.*\.md$/.test(file)).map(read).join("");
+  const isIncluded = (file) => docTests.includes(`/${file.split("/").slice(2).join("/")}"`);
   assert.ok(rustFiles.length > 1_000);
   assert.deepEqual(rustFiles.filter((file) => !reached.has(file) && !isIncluded(file)), []);
 });

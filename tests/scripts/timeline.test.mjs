@@ -2,10 +2,10 @@
 
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { bundle } from "../../src/site/labs/bundle.mjs";
-import { shape, toMarkup } from "../../src/timeline/shapes.js";
+import { bundle } from "../../src/tools/site/labs/bundle.mjs";
+import { shape, toMarkup } from "../../src/web/timeline/shapes.js";
 
-const load = (name) => import(`data:text/javascript,${encodeURIComponent(bundle(`src/timeline/${name}.ts`))}`);
+const load = (name) => import(`data:text/javascript,${encodeURIComponent(bundle(`src/web/timeline/${name}.ts`))}`);
 const { knownAt, linearize } = await load("accesses");
 const { drawOneCopy } = await load("one-copy");
 

@@ -8,7 +8,7 @@ import { get } from "node:http";
 import { delimiter, extname, join, relative } from "node:path";
 import { test } from "node:test";
 import { pathToFileURL } from "node:url";
-import { engineVersion } from "../../src/site/engine-version.mjs";
+import { engineVersion } from "../../src/tools/site/engine-version.mjs";
 import { PACKAGE, filesIn, startServer, temporary } from "../hosts/support.mjs";
 import { editManifest, exampleEngine } from "./example.mjs";
 

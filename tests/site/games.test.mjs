@@ -5,7 +5,7 @@ import { readFileSync } from "node:fs";
 import { resolve } from "node:path";
 import { test } from "node:test";
 import { pathToFileURL } from "node:url";
-import { checkGame } from "../../src/site/package/figures/game.mjs";
+import { checkGame } from "../../src/tools/site/package/figures/game.mjs";
 import { isInTier } from "../tier.mjs";
 
 const [, EXAMPLE] = /```lamp\n(.*?)```/s.exec(readFileSync("docs/guides/GAMES.md", "utf8"));

@@ -2,7 +2,7 @@
 
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { readLesson, skeleton } from "../../src/site/lessons/lesson-text.mjs";
+import { readLesson, skeleton } from "../../src/tools/site/lessons/lesson-text.mjs";
 
 test("a note stands below what it is about, in both languages", () => {
   const lesson = (...lines) => readLesson("a.md", ["---", "title: T", "summary: S", "scenario: raft/calm", "minutes: 1", "source: R", "---", ...lines].join("\n"));

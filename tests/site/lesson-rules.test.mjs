@@ -2,9 +2,9 @@
 
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { checkNumerals, fillQuotes } from "../../src/site/lessons/lesson-numbers.mjs";
-import { play } from "../../src/site/lessons/lesson-play.mjs";
-import { readLesson } from "../../src/site/lessons/lesson-text.mjs";
+import { checkNumerals, fillQuotes } from "../../src/tools/site/lessons/lesson-numbers.mjs";
+import { play } from "../../src/tools/site/lessons/lesson-play.mjs";
+import { readLesson } from "../../src/tools/site/lessons/lesson-text.mjs";
 import { isInTier } from "../tier.mjs";
 
 const { Cluster } = await import(new URL(`../../${process.env.PAGE || "dist"}/embed/cluster.js`, import.meta.url));

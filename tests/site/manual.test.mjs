@@ -5,7 +5,7 @@ import { existsSync, mkdirSync, mkdtempSync, readFileSync, readdirSync, rmSync, 
 import { tmpdir } from "node:os";
 import { dirname, join } from "node:path";
 import { test } from "node:test";
-import { buildManual } from "../../src/site/manual/manual.mjs";
+import { buildManual } from "../../src/tools/site/manual/manual.mjs";
 
 /** Builds a repository that has these files, for a site that has only Raft. */
 function build(sources) {
@@ -96,7 +96,7 @@ test("every link of the built manual, its search and `npx lamplight` leads to a 
   const links = [
     ...pages.flatMap((path) => valuesOf("href|src", read(path)).filter((href) => !/^\w+:/.test(href)).map((href) => [path, href])),
     ...["en", "zh"].flatMap((lang) => JSON.parse(read(`manual/search.${lang}.json`)).map(({ href }) => ["learn/", href])),
-    ...readFileSync("src/site/package/npx/messages.mjs", "utf8").match(/manual\/[\w/.-]+\.html(#[\w-]+)?/g).map((href) => ["", href]),
+    ...readFileSync("src/tools/site/package/npx/messages.mjs", "utf8").match(/manual\/[\w/.-]+\.html(#[\w-]+)?/g).map((href) => ["", href]),
   ];
   const dead = links.filter(([from, href]) => {
     const [path, anchor] = decodeURIComponent(new URL(href, site + from).href.replace(site, "").replace(/\?[^#]*/, "")).split("#");

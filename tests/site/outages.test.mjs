@@ -4,7 +4,7 @@ import assert from "node:assert/strict";
 import { resolve } from "node:path";
 import { test } from "node:test";
 import { pathToFileURL } from "node:url";
-import { playOutage, readOutage } from "../../src/site/course/outages.mjs";
+import { playOutage, readOutage } from "../../src/tools/site/course/outages.mjs";
 import { isInTier } from "../tier.mjs";
 
 const HEAD = "---\ntitle: T\nsummary: S\nminutes: 1\nlesson: raft/1\nsource: https://example.org/\n---\n";

@@ -1,7 +1,7 @@
 // Addresses as they arrive from a sentence, a mail or a site generator.
 
 import { deflateRawSync } from "node:zlib";
-import { serve } from "../../../src/site/serve.mjs";
+import { serve } from "../../../src/tools/site/serve.mjs";
 import { placeOf } from "../support/host-pages.js";
 import { addressWritten, expect, folder, openPage, stepBy, stepNow, test } from "../support/lamplight.js";
 

@@ -3,9 +3,9 @@
 import { readFileSync, readdirSync } from "node:fs";
 import { join } from "node:path";
 import { fileURLToPath, pathToFileURL } from "node:url";
-import { resolveAction } from "../../../src/lesson/solution.js";
-import { checkChallenge } from "../../../src/site/lessons/lesson-challenges.mjs";
-import { readLesson } from "../../../src/site/lessons/lesson-text.mjs";
+import { resolveAction } from "../../../src/web/lesson/solution.js";
+import { checkChallenge } from "../../../src/tools/site/lessons/lesson-challenges.mjs";
+import { readLesson } from "../../../src/tools/site/lessons/lesson-text.mjs";
 import { expect, expectNoAxeViolations, folder, openPage, sample, settled, test } from "../support/lamplight.js";
 
 const FAMILIES = fileURLToPath(new URL("../../../src/families/", import.meta.url));

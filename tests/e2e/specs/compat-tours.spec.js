@@ -1,7 +1,7 @@
 // Tour URLs of release 0.4.0, which have no revision, on a site whose tours have the same or a later one.
 
 import { readFileSync } from "node:fs";
-import { revisionAttributes } from "../../../src/site/tour-revisions.mjs";
+import { revisionAttributes } from "../../../src/tools/site/tour-revisions.mjs";
 import { addressWritten, expect, openPage, test } from "../support/lamplight.js";
 
 test.use({ startsInInspect: false, viewport: { width: 1366, height: 650 }, reducedMotion: "reduce" });

@@ -2,7 +2,7 @@
 
 import { cpSync, existsSync, writeFileSync } from "node:fs";
 import { pathToFileURL } from "node:url";
-import { serve } from "../../../src/site/serve.mjs";
+import { serve } from "../../../src/tools/site/serve.mjs";
 import { openInFirefox } from "../support/firefox.js";
 import { FIGURES, figures, serveDocs, stepAll } from "../support/docs.js";
 import { openPasted, placeOf } from "../support/host-pages.js";

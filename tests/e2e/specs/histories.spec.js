@@ -5,7 +5,7 @@ import { drop } from "../support/drop.js";
 import { expect, expectNoAxeViolations, goOn, openPage, stepNow, test } from "../support/lamplight.js";
 import { touchDrag } from "../support/touch.js";
 
-const sample = (name) => readFileSync(new URL(`../../../src/history/samples/${name}`, import.meta.url), "utf8");
+const sample = (name) => readFileSync(new URL(`../../../src/tools/history/samples/${name}`, import.meta.url), "utf8");
 const upload = (name, text) => ({ name, mimeType: "text/plain", buffer: Buffer.from(text) });
 const verdict = (page) => page.locator(".history-verdict");
 const detail = (page) => page.locator(".history-detail");

@@ -11,7 +11,7 @@ import { saved, test as offlineTest } from "../support/offline.js";
 test.use({ startsInInspect: false, viewport: { width: 1366, height: 650 } });
 
 const read = (path) => readFileSync(new URL(`../../../${path}`, import.meta.url), "utf8");
-const SOLUTION = read("src/lab/labs/echo/reference.js").split("\n").slice(3).join("\n");
+const SOLUTION = read("src/tools/lab/labs/echo/reference.js").split("\n").slice(3).join("\n");
 /** A pass takes a whole search, which shares the processors with other tests. */
 const SEARCHED = { timeout: 100_000 };
 

@@ -1,7 +1,7 @@
 // The four main protocols' core lessons on a phone, where Next turns one page at a time.
 
 import { readFileSync } from "node:fs";
-import { overflows, settle, taps } from "../../../src/site/lessons/lesson-shots.mjs";
+import { overflows, settle, taps } from "../../../src/tools/site/lessons/lesson-shots.mjs";
 import { expect, expectNoAxeViolations, openPage, sample, test } from "../support/lamplight.js";
 import { smallTargets } from "../support/targets.js";
 

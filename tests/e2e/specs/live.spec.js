@@ -4,7 +4,7 @@ import { execFileSync } from "node:child_process";
 import { mkdtempSync, readFileSync, readdirSync, rmSync } from "node:fs";
 import { basename, join } from "node:path";
 import { fileURLToPath } from "node:url";
-import { LiveSite } from "../../../src/site/live/site.mjs";
+import { LiveSite } from "../../../src/tools/site/live/site.mjs";
 import { expect, expectNoAxeViolations, folder, openPage, stepBy, test as base } from "../support/lamplight.js";
 
 const ROOT = fileURLToPath(new URL("../../../", import.meta.url));
@@ -19,7 +19,7 @@ const test = base.extend({
       const kind = readFileSync(`target/${basename(folder)}.inputs`, "utf8").trim().split(" ").at(-1);
       const profile = kind === "release" ? "web" : kind;
       const out = mkdtempSync("target/raft-site-");
-      execFileSync(process.execPath, ["src/site/build-site.mjs", "--profile", profile, "--workbench", `target/workbench/${profile}`, "--out", out, "raft"]);
+      execFileSync(process.execPath, ["src/tools/site/build-site.mjs", "--profile", profile, "--workbench", `target/workbench/${profile}`, "--out", out, "raft"]);
       await use(out);
       rmSync(out, { recursive: true });
     },

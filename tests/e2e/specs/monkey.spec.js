@@ -1,4 +1,4 @@
-// A seeded monkey uses Watch with a real mouse. `src/testkit/monkey.rs` does the same to the player of every protocol.
+// A seeded monkey uses Watch with a real mouse. `src/tools/testkit/monkey.rs` does the same to the player of every protocol.
 
 import { expect, isSoak, openPage, settled, test } from "../support/lamplight.js";
 

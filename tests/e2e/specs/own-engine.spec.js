@@ -2,9 +2,9 @@
 
 import { cpSync, renameSync } from "node:fs";
 import { join } from "node:path";
-import { engineVersion } from "../../../src/site/engine-version.mjs";
-import { followEngines } from "../../../src/site/package/npx/add-engines.mjs";
-import { serve } from "../../../src/site/serve.mjs";
+import { engineVersion } from "../../../src/tools/site/engine-version.mjs";
+import { followEngines } from "../../../src/tools/site/package/npx/add-engines.mjs";
+import { serve } from "../../../src/tools/site/serve.mjs";
 import { editManifest, exampleEngine } from "../../sdk/example.mjs";
 import { LOADER, placeOf } from "../support/host-pages.js";
 import { addressWritten, test as base, chooseScenario, expect, folder, openPage, press, settled, stepNow } from "../support/lamplight.js";

@@ -5,7 +5,7 @@ import { mkdir, mkdtemp, rm, writeFile } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { chromium } from "@playwright/test";
-import { serve } from "../../../src/site/serve.mjs";
+import { serve } from "../../../src/tools/site/serve.mjs";
 import { openInFirefox, startFirefox } from "../support/firefox.js";
 import { addressWritten, chooseMore, expect, expectNoAxeViolations, folder, openPage, sample, stepBy, test } from "../support/lamplight.js";
 import { expectAnimated, nextMilestone, openScenario, picture, started, told, waitFor } from "../support/reader.js";

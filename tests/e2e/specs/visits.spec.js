@@ -3,7 +3,7 @@
 import { cp, mkdtemp, readFile, rm, writeFile } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { serve } from "../../../src/site/serve.mjs";
+import { serve } from "../../../src/tools/site/serve.mjs";
 import { openInFirefox } from "../support/firefox.js";
 import { expect, folder, goOn, openPage, stepNow, test } from "../support/lamplight.js";
 import { nextMilestone, openScenario, started, told, waitFor } from "../support/reader.js";

@@ -3,7 +3,7 @@
 import { mkdtemp, rm, writeFile } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { serve } from "../../../src/site/serve.mjs";
+import { serve } from "../../../src/tools/site/serve.mjs";
 
 /** Serves one page with this body. `head` comes before the script of the element, which `script` names. */
 export async function serveDocs({ body, script, head = "", lang = "en" }) {

@@ -1,5 +1,5 @@
 import { readFileSync } from "node:fs";
-import { tools } from "../../../src/site/labs/bundle.mjs";
+import { tools } from "../../../src/tools/site/labs/bundle.mjs";
 
 /** The texts in a downloaded ZIP file, by name. */
 export async function unzipped(download) {

@@ -10,7 +10,7 @@ import { existsSync, readFileSync, readdirSync } from "node:fs";
 import { createRequire } from "node:module";
 import AxeBuilder from "@axe-core/playwright";
 import { test as base, expect } from "@playwright/test";
-import { serve } from "../../../src/site/serve.mjs";
+import { serve } from "../../../src/tools/site/serve.mjs";
 import { startFirefox } from "./firefox.js";
 import { beenHere, frames, prefersInspect, settled } from "./reader.js";
 

@@ -5,7 +5,7 @@ import { appendFileSync, cpSync, mkdtempSync, readFileSync, readdirSync, renameS
 import { tmpdir } from "node:os";
 import { basename, dirname, join } from "node:path";
 import { test as base, expect } from "@playwright/test";
-import { addOfflineSupport } from "../../../src/site/offline.mjs";
+import { addOfflineSupport } from "../../../src/tools/site/offline.mjs";
 import { folder, openPage, stepBy } from "./lamplight.js";
 import { beenHere, prefersInspect } from "./reader.js";
 import { startHost } from "./static-host.js";

@@ -36,7 +36,7 @@ export const frames = (page, count) =>
     for (; left > 0; left -= 1) await new Promise(requestAnimationFrame);
   }, count);
 
-/** Waits until the workbench has handled all input and drawn the result (src/ui/app/activity.rs). A run that plays never settles. */
+/** Waits until the workbench has handled all input and drawn the result (src/web/ui/app/activity.rs). A run that plays never settles. */
 export const settled = (page) =>
   waitFor("the workbench settles", () => page.evaluate(() => ["saving", "idle"].includes(document.documentElement.dataset.activity)));
 

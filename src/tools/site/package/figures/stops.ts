@@ -1,0 +1,44 @@
+// What `npx lamplight figures` tells an author about a script's stops.
+
+import type { Still } from "../../../../web/embed/stills.ts";
+import { message } from "../npx/messages.mjs";
+import { type Location, located } from "./input.ts";
+import { type Run, stepOf, stopsOf } from "./runs.ts";
+
+/** The stage of a docs column. */
+const SIZE = { width: 688, height: 360 };
+/** A longer way between two stops is listed up to this many steps. */
+const STEPS_MAX = 200;
+
+const at = (script: Location, line: number) => ({ ...script, line: script.line + line - 1 });
+
+/** An action only starts something, so a `say` right after one often has the picture of the stop before. */
+export async function repeatedStops(run: Run, script: Location): Promise<string[]> {
+  const stills: Still[] = JSON.parse(await run.draw({ picture: "stills", ...SIZE }));
+  const repeated = (await stopsOf(run)).filter((_, index) => index > 0 && stills[index]?.svg === stills[index - 1]?.svg);
+  return repeated.map(({ line }) => located(at(script, line), message("sameStop")));
+}
+
+/** What is cut off, covered or missing in a stop's picture, on a phone, in a docs column or on a wide page. */
+export async function pictureDefects(run: Run, script: Location): Promise<string[]> {
+  const warnings: [line: number, text: string][] = JSON.parse(await run.draw({ picture: "warnings" }));
+  return warnings.map(([line, text]) => located(at(script, line), text));
+}
+
+/** Each stop of the first run, after a sentence for each step that leads to it. */
+export async function stepsAndStops(run: Run, script: Location): Promise<string[]> {
+  const [lines, cursor] = [[] as string[], stepOf(run)];
+  let from = 0;
+  for (const { line, step, text } of await stopsOf(run)) {
+    if (step < from) break;
+    for (let next = from + 1; next <= Math.min(step, from + STEPS_MAX); next++) {
+      await run.seek(next);
+      lines.push(`${String(next).padStart(6)}  ${JSON.parse(await run.draw({ picture: "caption" }))?.text ?? ""}`);
+    }
+    if (step > from + STEPS_MAX) lines.push(`        ${message("moreSteps", String(step - from - STEPS_MAX))}`);
+    lines.push(located(at(script, line), text));
+    from = step;
+  }
+  await run.seek(cursor);
+  return lines;
+}
