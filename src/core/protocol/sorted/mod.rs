@@ -1,19 +1,18 @@
-//! Maps and sets as sorted lists.
+//! Ordered maps and sets.
 //!
-//! They do what `BTreeMap` and `BTreeSet` do, in the same order, with a fraction of the code: those are
-//! compiled anew for each kind of element, an engine has dozens of kinds, and its size is what a reader of the page waits
-//! for. [`SortedMap`] and [`SortedSet`] are for what is as many as nodes, clients or transactions under way: a list takes longer
-//! for each key that is put into its middle. What grows with the keys of a store is in a [`LongMap`] or [`LongSet`], or,
-//! if keyframes clone it, in a [`SharedMap`] or [`SharedSet`].
+//! [`SortedMap`] and [`SortedSet`] are sorted vectors, for collections as small as the nodes, clients or open transactions.
+//! State that grows with the keys of a store belongs in a `BTreeMap` or, if keyframes clone it, in a [`SharedMap`] or
+//! [`SharedSet`].
+//!
+//! The sorted vectors exist for download size. Raft's engine has about 30 element types, and a test module with 30 is 43 KB
+//! larger with `BTreeMap` (wasm32, opt-level "s", gzip), which is 2.7% of that engine.
 //!
 //! The crate `litemap` has such a map, too, but neither sets nor ranges, and writes maps by numbers in another form.
 
-mod long;
 mod map;
 mod set;
 mod shared;
 
-pub use long::{LongMap, LongSet};
 pub use map::SortedMap;
 pub use set::SortedSet;
 pub use shared::{SharedMap, SharedSet};

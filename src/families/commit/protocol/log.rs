@@ -9,12 +9,12 @@
 use std::collections::VecDeque;
 
 use lamplight_protocol::{ClientId, Effects, NodeId, RequestId, SyncId};
+use rpds::VectorSync;
 use serde::Serialize;
 
 use super::message::Record;
 use super::node::{Node, Variant};
 use super::reason::Reason;
-use super::shared_list::SharedList;
 use super::transaction::{NoVote, TransactionId};
 
 /// How many forced writes can be under way before answers to repeated questions are no longer queued behind them.
@@ -84,7 +84,8 @@ struct Pending {
 /// A node's log, as far as the node knows.
 #[derive(Clone, PartialEq, Eq, Hash, Debug, Default, Serialize)]
 pub struct Log {
-    entries: SharedList<Entry>,
+    /// Keyframes share the entries, which matters because a checkpoint holds every key.
+    entries: VectorSync<Entry>,
     /// How many records were dropped by compaction.
     dropped: u64,
     /// How many records, dropped ones included, are durable.
@@ -111,7 +112,7 @@ impl Log {
 
     /// The records from this index of [`Log::entries`] on.
     pub(crate) fn entries_from(&self, first: usize) -> impl Iterator<Item = &Entry> {
-        self.entries.iter_from(first)
+        (first..self.entries.len()).filter_map(|index| self.entries.get(index))
     }
 
     /// The length of [`Log::entries`].
@@ -149,7 +150,7 @@ impl Log {
     /// Writes a record that does not have to be durable yet.
     #[track_caller]
     pub(super) fn write<V: Variant>(&mut self, record: Record, why: Reason, effects: &mut Effects<Node<V>>) {
-        self.entries.push(Entry { record: record.clone(), write: Write::Lazy });
+        self.entries.push_back_mut(Entry { record: record.clone(), write: Write::Lazy });
         effects.append(record, why);
     }
 
@@ -162,7 +163,7 @@ impl Log {
         why: Reason,
         effects: &mut Effects<Node<V>>,
     ) {
-        self.entries.push(Entry { record: record.clone(), write: Write::Forced });
+        self.entries.push_back_mut(Entry { record: record.clone(), write: Write::Forced });
         effects.append(record, why);
         self.flush(then, why, effects);
     }

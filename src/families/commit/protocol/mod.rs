@@ -37,7 +37,6 @@ pub mod reason;
 mod recovery;
 mod requests;
 pub mod session;
-mod shared_list;
 pub mod site;
 pub mod store;
 pub mod three_phase;

@@ -16,10 +16,11 @@
 //! others ⌊cm/n⌋. One key more then makes room on one or two nodes, and not on all of them at once, which would move a
 //! key to each.
 
+use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
 use lamplight_protocol::NodeId;
-use lamplight_protocol::sorted::{LongMap, LongSet, SortedMap};
+use lamplight_protocol::sorted::SortedMap;
 
 use super::error::PLACED_KEYS_MAX;
 use super::hash::{Role, hash_for, key_hash, nth_mix};
@@ -50,9 +51,9 @@ struct Bin {
     /// Its place among the nodes: the first are given a place more before the others are.
     turn: u64,
     /// The keys that are here.
-    held: LongSet<Ball>,
+    held: BTreeSet<Ball>,
     /// The keys that passed here on their way to where they are.
-    passed: LongSet<Ball>,
+    passed: BTreeSet<Ball>,
 }
 
 /// A hash ring with a bound on the load of every node. Keys have to be placed, and released when they go.
@@ -66,7 +67,7 @@ pub struct BoundedLoads {
     by_weight: SortedMap<u32, Vec<NodeId>>,
     /// W: the sum of the weights.
     total_weight: u64,
-    placed: LongMap<Ball, NodeId>,
+    placed: BTreeMap<Ball, NodeId>,
     bins: SortedMap<NodeId, Bin>,
 }
 
@@ -91,7 +92,7 @@ impl BoundedLoads {
             keys: 0,
             by_weight: SortedMap::new(),
             total_weight: 0,
-            placed: LongMap::new(),
+            placed: BTreeMap::new(),
             bins: SortedMap::new(),
         })
     }

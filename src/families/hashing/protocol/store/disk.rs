@@ -3,9 +3,10 @@
 //! Every acknowledgement of the store means "on disk". Each step that writes ends with one sync, several syncs
 //! may be under way, and what depends on one is held back until it has finished.
 
+use std::collections::BTreeMap;
 use std::sync::Arc;
 
-use lamplight_protocol::sorted::{LongMap, SortedSet};
+use lamplight_protocol::sorted::SortedSet;
 use lamplight_protocol::{AfterSync, NodeId, SyncId};
 use serde::Serialize;
 
@@ -226,7 +227,7 @@ impl Server {
 
     /// All that the disk has to hold.
     pub(super) fn persistent(&self) -> Persistent {
-        let mut data = LongMap::new();
+        let mut data = BTreeMap::new();
         for (place, held) in self.data.iter() {
             data.insert(place.clone(), held.clone());
         }

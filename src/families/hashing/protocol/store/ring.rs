@@ -1,11 +1,11 @@
 //! Who owns a key, as one node sees the members.
 
 use std::cell::RefCell;
+use std::collections::BTreeMap;
 use std::fmt;
 use std::rc::{Rc, Weak};
 use std::sync::Arc;
 
-use lamplight_protocol::sorted::LongMap;
 use lamplight_protocol::{NodeId, deliberate_bug, shared};
 use serde::{Deserialize, Serialize};
 
@@ -89,7 +89,7 @@ impl fmt::Debug for RingPool {
 }
 
 /// Walks by the position of the key and how many nodes were asked for, each with its key: positions are hashes.
-type Walks = LongMap<(u64, usize), (Arc<str>, Rc<[NodeId]>)>;
+type Walks = BTreeMap<(u64, usize), (Arc<str>, Rc<[NodeId]>)>;
 
 /// The most walks that a ring remembers: more than the keys of the largest workload.
 const WALKS_MAX: usize = 16_384;

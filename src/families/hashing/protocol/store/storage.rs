@@ -3,9 +3,10 @@
 //! The disk holds a log of records (see [`lamplight_protocol::wal`]), read in order; a later record replaces an
 //! earlier one about the same thing.
 
+use std::collections::BTreeMap;
 use std::ops::Range;
 
-use lamplight_protocol::sorted::{LongMap, SortedMap};
+use lamplight_protocol::sorted::SortedMap;
 use lamplight_protocol::wal::{Recovered, Tail};
 use lamplight_protocol::{NodeId, Setup};
 use serde::{Deserialize, Serialize};
@@ -131,7 +132,7 @@ pub struct Persistent {
     /// Who is a member.
     pub membership: Membership,
     /// The keys.
-    pub data: LongMap<Place, Held>,
+    pub data: BTreeMap<Place, Held>,
     /// Nodes that were removed, or left while this one was leaving, each with the number of that decision. This node may own a
     /// part of their ranges that has not arrived yet. It is among them itself once it has taken back a leave.
     pub unfilled: SortedMap<NodeId, u64>,
@@ -180,7 +181,7 @@ pub(super) fn format(Setup { id: NodeId(id), nodes, options }: Setup<'_, Options
 pub(super) fn format_some(ids: Range<u16>, nodes: u16, options: &Options) -> Vec<Vec<Record>> {
     let membership = Membership::initial(nodes, options);
     let ring = Ring::new(&membership.nodes_with(Entry::owns), nodes, options);
-    let (data, unfilled) = (LongMap::new(), SortedMap::new());
+    let (data, unfilled) = (BTreeMap::new(), SortedMap::new());
     let mut disks = vec![Persistent { starts: 0, life: 0, membership, data, unfilled }; ids.len()];
     let generated = (0..options.initial_keys).map(|number| (key_name(number), "initial".into()));
     // A given value replaces a generated one, because it comes later.
@@ -240,7 +241,7 @@ pub fn recover(setup: &Setup<'_, Options>, disk: Recovered<Record>) -> Result<Pe
     }
     let membership = Membership::unknown(setup.nodes);
     let unfilled = SortedMap::new();
-    let mut found = Persistent { starts: 0, life: 0, membership, data: LongMap::new(), unfilled };
+    let mut found = Persistent { starts: 0, life: 0, membership, data: BTreeMap::new(), unfilled };
     for record in records {
         match record {
             Record::Formatted { .. } => return Err(DiskLoss::Damaged),
