@@ -1,4 +1,7 @@
-//! A stable sort that is compiled once. Each call of the standard library's sort adds about 4 KB to every engine.
+//! The standard library's stable sort, compiled once instead of once for each call site.
+//!
+//! This trait has about 25 call sites. A test module with 28 is 19 KB larger with `sort_by_key` (wasm32, opt-level "s",
+//! gzip; 94 KB uncompressed). Every engine would pay that.
 
 use std::cmp::Ordering;
 

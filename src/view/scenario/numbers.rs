@@ -3,6 +3,8 @@
 //! JSON knows one kind of number, and programs write whole ones in all of these forms. JSON Schema takes them for
 //! integers; the reader of our files wants digits and nothing else. So they are written as digits first, exactly: no
 //! floating-point number stands between.
+//!
+//! `jsonc-parser` would only find the numbers. The exact conversion, which is most of this module, would remain.
 
 use std::borrow::Cow;
 

@@ -1,6 +1,10 @@
 //! Splits the text of a scenario file into tokens and tracks the field that each belongs to.
 //!
 //! It accepts more than JSON (comments, any quotation marks, bare words) and validates nothing: `serde_json` does that.
+//!
+//! `jsonc-parser` 0.35 cannot replace it. With every option on, its parser rejects unquoted values such as `5ms`, `n1` and
+//! `yes`, and its scanner fails at `2%`, curly quotes, full-width punctuation and code fences. Repairing these first needs
+//! a pass that knows where strings and comments end, which is this scanner.
 
 use super::spelling::{closing_quotes, join_words};
 
