@@ -13,7 +13,7 @@ pub fn catalogue(lang: Lang) -> Vec<ScenarioCard> {
     PROTOCOLS.iter().flat_map(|protocol| protocol.scenarios(lang)).collect()
 }
 
-/// Opens a built-in scenario by its name (`raft/calm`, or `raft/calm?seed=7&step=420`), a link or its fragment, or the text of
+/// Opens a built-in scenario by its name (`raft/calm`, or `raft/calm?seed=7&step=420&format=3`), a link or its fragment, or the text of
 /// a scenario file, a script or a trace.
 ///
 /// # Errors

@@ -138,25 +138,39 @@ fn a_wait_that_an_earlier_response_ends_gets_a_hint() {
 }
 
 #[test]
-fn format_2_has_the_real_defaults_in_scripts_and_files() {
-    let has_option =
-        |source: &str| lamplight::scene::open(source).ok().unwrap().json().contains("blocking_locks");
-    assert!(has_option("protocol gluster\nformat 2"));
-    assert!(has_option("format 2\nprotocol gluster\nset options = {}"));
-    assert!(has_option(r#"{"format": 2, "protocol": "gluster"}"#));
-    assert!(!has_option("protocol gluster"));
-    assert!(!has_option("protocol gluster\nformat 2\nset options.blocking_locks = off"));
-    assert!(!has_option(r#"{"format": 1, "protocol": "gluster"}"#));
-    assert!(!has_option(
-        r#"{"format": 2, "protocol": "gluster", "setup": {"options": {"blocking_locks": false}}}"#
-    ));
+fn only_format_1_has_the_former_defaults() {
+    let has_option = |source: &str| {
+        let file: serde_json::Value = lamplight::scene::open(source).ok().unwrap().json().parse().unwrap();
+        file["setup"]["options"]["blocking_locks"].as_bool().unwrap()
+    };
+    for source in [
+        "protocol gluster",
+        "protocol gluster\nformat 2",
+        "format 2\nprotocol gluster\nset options = {}",
+        r#"{"format": 2, "protocol": "gluster"}"#,
+        r#"{"format": 3, "protocol": "gluster", "preset": "placement"}"#,
+        "gluster/placement",
+        "gluster/placement?seed=1&step=9&format=3",
+    ] {
+        assert!(has_option(source), "{source}");
+    }
+    for source in [
+        "protocol gluster\nset options.blocking_locks = off",
+        "protocol gluster\nformat 1\nset options = {}",
+        "scenario gluster/placement\nformat 2",
+        r#"{"format": 1, "protocol": "gluster"}"#,
+        r#"{"format": 2, "protocol": "gluster", "setup": {"options": {"blocking_locks": false}}}"#,
+        "gluster/placement?seed=1&step=9",
+    ] {
+        assert!(!has_option(source), "{source}");
+    }
 }
 
 #[test]
-fn a_run_of_format_2_is_saved_whole() {
-    for protocol in lamplight::scene::registry::PROTOCOLS {
+fn a_run_of_any_format_is_saved_whole() {
+    for (protocol, format) in lamplight::scene::registry::PROTOCOLS.iter().flat_map(|it| [(it, 1), (it, 3)]) {
         let open = |source: &str| lamplight::scene::open(source).ok().unwrap();
-        let run = open(&format!("protocol {}\nformat 2\nwait 300ms", protocol.name));
+        let run = open(&format!("protocol {}\nformat {format}\nwait 300ms", protocol.name));
         for saved in [run.json(), run.link()] {
             assert_eq!(open(&saved).json(), run.json());
         }
@@ -164,17 +178,16 @@ fn a_run_of_format_2_is_saved_whole() {
 }
 
 #[test]
-fn only_a_script_that_misses_a_real_default_gets_the_notice() {
-    prints(
-        "run -",
-        "protocol gluster",
-        0,
-        "Add `format 2` for the real system's defaults (options.blocking_locks = true)",
-    );
-    for script in
-        ["protocol raft", "protocol gluster\nformat 1", "protocol gluster\nset options.blocking_locks = off"]
-    {
-        assert!(!lamplight("run -", script, 0).contains("format 2"), "{script}");
+fn a_script_without_a_format_is_told_of_format_1_only_if_it_fails() {
+    let remedy = "add the line `format 1`";
+    prints("run -", "protocol gluster\nexpect now n1 is down", 1, remedy);
+    prints("run -", "protocol gluster\nwait until n1 is down within 1ms", 2, remedy);
+    for (script, status) in [
+        ("protocol gluster", 0),
+        ("protocol gluster\nformat 2\nexpect now n1 is down", 1),
+        ("protocol raft\nexpect now n1 is down", 1),
+    ] {
+        assert!(!lamplight("run -", script, status).contains(remedy), "{script}");
     }
 }
 

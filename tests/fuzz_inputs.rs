@@ -143,9 +143,9 @@ fn links_with_changed_content() {
             mutated(content, &all, &mut stream)
         };
         // The protocol's name moved out of the deflated stream in version 3.
-        let (version, mut packed) = (stream.between(1, 4).min(3), Vec::new());
+        let (version, mut packed) = (stream.between(1, 6).min(4), Vec::new());
         match version {
-            3 => packed.extend(name.bytes()),
+            3.. => packed.extend(name.bytes()),
             _ => drop(bytes.splice(bytes.len().min(4)..bytes.len().min(4), name.bytes())),
         }
         packed.extend(miniz_oxide::deflate::compress_to_vec(&bytes, 0));

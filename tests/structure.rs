@@ -36,14 +36,15 @@ fn words_after<'a>(code: &'a str, lead: &'a str) -> impl Iterator<Item = &'a str
 }
 
 /// The shared crates, each with the crates that it may depend on.
-const LAYERS: [(&str, &[&str]); 16] = [
+const LAYERS: [(&str, &[&str]); 17] = [
     ("core/protocol", &[]),
     ("core/lang", &[]),
     ("tools/guest", &[]),
     ("web/ui/support", &[]),
     ("core/sim", &["protocol"]),
     ("core/check", &["protocol", "sim", "lang"]),
-    ("view/scenario", &["protocol", "lang", "sim"]),
+    ("view/saved", &["protocol", "sim"]),
+    ("view/scenario", &["protocol", "lang", "sim", "saved"]),
     ("view/draw", &["protocol", "lang", "sim"]),
     ("view/scene", &["protocol", "lang", "sim", "check", "scenario", "draw"]),
     ("view/search", &["protocol", "sim", "check", "scenario", "scene"]),
@@ -316,6 +317,21 @@ fn nothing_is_kept_or_hidden_for_old_programs() {
         assert!(!name.split(['/', '.']).any(|part| part == "compat"), "{name} is a compat module");
         assert!(!code.contains("#[deprecated"), "{name} has a deprecated item");
         assert!(may_hide || !code.contains("doc(hidden)"), "{name} has a hidden item");
+    }
+}
+
+/// What an earlier release did is known only to the migrations. This reads comments too.
+#[test]
+fn only_the_crate_for_saved_data_names_a_release() {
+    let releases = fs::read_dir("tests/compat/stored").unwrap().map(|entry| entry.unwrap());
+    let commits = Vec::from_iter(
+        releases.filter(|it| it.path().is_dir()).map(|it| it.file_name().into_string().unwrap()),
+    );
+    assert!(commits.len() >= 7, "{commits:?}");
+    for (name, _) in sources("src").iter().filter(|(name, _)| !name.starts_with("src/view/saved/")) {
+        let text = fs::read_to_string(name).unwrap().to_lowercase();
+        let named = commits.iter().map(String::as_str).chain(["release 0."]).find(|it| text.contains(it));
+        assert_eq!(named, None, "{name}");
     }
 }
 

@@ -32,7 +32,7 @@ const [site, browser] = [await serve({ folder: FOLDER }), await launch()];
 console.log("\nFrom a key to the editor's picture (target: 300 ms)");
 for (const [name, script] of examples) {
   const page = await browser.newPage({ viewport: { width: 1366, height: 650 } });
-  await page.goto(`${site.url}editor.html#script1=${deflateRawSync(script.trim()).toString("base64url")}`);
+  await page.goto(`${site.url}editor.html#script2=${deflateRawSync(script.trim()).toString("base64url")}`);
   await page.locator("#claims button").first().waitFor();
   await page.locator(".cm-content").press("ControlOrMeta+End");
   await page.keyboard.press("ArrowLeft");

@@ -2,6 +2,7 @@
 
 mod cli;
 mod pins;
+mod setups;
 mod stored;
 mod stored_cli;
 mod tours;

@@ -38,9 +38,12 @@ macro_rules! ensure_eq {
 
 impl Pin {
     fn check_script(&self, script: &str) -> Result<(), String> {
-        let report = run_script(PROTOCOLS, script, None, Lang::En);
+        // The changelog's step for a script that is to keep its steps. It may add a first line.
+        let upgraded = lamplight_scenario::format::with_first_format(script);
+        let added = u32::from(upgraded.lines().count() > script.lines().count());
+        let report = run_script(PROTOCOLS, &upgraded, None, Lang::En);
         ensure_eq!("error", report.error.as_ref().map(|error| &error.text), None::<&String>);
-        let is_met = |line: &&u32| report.expectations.iter().any(|it| it.line == **line && it.holds);
+        let is_met = |line: &&u32| report.expectations.iter().any(|it| it.line == **line + added && it.holds);
         ensure_eq!("unmet line", self.met.iter().flatten().find(|line| !is_met(line)), None::<&u32>);
         ensure_eq!(
             "stops",

@@ -15,7 +15,7 @@ fn link() -> String {
 fn a_link_is_read_in_whatever_stood_around_it() {
     let link = link();
     let right = unpack(&link).unwrap();
-    assert!(right.whole && right.version == VERSION && link.starts_with("run=3."));
+    assert!(right.whole && right.version == VERSION && link.starts_with("run=4."));
     let (first, second) = link.split_at(40);
     for text in [
         format!("#{link}"),
@@ -64,7 +64,7 @@ fn what_is_missing_is_missing_whatever_stands_behind_it() {
 fn a_link_of_version_1_is_opened_and_says_that_protocols_behave_differently_since() {
     let old = "run=1.ASYA2f8EVIoiInJhZnQiClsibG9zc3kiLDMwNTMxNDk5OThdCjcKMzAwCg";
     let read = read::<Server>(&unpack(old).unwrap());
-    assert_eq!(read.error, Some(LinkError::Earlier));
+    assert!(read.error.is_none() && read.evidence.is_outdated);
     assert_eq!(read.scenario.map(|scenario| (scenario.seed, scenario.cursor)), Some((7, 300)));
     let torn = unpack(&old[..old.len() - 2])
         .map(|unpacked| lamplight_scenario::link::read::<Server>(&unpacked).error);

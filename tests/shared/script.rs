@@ -107,7 +107,7 @@ fn errors_have_a_position_and_a_suggestion_in_both_languages() {
         ("break vote_twise", 2, 7, "did you mean `vote_twice`?"),
         ("seed 2\nnodes 0\nclients 2", 3, 7, "nodes"),
         ("set nodes.x = 1", 2, 5, "expected an integer"),
-        ("format 3", 2, 8, "`format 2`"),
+        ("format 4", 2, 8, "`format 1`"),
         ("heal\nseed 2", 3, 1, "Move it above"),
         ("restart n1", 2, 1, "n1 is running"),
         ("crash leader", 2, 7, "cluster.leader != none"),

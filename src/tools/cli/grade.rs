@@ -22,6 +22,7 @@ use self::controls::Controls;
 use super::input::Input;
 use super::listing::print_rows;
 use super::{CliError, Ending, Source, open_saved};
+use crate::scenario::json::FORMAT;
 use crate::scene::{Lang, Workbench};
 use crate::wire::Host;
 use lamplight::scene::registry::PROTOCOLS;
@@ -122,12 +123,13 @@ impl Challenge {
     }
 
     /// The run that the challenge starts from, set up as the figure does it.
-    fn scenario_file(&self, seed: Option<u64>) -> Result<String, String> {
+    fn scenario_file(&self, seed: Option<u64>, format: u32) -> Result<String, String> {
         let mut host = Host::new(PROTOCOLS, || 0.0);
         let mut setup = self.setup.clone();
         setup.extend(self.settings.clone());
         let changes = crate::scene::settings::from_json(&Value::Object(setup).to_string())?;
-        host.open_with_settings(&self.scenario, seed, &changes, Lang::En)?;
+        let scenario = format!("{}?format={format}", self.scenario);
+        host.open_with_settings(&scenario, seed, &changes, Lang::En)?;
         host.file_text()
     }
 
@@ -291,14 +293,39 @@ fn verdict_of(grade: Grade, challenge: &Challenge, run: &dyn Workbench) -> (Verd
 
 /// Looks for the goal in one run.
 fn grade(challenge: &Challenge, run: &mut dyn Workbench, student: Option<&str>) -> Result<Grade, CliError> {
-    let file =
-        challenge.scenario_file(student.map(|_| run.seed()).or(challenge.seed)).map_err(CliError::Input)?;
-    if let Some(student) = student
-        && (!variant::belongs_to(student, run.seed()) || solves_itself(challenge, &file)?)
-    {
-        return Ok(Grade::NotSolved { why: "this is not the student's own variant".to_owned() });
+    let seed = student.map(|_| run.seed()).or(challenge.seed);
+    let mut grade_in = |format| {
+        let file = challenge.scenario_file(seed, format).map_err(CliError::Input)?;
+        grade_from(&file, challenge, run, student)
+    };
+    let today = grade_in(FORMAT)?;
+    if matches!(today, Grade::Another { .. }) {
+        // A student may have solved the challenge before its built-in scenario changed.
+        for format in (1..FORMAT).rev() {
+            match grade_in(format)? {
+                Grade::Another { .. } => {}
+                grade => return Ok(grade),
+            }
+        }
     }
-    let (mut task, _) = task_of(&file)?;
+    Ok(today)
+}
+
+fn not_own_variant() -> Grade {
+    Grade::NotSolved { why: "this is not the student's own variant".to_owned() }
+}
+
+/// [`grade`] for the run that starts from this scenario file.
+fn grade_from(
+    file: &str,
+    challenge: &Challenge,
+    run: &mut dyn Workbench,
+    student: Option<&str>,
+) -> Result<Grade, CliError> {
+    if student.is_some_and(|student| !variant::belongs_to(student, run.seed())) {
+        return Ok(not_own_variant());
+    }
+    let (mut task, _) = task_of(file)?;
     let (mut given, acts) = task_of(&run.json())?;
     let mut is_as_at_first = true;
     for path in challenge.settings.keys() {
@@ -320,6 +347,9 @@ fn grade(challenge: &Challenge, run: &mut dyn Workbench, student: Option<&str>) 
             "the settings differ"
         };
         return Ok(Grade::Another { what });
+    }
+    if student.is_some() && solves_itself(challenge, file)? {
+        return Ok(not_own_variant());
     }
     if acts == 0 && is_as_at_first {
         return Ok(Grade::NothingDone);

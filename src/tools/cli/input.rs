@@ -11,7 +11,7 @@ use super::notices::{warn, warn_about};
 use super::{CliError, open_saved, script, seek, source_of, values};
 use crate::lang::Lang;
 use crate::scene::registry;
-use crate::scene::script::{FORMAT, Report};
+use crate::scene::script::Report;
 use crate::scene::source::{self, Variation};
 use crate::scene::{Workbench, condition};
 use lamplight::scene::registry::PROTOCOLS;
@@ -46,7 +46,7 @@ impl Changes {
 
     /// The cluster that a new script for this protocol starts with, changed.
     pub(super) fn default_cluster(&self, protocol: &str) -> Result<Box<dyn Workbench>, CliError> {
-        let header = format!("protocol {protocol}\nformat {FORMAT}\n");
+        let header = format!("protocol {protocol}\n");
         Ok(script::run(protocol, &header, None, &self.overrides(), Lang::En)?.0)
     }
 

@@ -361,7 +361,7 @@ fn source_of(argument: &str) -> Result<Source, CliError> {
     if is_link {
         return Ok(Source::Text(argument.to_owned()));
     }
-    // The page writes an unchanged built-in scenario as `#raft/calm?seed=7&step=40`.
+    // The page writes an unchanged built-in scenario as `#raft/calm?seed=7&step=40&format=3`.
     let fragment = argument.rsplit('#').next().unwrap_or(argument);
     let is_address = fragment == argument || !Path::new(argument).exists();
     let is_built_in =

@@ -35,7 +35,7 @@ const OMITTED: [&str; 2] = ["options.break_rules", "script"];
 pub(super) fn run(args: &OptionsArgs, output: &mut dyn Write) -> Result<(), CliError> {
     let (name, part) = entry_named(PARTS, &args.protocol, |(name, _)| name)?;
     let schema = document(&[part()]);
-    // The schema has the defaults of format 1, so those of a new script come from its cluster.
+    // Some defaults depend on the protocol or on its options, so they come from a new script's cluster.
     let file: Value = Changes::default().default_cluster(name)?.json().parse().unwrap_or_default();
     let mut settings = Settings { schema: &schema, rows: Vec::new() };
     if let Some(setup) = schema.pointer("/allOf/0/then/properties/setup") {

@@ -55,7 +55,7 @@ const say = speaker({
  * A link that opens a script in the editor, as `src/web/editor/link.ts` reads it. `root` leads to the site's folder.
  * @type {(script: string, lang: Lang, root: string) => string}
  */
-export const editLink = (script, lang, root) => `<a class="edit" href="${root}editor${suffix(lang)}#script1=${deflateRawSync(script).toString("base64url")}">${say(lang, "edit")}</a>`;
+export const editLink = (script, lang, root) => `<a class="edit" href="${root}editor${suffix(lang)}#script2=${deflateRawSync(script).toString("base64url")}">${say(lang, "edit")}</a>`;
 
 /** @type {(lang: Lang, root: string) => string} */
 const referenceText = (lang, root) =>

@@ -3,18 +3,16 @@
 //! It follows the run as `.script1.` and compressed JSON in URL-safe base64. A reader that does not know it takes the
 //! full stop for the end of the link, and opens the same run with addresses for names.
 
-use base64::Engine;
-use serde::de::DeserializeOwned;
+use lamplight_saved::attachment::{appended, attached};
+use lamplight_saved::format::with_first_format;
 use serde::{Deserialize, Serialize};
 
-use crate::envelope;
-use crate::link::{self, BASE64, LINK_CHARS_MAX, LinkError};
+use crate::json::text_of;
+use crate::link::LinkError;
 use crate::overrides::Override;
 use crate::plan::Edition;
 
 const MARKER: &str = ".script1.";
-/// The link version whose envelope an attachment uses.
-const ENVELOPE_VERSION: u32 = 3;
 
 #[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
 pub struct Attachment {
@@ -49,7 +47,7 @@ pub struct Place {
 impl Attachment {
     /// The link with this attachment, or without it if both together would be too long to open.
     pub fn appended_to(&self, link: String) -> String {
-        appended(link, MARKER, self)
+        appended(link, MARKER, &text_of(self))
     }
 
     /// The attachment of a link, if it has one.
@@ -57,24 +55,9 @@ impl Attachment {
     /// # Errors
     /// Characters of it are missing or were changed.
     pub fn of(text: &str) -> Result<Option<Attachment>, LinkError> {
-        attached(text, MARKER)
+        Ok(attached(text, MARKER)?.map(|attachment: Attachment| match attachment.edition {
+            Edition::First => Attachment { script: with_first_format(&attachment.script), ..attachment },
+            _ => attachment,
+        }))
     }
-}
-
-/// The link with a marker and a value after it, or the link alone if that would be too long to open.
-pub(crate) fn appended(link: String, marker: &str, value: &impl Serialize) -> String {
-    // An envelope leaves its first line uncompressed.
-    let packed = envelope::seal(&format!("\n{}", crate::json::text_of(value)));
-    let whole = format!("{link}{marker}{}", BASE64.encode(packed));
-    if whole.len() <= LINK_CHARS_MAX { whole } else { link }
-}
-
-/// The value that follows a marker in a link, if the link has that marker.
-pub(crate) fn attached<T: DeserializeOwned>(text: &str, marker: &str) -> Result<Option<T>, LinkError> {
-    // Mail breaks long lines.
-    let joined: String = link::fragment_of(text).unwrap_or_default().split_ascii_whitespace().collect();
-    let Some((_, body)) = joined.split_once(marker) else { return Ok(None) };
-    let whole = envelope::open(&link::decode(body), ENVELOPE_VERSION).filter(|(_, is_whole)| *is_whole);
-    let json = whole.and_then(|(bytes, _)| String::from_utf8(bytes).ok());
-    json.and_then(|json| serde_json::from_str(&json).ok()).ok_or(LinkError::Damaged)
 }

@@ -5,11 +5,11 @@
 
 use std::sync::Arc;
 
+use lamplight_saved::attachment::{appended, attached};
 use serde::{Deserialize, Serialize};
 use serde_json::Value;
 
-use crate::attachment::{appended, attached};
-use crate::json::value_of;
+use crate::json::{text_of, value_of};
 use crate::link::LinkError;
 use crate::saved::Evidence;
 use crate::sim::history::Branch;
@@ -65,7 +65,7 @@ impl SavedBranches {
 
     /// The link with these branches, or without them if both together would be too long to open.
     pub fn appended_to(&self, link: String) -> String {
-        appended(link, MARKER, self)
+        appended(link, MARKER, &text_of(self))
     }
 
     /// The branches of a link, if it has any.

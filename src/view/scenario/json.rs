@@ -2,6 +2,8 @@
 
 use std::sync::Arc;
 
+pub use lamplight_saved::format::FORMAT;
+use lamplight_saved::{first_release, format};
 use serde::{Deserialize, Deserializer, Serialize};
 use serde_json::Value;
 
@@ -9,7 +11,7 @@ use super::form_error::{FormCause, FormError};
 use super::normalize::{self, FieldKinds};
 use super::saved::{Evidence, Fingerprint};
 use super::text::NotText;
-use super::{About, Preset, Presets, Scenario, aliases, first_release, numbers, slips, spelling};
+use super::{About, Preset, Presets, Scenario, aliases, numbers, slips, spelling};
 use crate::protocol::{OptionError, Participant, Problem};
 use crate::sim::{ClusterSetup, InterventionOf, Target, limits};
 use crate::sorted::SortedMap;
@@ -19,10 +21,6 @@ pub const JSON_BYTES_MAX: usize = 4 * 1024 * 1024;
 /// The same for a tape, which also holds all that an external program printed.
 pub const TAPE_BYTES_MAX: usize = 64 * 1024 * 1024;
 
-/// The version of the form that is written.
-pub const FORMAT: u32 = 1;
-/// The newest version that is read. It differs only in its defaults, so format 1 can hold any setup.
-const FORMAT_MAX: u32 = 2;
 
 /// How many acts that cannot be are named, of many.
 const WRONG_MAX: usize = 10;
@@ -46,7 +44,7 @@ pub enum FileError {
     #[error("{0}")]
     Form(#[from] FormError),
     /// It was written by a later version.
-    #[error("the file uses format {0}; this version supports up to {FORMAT_MAX}")]
+    #[error("the file uses format {0}; this version supports up to {FORMAT}")]
     Newer(u32),
     /// It is about a protocol that is not built in. With those that are.
     #[error("unknown protocol `{0}`, expected one of: {1}")]
@@ -109,7 +107,7 @@ fn protocol_of_plain(text: &str) -> Result<String, FileError> {
             None => FormError::in_text(text, &error),
         })?;
     match head.format {
-        1..=FORMAT_MAX => Ok(head.protocol),
+        1..=FORMAT => Ok(head.protocol),
         0 => Err(FormError::new("", FormCause::FormatZero).into()),
         newer => Err(FileError::Newer(newer)),
     }
@@ -144,9 +142,9 @@ pub(super) struct File<P: Participant> {
     #[serde(default, deserialize_with = "given", skip_serializing_if = "Option::is_none")]
     #[cfg_attr(feature = "schema", schemars(with = "String"))]
     description: Option<String>,
-    /// The version of the file format. In format 2, options that are left out have the real system's defaults, which can
-    /// differ from those in this schema.
-    #[cfg_attr(feature = "schema", schemars(range(min = 1, max = FORMAT_MAX)))]
+    /// The version of the file format. Formats 1 and 2 keep earlier defaults and built-in scenarios, which can differ from
+    /// those in this schema.
+    #[cfg_attr(feature = "schema", schemars(range(min = 1, max = FORMAT)))]
     format: u32,
     protocol: String,
     /// The built-in scenario to start from. Omit `setup` if you set this.
@@ -211,6 +209,11 @@ pub(crate) fn read_setup_value<P: Participant>(given: &Value) -> Result<ClusterS
     misread(given, &value_of(&setup), "setup").map_or(Ok(setup), Err)
 }
 
+/// Reads a setup that a program has written. Reading from text shares its code with the files.
+pub(crate) fn setup_of<P: Participant>(written: &Value) -> Option<ClusterSetup<P>> {
+    serde_json::from_str(&written.to_string()).ok()
+}
+
 fn error_in_setup(error: serde_path_to_error::Error<serde_json::Error>) -> FormError {
     use serde_path_to_error::Segment;
     let message = error.inner().to_string();
@@ -242,18 +245,19 @@ fn read_plain<P: Presets>(text: &str) -> Result<(Scenario<P>, Evidence), FileErr
     let (preset, mut setup, seed) = match (file.preset, file.setup) {
         (Some(name), None) => {
             let preset = preset_of::<P>(&name).ok_or(FileError::Preset(name))?;
-            (Some(preset.name), (preset.setup)(), file.seed.unwrap_or(preset.seed))
+            let (setup, seed) = preset.in_format(file.format);
+            (Some(preset.name), setup, file.seed.unwrap_or(seed))
         }
-        (None, _) if file.format > 1 => {
-            let setup = super::overrides::apply_in_format(file.format.into(), given.get("setup"), &[])?;
-            (None, setup, file.seed.unwrap_or(1))
+        (None, _) if format::matters_to(P::NAME) => {
+            let given = given.get("setup").cloned().unwrap_or_else(|| Value::Object(serde_json::Map::new()));
+            (None, super::overrides::complete(file.format, given)?, file.seed.unwrap_or(1))
         }
         (None, setup) => (None, setup.unwrap_or_default(), file.seed.unwrap_or(1)),
         (Some(_), Some(_)) => {
             return Err(FormError::new("", FormCause::PresetAndSetup).into());
         }
     };
-    if evidence.is_first_release {
+    if evidence.is_outdated {
         first_release::migrate(&mut setup);
     }
     setup.check().map_err(FileError::Invalid)?;
@@ -292,7 +296,7 @@ fn read_plain<P: Presets>(text: &str) -> Result<(Scenario<P>, Evidence), FileErr
 fn evidence_of<P: Participant>(file: &File<P>, given: &Value) -> Evidence {
     let target = |done: &Done<_>| Some((done.step, Target::from(done.target.as_deref()?)));
     Evidence {
-        is_first_release: first_release::wrote(given),
+        is_outdated: first_release::wrote(given),
         fingerprint: file.fingerprint.clone(),
         targets: file.interventions.iter().filter_map(target).collect(),
         skipped: Vec::new(),

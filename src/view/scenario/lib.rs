@@ -25,11 +25,9 @@ pub mod aliases;
 pub mod attachment;
 pub mod branches;
 pub mod condition;
-mod envelope;
 #[allow(missing_docs, reason = "internal, and most names explain themselves")]
 pub mod experiment;
 pub mod facts;
-mod first_release;
 #[allow(missing_docs, reason = "internal, and most names explain themselves")]
 pub mod form_error;
 pub mod json;
@@ -58,6 +56,7 @@ pub mod slips;
 pub mod spelling;
 pub mod text;
 
+pub use lamplight_saved::format;
 pub use preset::{FieldKind, Preset, Presets};
 pub use replay::Replay;
 pub use replay::SavedReplay;

@@ -1,5 +1,6 @@
 //! Changes single fields of a setup, for the header of a script and the setup dialog.
 
+use lamplight_saved::format::{FORMAT, add_former_defaults};
 use serde::{Deserialize, Serialize};
 use serde_json::Value;
 
@@ -64,44 +65,33 @@ impl Given {
 /// # Errors
 /// A path names no field, a value does not fit its field, or the resulting setup is invalid.
 pub fn apply<P: Presets>(base: Option<&Value>, changes: &[Override]) -> Result<ClusterSetup<P>, FileError> {
-    apply_in_format(1, base, changes)
+    apply_in_format(FORMAT, base, changes)
 }
 
 /// [`apply`] with the defaults of a script or file format.
 pub fn apply_in_format<P: Presets>(
-    format: u64,
+    format: u32,
     base: Option<&Value>,
     changes: &[Override],
 ) -> Result<ClusterSetup<P>, FileError> {
-    let read = |resolve: Resolve| {
-        let mut setup = changed(base, changes, P::FIELD_KINDS, resolve)?;
-        let derives_nodes = format >= 2 && setup.get("nodes").is_none();
-        if format >= 2 {
-            fill(&mut setup, P::FORMAT_2_DEFAULTS, P::FIELD_KINDS)?;
-        }
-        let mut setup = json::read_setup_value::<P>(&setup)?;
-        setup.nodes = P::format_2_nodes(&setup.options).filter(|_| derives_nodes).unwrap_or(setup.nodes);
-        Ok(setup)
-    };
+    let read = |resolve: Resolve| Ok(complete(format, changed(base, changes, P::FIELD_KINDS, resolve)?)?);
     // As for a file, other spellings are tried only if the values cannot be read as they are.
     let setup = read(Given::as_given).or_else(|_: FileError| read(Given::canonical))?;
     setup.check().map_err(FileError::Invalid)?;
     Ok(setup)
 }
 
-/// Sets those of these fields that the setup leaves out.
-fn fill(setup: &mut Value, defaults: &[(&str, &str)], kinds: FieldKinds) -> Result<(), FormError> {
-    for (path, text) in defaults {
-        if path.split('.').try_fold(&*setup, |place, name| place.get(name)).is_none() {
-            // This fails only inside a value that the reader refuses next.
-            json::set(
-                setup,
-                path,
-                Given::Text((*text).to_owned()).as_given(&format!("setup.{path}"), kinds)?,
-            );
-        }
+/// Reads a setup, and gives the fields that it leaves out the defaults of this format. It does not check the bounds.
+pub(crate) fn complete<P: Presets>(format: u32, mut given: Value) -> Result<ClusterSetup<P>, FormError> {
+    add_former_defaults(P::NAME, format, &mut given);
+    let mut setup = json::read_setup_value::<P>(&given)?;
+    if let Some(nodes) = P::default_nodes(&setup.options).filter(|_| given.get("nodes").is_none()) {
+        setup.nodes = nodes;
     }
-    Ok(())
+    if let Some(timeout_us) = P::CLIENT_TIMEOUT_US.filter(|_| given.pointer("/client/timeout_us").is_none()) {
+        setup.client.timeout_us = timeout_us;
+    }
+    Ok(setup)
 }
 
 type Resolve = fn(&Given, &str, FieldKinds) -> Result<Value, FormError>;

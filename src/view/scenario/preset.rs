@@ -1,5 +1,8 @@
 //! The built-in scenarios.
 
+use lamplight_saved::format::{FORMAT, matters_to, restore_preset};
+
+use super::json::{setup_of, value_of};
 use super::spelling::same_name;
 use crate::lang::{Caption, Lang};
 use crate::protocol::{Commands, Participant, Watched};
@@ -17,6 +20,19 @@ pub struct Preset<P: Participant> {
     pub seed: u64,
     /// What the cluster starts from.
     pub setup: fn() -> ClusterSetup<P>,
+}
+
+impl<P: Participant> Preset<P> {
+    /// The setup and the seed that its name means in a link, file or script of this format.
+    pub fn in_format(&self, format: u32) -> (ClusterSetup<P>, u64) {
+        let (setup, mut seed) = ((self.setup)(), self.seed);
+        if format == FORMAT || !matters_to(P::NAME) {
+            return (setup, seed);
+        }
+        let mut former = value_of(&setup);
+        restore_preset(P::NAME, self.name, format, &mut former, &mut seed);
+        (setup_of(&former).unwrap_or(setup), seed)
+    }
 }
 
 /// What a field of a scenario file holds, where that decides which other spellings are accepted.
@@ -49,23 +65,16 @@ pub trait Presets: Watched + Commands {
     /// The nouns of its story that a script's `word` line can replace.
     const NOUNS: &'static [crate::naming::Noun] = &[];
 
-    /// The defaults of format 2 that differ from those of format 1: a path in the setup, and its value as a script writes it.
-    /// They are the real system's behavior. Saved scripts depend on them, so they never change once released.
-    const FORMAT_2_DEFAULTS: &'static [(&'static str, &'static str)] = &[];
+    /// The clients' default timeout in µs, if the simulator's is too short for this protocol.
+    const CLIENT_TIMEOUT_US: Option<u64> = None;
 
-    /// The default number of nodes in format 2, if it depends on the options.
-    fn format_2_nodes(_options: &Self::Options) -> Option<u16> {
+    /// The default number of nodes, if it depends on the options.
+    fn default_nodes(_options: &Self::Options) -> Option<u16> {
         None
     }
 
     /// The scenarios, the calmest first. There is at least one.
     fn presets() -> Vec<Preset<Self>>;
-
-    /// Whether release 5588e95 had the same effects for this reason, so that its event numbers still hold afterwards.
-    /// A newer protocol has no use for this.
-    fn is_as_in_first_release(_reason: &Self::Reason) -> bool {
-        false
-    }
 
     /// The scenario of this name.
     fn preset(name: &str) -> Option<Preset<Self>> {

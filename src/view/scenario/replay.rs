@@ -3,8 +3,10 @@
 use std::iter::Peekable;
 use std::vec::IntoIter;
 
+use lamplight_saved::first_release;
+
 use super::saved::{Differences, Evidence, Fingerprint, UNKNOWN_TARGET};
-use super::{Interrupted, Presets, Scenario, first_release};
+use super::{Interrupted, Presets, Scenario};
 use crate::protocol::{Commands, Participant, Watched};
 use crate::sim::{EventId, InterventionOf, Problem, Recording, Target, limits};
 
@@ -80,7 +82,7 @@ pub struct SavedReplay<P: Participant> {
     replay: Replay<P>,
     evidence: Evidence,
     differences: Differences,
-    /// Set once the run has left the steps that release 5588e95 took too.
+    /// Set once the run has left the steps that an outdated run took too.
     first_unreliable_event: Option<EventId>,
 }
 
@@ -91,7 +93,7 @@ impl<P: Presets> SavedReplay<P> {
         let covered = evidence.fingerprint.as_ref().map_or(0, |fingerprint| fingerprint.steps);
         replay.cursor = replay.cursor.max(covered.min(limits::STEPS_MAX));
         let differences =
-            Differences { is_first_release: evidence.is_first_release, ..Differences::default() };
+            Differences { is_outdated: evidence.is_outdated, ..Differences::default() };
         SavedReplay { replay, evidence, differences, first_unreliable_event: None }
     }
 
@@ -104,7 +106,7 @@ impl<P: Presets> SavedReplay<P> {
             if let Some(event) = act.event() {
                 let found = match &target {
                     Some(target) => target.find(recording.head(), event),
-                    None if evidence.is_first_release => {
+                    None if evidence.is_outdated => {
                         *unreliable = unreliable.or_else(|| first_release::first_unreliable_event(recording));
                         Some(event).filter(|_| unreliable.is_none_or(|first| event < first))
                     }

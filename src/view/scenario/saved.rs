@@ -44,14 +44,14 @@ impl Fingerprint {
 /// What is known of the run as it was when it was saved.
 #[derive(Clone, PartialEq, Debug, Default)]
 pub struct Evidence {
-    /// Missing in hand-written files, and in what releases up to d06d5f3 saved.
+    /// Missing in hand-written files, and in links of versions 1 and 2.
     pub fingerprint: Option<Fingerprint>,
     /// The event that each intervention acted on, by step.
     pub targets: SortedMap<u32, Target>,
     /// The steps of the interventions that were skipped.
     pub skipped: Vec<u32>,
-    /// Whether release 5588e95 saved it. The protocols have changed since.
-    pub is_first_release: bool,
+    /// Whether its protocol has changed since it was saved, so that it takes other steps.
+    pub is_outdated: bool,
 }
 
 impl Evidence {
@@ -74,8 +74,8 @@ impl Evidence {
 /// How a replay differs from the run that was saved. Skipped interventions are in the recording itself.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Default)]
 pub struct Differences {
-    /// See [`Evidence::is_first_release`].
-    pub is_first_release: bool,
+    /// See [`Evidence::is_outdated`].
+    pub is_outdated: bool,
     /// The steps do not match the fingerprint.
     pub has_other_steps: bool,
     /// How many interventions found their event under another number.

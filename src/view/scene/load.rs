@@ -31,7 +31,7 @@ fn read<P: Portray>(source: &str) -> Result<(Scenario<P>, Evidence), OpenCause> 
         }
         let read = link::read::<P>(&unpacked);
         return match (read.scenario, read.error) {
-            (Some(scenario), None | Some(LinkError::Earlier)) => Ok((scenario, read.evidence)),
+            (Some(scenario), None) => Ok((scenario, read.evidence)),
             (_, error) => Err(error.unwrap_or(LinkError::Damaged).into()),
         };
     }

@@ -33,9 +33,9 @@ pub(super) fn notices<P: Portray>(
     differences: Differences,
     lang: Lang,
 ) -> Vec<String> {
-    let Differences { is_first_release, has_other_steps, renumbered, early } = differences;
+    let Differences { is_outdated, has_other_steps, renumbered, early } = differences;
     let mut notices = Vec::new();
-    if is_first_release {
+    if is_outdated {
         let text = word!(
             lang,
             "This run was saved by an earlier version of Lamplight. The protocols and built-in scenarios have changed since, so it may replay differently.",

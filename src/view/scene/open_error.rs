@@ -79,16 +79,6 @@ impl OpenCause {
                 "The link is damaged: characters are missing or were changed. Ask the sender for a new copy.",
                 "链接已损坏：字符缺失或被改动。请让发送者重新发送。"
             )),
-            OpenCause::Link(LinkError::PresetChanged(name)) => say!(
-                lang,
-                "The scenario “{name}” has changed since the link was created, so this is not the same run.",
-                "场景“{name}”在链接生成之后有改动，因此这不是同一次运行。"
-            ),
-            OpenCause::Link(LinkError::Earlier) => plain(word!(
-                lang,
-                "The link was created by an earlier version of Lamplight, so the run may replay differently.",
-                "该链接由较早版本的 Lamplight 生成，重放结果可能不同。"
-            )),
             OpenCause::Link(LinkError::EarlierUnread) => plain(word!(
                 lang,
                 "The link was created by an earlier version of Lamplight, and its settings are no longer supported.",

@@ -446,10 +446,6 @@ impl<P: Portray> Workbench for OpenRun<P> {
         &self.name
     }
 
-    fn real_defaults(&self) -> Vec<(String, super::setting_value::SettingValue)> {
-        super::setting_value::real_defaults::<P>()
-    }
-
     fn omitted_options(&self) -> Vec<(&'static str, super::setting_value::SettingValue)> {
         P::setup_form(Lang::En).omitted
     }

@@ -1,6 +1,5 @@
 //! The value of one field of the setup dialog.
 
-use lamplight_scenario::{Presets, json, overrides};
 use serde::{Deserialize, Serialize};
 use serde_json::Value;
 
@@ -25,12 +24,4 @@ impl SettingValue {
             _ => None,
         }
     }
-}
-
-/// The paths of the options whose defaults format 2 changes, with their values there.
-pub(crate) fn real_defaults<P: Presets>() -> Vec<(String, SettingValue)> {
-    let setup = overrides::apply_in_format::<P>(2, None, &[]);
-    let options = setup.map(|setup| json::value_of(&setup.options)).unwrap_or_default();
-    let value = |path: &str| SettingValue::of(options.get(path.strip_prefix("options.")?)?);
-    P::FORMAT_2_DEFAULTS.iter().filter_map(|(path, _)| Some(((*path).to_owned(), value(path)?))).collect()
 }

@@ -4,7 +4,7 @@ use std::sync::Arc;
 
 use lamplight_scenario::overrides::{self, Override};
 use lamplight_scenario::saved::Evidence;
-use lamplight_scenario::{SavedReplay, aliases, starts_with_object};
+use lamplight_scenario::{SavedReplay, aliases, format, starts_with_object};
 
 use super::open_run::OpenRun;
 use super::portray::Portray;
@@ -102,28 +102,23 @@ fn find<'a>(among: &'a [Protocol], name: &str) -> Option<&'a Protocol> {
     aliases::find(among, name, |protocol| protocol.name)
 }
 
-/// A built-in scenario of this protocol, by the part of its name behind `raft/`; with this seed instead of its own.
-fn built_in<P: Portray>(name: &str, seed: Option<u64>) -> Option<Scenario<P>> {
-    let preset = P::preset(name)?;
-    let mut scenario = Scenario::of_setup((preset.setup)(), seed.unwrap_or(preset.seed));
-    scenario.preset = Some(preset.name);
-    Some(scenario)
-}
-
 pub(crate) fn open_preset<P: Portray>(name: &str, seed: Option<u64>) -> Begun {
     open_scenario::<P>(preset_at(name, seed).map_err(refused)?, Evidence::default(), None)
 }
 
-/// A built-in scenario from the part of its address after `raft/`, such as `calm?seed=7&step=40`.
+/// A built-in scenario from the part of its address after `raft/`, such as `calm?seed=7&step=40&format=3`.
 pub(crate) fn preset_at<P: Portray>(name: &str, seed: Option<u64>) -> Result<Scenario<P>, OpenCause> {
     let (name, place) = name.split_once('?').unwrap_or((name, ""));
     let figure = |key: &str| {
         let parts = place.split('&').filter_map(|part| part.split_once('='));
         parts.filter(|(name, _)| *name == key).find_map(|(_, figure)| figure.parse::<u64>().ok())
     };
-    let Some(mut scenario) = built_in::<P>(name, seed.or_else(|| figure("seed"))) else {
-        return Err(OpenCause::Unknown(format!("{}/{name}", P::NAME)));
-    };
+    let preset = P::preset(name).ok_or_else(|| OpenCause::Unknown(format!("{}/{name}", P::NAME)))?;
+    let named_format = figure("format").and_then(|format| u32::try_from(format).ok());
+    let (setup, own_seed) =
+        preset.in_format(named_format.unwrap_or_else(|| format::of_address(figure("step").is_some())));
+    let mut scenario = Scenario::of_setup(setup, seed.or_else(|| figure("seed")).unwrap_or(own_seed));
+    scenario.preset = Some(preset.name);
     let step = figure("step").unwrap_or(0).min(limits::STEPS_MAX.into());
     scenario.cursor = u32::try_from(step).unwrap_or(0);
     Ok(scenario)
@@ -176,8 +171,7 @@ fn add_possible_actions<P: Portray>(
 
 pub(crate) fn open_link<P: Portray>(unpacked: &Unpacked) -> Begun {
     let read = link::read::<P>(unpacked);
-    // An earlier version is a notice of the open run, not an error.
-    let cause = read.error.filter(|error| *error != LinkError::Earlier).map(OpenCause::Link);
+    let cause = read.error.map(OpenCause::Link);
     match (read.scenario, cause) {
         (Some(scenario), cause) => open_scenario(scenario, read.evidence, cause),
         (None, cause) => Err(refused(cause.unwrap_or(OpenCause::Link(LinkError::Damaged)))),

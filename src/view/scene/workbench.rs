@@ -118,11 +118,6 @@ pub trait Workbench {
     /// How many clients there are.
     fn clients(&self) -> u16;
 
-    /// The paths and values of the options that make it behave like the real system.
-    fn real_defaults(&self) -> Vec<(String, super::setting_value::SettingValue)> {
-        Vec::new()
-    }
-
     /// See `Portray::omitted_options`.
     fn omitted_options(&self) -> Vec<(&'static str, super::setting_value::SettingValue)> {
         Vec::new()

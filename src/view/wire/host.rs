@@ -161,7 +161,6 @@ impl Host {
             }
             Request::Naming => Ok(self.reply(&self.bench()?.naming())),
             Request::Experiment(call) => self.serve_experiment(call),
-            Request::RealDefaults => Ok(self.reply(&self.bench()?.real_defaults())),
             Request::OptionGroups { lang } => Ok(self.reply(&self.bench()?.option_groups(lang))),
             Request::OpenTimed { file, timed, seed, cursor, lang } => {
                 self.forget_opening();

@@ -382,11 +382,6 @@ impl Remote {
         self.screen_us.get()
     }
 
-    /// The paths and values of the options that format 2 changes.
-    pub async fn real_defaults(&self) -> Vec<(String, crate::scene::settings::SettingValue)> {
-        self.ask(Request::RealDefaults).await.unwrap_or_default()
-    }
-
     /// The headings of the setup dialog.
     pub async fn option_groups(&self, lang: Lang) -> Vec<crate::scene::option_group::OptionGroup> {
         self.ask(Request::OptionGroups { lang }).await.unwrap_or_default()

@@ -182,8 +182,6 @@ pub enum Request {
     SetBeats(Option<Lang>),
     /// See [`Remote::stop_at`](super::Remote::stop_at).
     StopAt(u32),
-    /// The reply is the list of the options that format 2 changes.
-    RealDefaults,
     /// The reply is the list of the setup dialog's headings.
     OptionGroups {
         lang: Lang,

@@ -1,5 +1,6 @@
 // The scripts that the editor can open: templates, examples and the author's drafts.
 
+import { withFirstFormat } from "../../view/saved/script.ts";
 import { say } from "../analysis/page.ts";
 import { html } from "../embed/dom.ts";
 import { linesOf, scriptProtocol, stopTexts } from "../embed/script-source.ts";
@@ -38,7 +39,7 @@ function plainTextDrafts(): Entry[] {
   stored.sort(([one], [other]) => Number(other === latest) - Number(one === latest));
   // A draft that was saved in the workbench may lack its first line, which the key then supplies.
   const hasProtocol = (text: string) => scriptProtocol(text) !== undefined || linesOf(text).some((line) => /^\s*(protocol|scenario)\b/i.test(line));
-  return stored.map(([key, text]) => ({ name: PLAIN_TEXT_PREFIX + key, text: hasProtocol(text) ? text : `protocol ${key.split(".")[0]}\n${text}` }));
+  return stored.map(([key, text]) => ({ name: PLAIN_TEXT_PREFIX + key, text: withFirstFormat(hasProtocol(text) ? text : `protocol ${key.split(".")[0]}\n${text}`) }));
 }
 
 /** Every script that the author has edited, newest first. */
@@ -54,7 +55,7 @@ export function deleteDraft(text: string): void {
 /** The script to open if the URL has none. */
 export function firstScript(protocol: string | undefined): string {
   const scripts = [...drafts(), ...templates().map(({ text }) => text)];
-  return scripts.find((text) => !protocol || knownProtocol(text) === protocol) ?? `protocol ${protocol ?? protocols()[0]}\nformat 2\n\nwait 500ms\n`;
+  return scripts.find((text) => !protocol || knownProtocol(text) === protocol) ?? `protocol ${protocol ?? protocols()[0]}\n\nwait 500ms\n`;
 }
 
 /** As in "2. raft: east wins the election." The oldest draft has the number 1. */

@@ -10,6 +10,9 @@ import { findEngine, sourceFor } from "./own-engine.ts";
 import { scriptProtocol } from "./script-source.ts";
 import { protocolAdvice, protocolOf, protocols } from "./source.js";
 
+/** `FORMAT` in src/view/saved/format.rs. An address names it, so that it keeps its run if a built-in scenario changes. */
+const FORMAT = 3;
+
 export { EngineFault, protocols };
 
 /** The position that ends a message of the engine's JSON parser. The caller never saw that JSON. */
@@ -265,7 +268,7 @@ export class Cluster {
   /** What opens this run on the page: the name of a scenario that nobody has changed with its place, else the exact run, with its script's names and stops. */
   async address() {
     const { scenario, seed, step } = this.#figure.place;
-    return this.#isPlain ? `${scenario}?seed=${seed}&step=${step}` : this.draw({ picture: "link" });
+    return this.#isPlain ? `${scenario}?seed=${seed}&step=${step}&format=${FORMAT}` : this.draw({ picture: "link" });
   }
 
   /** The exact run, as a scenario file. */

@@ -111,8 +111,6 @@ pub(crate) struct Known {
     pub labels: super::option_names::Labels,
     /// The headings that they are grouped under.
     pub groups: Vec<crate::scene::option_group::OptionGroup>,
-    /// The paths and values of the options that format 2 changes.
-    pub real_defaults: Vec<(String, crate::scene::settings::SettingValue)>,
     /// What a chaos experiment would run.
     pub experiment: super::dialogs::experiment::Target,
     /// The script that the run was opened from.

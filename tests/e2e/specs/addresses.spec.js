@@ -9,7 +9,7 @@ const SCRIPT = '# Mine.\nprotocol raft\nsay "It opens."';
 const PACKED = deflateRawSync(SCRIPT).toString("base64url");
 
 test("links survive final punctuation and percent-encoding", async ({ page }) => {
-  await page.goto(`./editor.html#script1%3D${PACKED}).`);
+  await page.goto(`./editor.html#script2%3D${PACKED}).`);
   await expect(page.getByRole("textbox", { name: "Script" })).toHaveText(SCRIPT.replaceAll("\n", ""));
 
   await openPage(page, "./#raft/leader-crash?step%3D40。");
@@ -28,10 +28,10 @@ test("links survive final punctuation and percent-encoding", async ({ page }) =>
 test("the URL follows the reader although its path begins with two slashes", async ({ page }) => {
   const site = await serve({ folder });
   try {
-    await page.goto(`${site.url}/editor.html#script1=${PACKED}`);
+    await page.goto(`${site.url}/editor.html#script2=${PACKED}`);
     const before = page.url();
     await page.getByRole("textbox", { name: "Script" }).pressSequentially("# ");
-    await expect(page).toHaveURL(({ href, pathname, hash }) => href !== before && pathname === "//editor.html" && hash.startsWith("#script1="));
+    await expect(page).toHaveURL(({ href, pathname, hash }) => href !== before && pathname === "//editor.html" && hash.startsWith("#script2="));
 
     await openPage(page, `${site.url}/index.html?tour=raft`);
     await page.locator(".tour-next").click();

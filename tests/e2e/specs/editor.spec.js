@@ -27,7 +27,7 @@ const partsOf = (page) => ({
 });
 
 async function openEditor(page, script = STORY, name = "editor.html") {
-  await page.goto(`./${name}#script1=${deflateRawSync(script).toString("base64url")}`);
+  await page.goto(`./${name}#script2=${deflateRawSync(script).toString("base64url")}`);
   await expect(page.locator("#summary")).not.toBeEmpty();
   return partsOf(page);
 }
@@ -170,7 +170,7 @@ test("drafts survive a reload, a link and a template, and those of 0.4.0 open", 
   await field.press("ControlOrMeta+Home");
   expect(await draftOf(page)).toContain("Typed.");
   await page.keyboard.insertText("# Mine.\n");
-  await expect(page).toHaveURL(/#script1=/);
+  await expect(page).toHaveURL(/#script2=/);
   const link = page.url();
   await open("2. paxos: From 0.4.0.");
   await expect(field).toContainText("Typed.");

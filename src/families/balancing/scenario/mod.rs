@@ -10,9 +10,6 @@ use setups::with;
 use crate::protocol::{Balancing, Policy};
 
 impl Presets for Balancing {
-    const FORMAT_2_DEFAULTS: &'static [(&'static str, &'static str)] =
-        &[("options.check_ends_ejection", "true")];
-
     const FIELD_KINDS: &'static [(&'static str, FieldKind)] = &[
         ("arrivals", FieldKind::Choice),
         ("discipline", FieldKind::Choice),

@@ -15,7 +15,6 @@
 //! | 42 ms | the decision is durable and is told |
 //! | 46 ms | the participants learn it |
 
-mod first_release;
 mod paxos_commit;
 mod three_phase;
 mod two_phase;
@@ -50,10 +49,6 @@ impl<V: Staged> Presets for Node<V> {
     const NOUNS: &'static [Noun] = &[BANK, ACCOUNT, MONEY];
 
     const POINTS: &'static [(&'static str, &'static str)] = V::POINTS;
-
-    fn is_as_in_first_release(reason: &Self::Reason) -> bool {
-        first_release::is_unchanged(reason)
-    }
 
     fn presets() -> Vec<Preset<Node<V>>> {
         V::presets()

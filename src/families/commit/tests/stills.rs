@@ -26,7 +26,6 @@ fn an_abort_shows_both_votes_and_no_commit() {
 #[test]
 fn a_decision_that_the_script_drops_leaves_a_mark() {
     let text = r#"protocol two-phase-commit
-format 2
 nodes 3
 c1 transfer 30 from alice@n2 to bob@n3
 expect 2 nodes are in doubt

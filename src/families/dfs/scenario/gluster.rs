@@ -45,8 +45,6 @@ fn contention() -> Setup {
 }
 
 impl Presets for Gluster {
-    const FORMAT_2_DEFAULTS: &'static [(&'static str, &'static str)] = &[("options.blocking_locks", "true")];
-
     const POINTS: &'static [(&'static str, &'static str)] = &[
         ("gluster/placement", "c2 was answered"),
         ("gluster/no-changelog", "violated"),

@@ -76,9 +76,6 @@ fn power_cut_after_close(write: &str) -> Setup {
 }
 
 impl Presets for Hdfs {
-    const FORMAT_2_DEFAULTS: &'static [(&'static str, &'static str)] =
-        &[("options.replace_datanode", "true"), ("options.close_without_sync", "true")];
-
     const POINTS: &'static [(&'static str, &'static str)] = &[
         ("hdfs/pipeline", "n1.length = 3"),
         ("hdfs/early-ack", "violated"),

@@ -9,8 +9,6 @@ use lamplight_scene::word;
 use crate::protocol::Monitoring;
 
 impl Presets for Monitoring {
-    const FORMAT_2_DEFAULTS: &'static [(&'static str, &'static str)] = &[("options.prometheus_3", "true")];
-
     const POINTS: &'static [(&'static str, &'static str)] = &[
         ("monitoring/scrape", "cluster.seen_rate >= 25"),
         ("monitoring/negative-rate", "violated"),

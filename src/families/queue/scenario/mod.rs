@@ -9,9 +9,6 @@ use lamplight_scene::word;
 use crate::protocol::{Acks, Delivery, OffsetReset, Queue};
 
 impl Presets for Queue {
-    const FORMAT_2_DEFAULTS: &'static [(&'static str, &'static str)] =
-        &[("options.auto_offset_reset", "latest"), ("options.elect_last_known_leader", "true")];
-
     const FIELD_KINDS: &'static [(&'static str, FieldKind)] = &[
         ("acks", FieldKind::Choice),
         ("assignor", FieldKind::Choice),

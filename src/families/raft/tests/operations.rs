@@ -104,7 +104,6 @@ fn a_write_that_is_acknowledged_after_the_recovery_is_lost() {
 /// n1 and n2 commit a write that n3 lacks, and its response is lost.
 const UNHEARD_WRITE: &str = "
 protocol raft
-format 2
 nodes 3
 fire election timer of n1
 when every node.commit_index = 1: partition n3

@@ -9,9 +9,6 @@ use lamplight_scene::word;
 use crate::protocol::{Detector, Swim};
 
 impl Presets for Swim {
-    const FORMAT_2_DEFAULTS: &'static [(&'static str, &'static str)] =
-        &[("options.fixed_ack_timeout", "true"), ("options.phi_pause_us", "300ms")];
-
     const FIELD_KINDS: &'static [(&'static str, FieldKind)] = &[("detector", FieldKind::Choice)];
 
     const POINTS: &'static [(&'static str, &'static str)] = &[

@@ -12,12 +12,7 @@ use crate::protocol::{Isolation, Transactions};
 const SEED: u64 = 3;
 
 impl Presets for Transactions {
-    const FORMAT_2_DEFAULTS: &'static [(&'static str, &'static str)] = &[
-        ("nodes", "11"),
-        ("client.timeout_us", "10s"),
-        ("options.hold_safe_point", "true"),
-        ("options.probe_destination", "true"),
-    ];
+    const CLIENT_TIMEOUT_US: Option<u64> = Some(10_000_000);
 
     const FIELD_KINDS: &'static [(&'static str, FieldKind)] = &[
         ("isolation", FieldKind::Choice),
@@ -42,7 +37,7 @@ impl Presets for Transactions {
         ("transactions/bank", "any node.commit_records >= 2"),
     ];
 
-    fn format_2_nodes(options: &Self::Options) -> Option<u16> {
+    fn default_nodes(options: &Self::Options) -> Option<u16> {
         Some(options.nodes(3))
     }
 

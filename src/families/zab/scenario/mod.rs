@@ -16,13 +16,6 @@ type Act = InterventionOf<Zab>;
 type Text = fn(Lang) -> &'static str;
 
 impl Presets for Zab {
-    const FORMAT_2_DEFAULTS: &'static [(&'static str, &'static str)] = &[
-        ("options.snap_across_epochs", "true"),
-        ("options.join_by_quorum", "true"),
-        ("options.fail_queued_requests", "true"),
-        ("options.separate_committed_log", "true"),
-    ];
-
     const POINTS: &'static [(&'static str, &'static str)] = &[
         ("zab/calm", "n4.completed >= 1"),
         ("zab/watch", "n5.completed >= 2"),

@@ -61,8 +61,8 @@ pub trait Machine {
     /// The names of the protocol's built-in scenarios, without the protocol's own.
     fn presets(&self) -> Vec<&'static str>;
 
-    /// See [`crate::Presets::FORMAT_2_DEFAULTS`].
-    fn format_2_defaults(&self) -> &'static [(&'static str, &'static str)];
+    /// Whether a script's `format` line can change this protocol's runs.
+    fn depends_on_format(&self) -> bool;
 
     /// Adds timed actions to the setup, and starts again.
     fn schedule(&mut self, timed: &[Scripted<Action>], lang: Lang) -> Result<(), String>;

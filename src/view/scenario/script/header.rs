@@ -3,9 +3,9 @@
 use super::guide::{addressed_names, is_figure_line, is_given};
 use super::report::Parsed;
 use super::words::{Line, Words, echo, raw_lines};
-use super::{BYTES_MAX, FORMAT, deployment};
+use super::{BYTES_MAX, deployment};
 use crate::FieldKind;
-use crate::json::{FileError, preset_of, value_of};
+use crate::json::{FORMAT, FileError, preset_of, value_of};
 use crate::lang::Lang;
 use crate::naming::Naming;
 use crate::overrides::{self, Given, Override};
@@ -24,7 +24,7 @@ const PATH_BYTES_MAX: usize = 256;
 pub(super) const KEYWORDS: [(&str, &str); 8] = [
     ("protocol", "protocol raft"),
     ("scenario", "scenario raft/calm"),
-    ("format", "format 2"),
+    ("format", "format 1"),
     ("seed", "seed 7"),
     ("nodes", "nodes 3"),
     ("clients", "clients 2"),
@@ -65,7 +65,7 @@ pub struct Source<'a> {
     /// The built-in scenario to start from, such as `raft/calm`.
     pub preset: Option<&'a str>,
     pub seed: Option<u64>,
-    pub format: u64,
+    pub format: u32,
     pub changes: &'a [Override],
 }
 
@@ -80,10 +80,11 @@ impl Source<'_> {
             return Ok(Scenario::of_setup(setup, self.seed.unwrap_or(1)));
         };
         let preset = preset_of::<P>(name).ok_or_else(|| FileError::Preset(name.to_owned()))?;
-        let (setup, seed) = ((preset.setup)(), self.seed.unwrap_or(preset.seed));
+        let (setup, seed) = preset.in_format(self.format);
+        let seed = self.seed.unwrap_or(seed);
         Ok(match self.changes {
             [] => Scenario { preset: Some(preset.name), ..Scenario::of_setup(setup, seed) },
-            changes => Scenario::of_setup(overrides::apply(Some(&value_of(&setup)), changes)?, seed),
+            changes => Scenario::of_setup(overrides::apply_in_format(self.format, Some(&value_of(&setup)), changes)?, seed),
         })
     }
 }
@@ -96,7 +97,7 @@ pub(super) struct Header<'t, M> {
     /// The built-in scenario's name.
     preset: Option<Words<'t>>,
     pub seed: Option<u64>,
-    format: Option<u64>,
+    format: Option<u32>,
     changes: Vec<Override>,
     /// Where the script makes each change.
     places: Vec<Words<'t>>,
@@ -165,7 +166,7 @@ impl<'t, M> Header<'t, M> {
                 "protocol" | "scenario" => header.read_source(&mut words, *keyword == "scenario", among)?,
                 "format" => {
                     let at = words;
-                    if !(1..=FORMAT).contains(header.format.insert(words.number()?)) {
+                    if !(1..=FORMAT).contains(header.format.insert(words.number()?.try_into().unwrap_or(0))) {
                         return Err(at.expected(word!(
                             at.lang,
                             "a format that this version supports",
@@ -262,17 +263,13 @@ impl<'t, M> Header<'t, M> {
         })
     }
 
-    /// Says which of these defaults of format 2 a script misses because it names no format.
-    pub(super) fn format_hint(&self, defaults: &[(&str, &str)], lang: Lang) -> Option<String> {
-        let is_set =
-            |path: &str| self.changes.iter().any(|it| join_words(&it.path, '_') == join_words(path, '_'));
-        let missed = defaults.iter().filter(|(path, _)| !is_set(path));
-        let list = Vec::from_iter(missed.map(|(path, value)| format!("{path} = {value}"))).join(", ");
-        (self.format.is_none() && self.preset.is_none() && !list.is_empty()).then(|| {
-            say!(
+    /// What to try if the script fails, because it may have been written for earlier defaults.
+    pub(super) fn format_remedy(&self, machine: &dyn Machine, lang: Lang) -> Option<&'static str> {
+        (self.format.is_none() && machine.depends_on_format()).then(|| {
+            word!(
                 lang,
-                "Add `format 2` for the real system's defaults ({list}), or `format 1` to keep the old ones.",
-                "添加 `format 2` 可使用真实系统的默认值（{list}）；添加 `format 1` 则保留旧的默认值。"
+                "If this script worked in an earlier version, add the line `format 1` to keep that version's defaults.",
+                "如果此脚本在较早的版本中可以运行，请添加一行 `format 1` 以保留该版本的默认值。"
             )
         })
     }
@@ -288,7 +285,7 @@ impl<'t, M> Header<'t, M> {
             return Err(first.expected(word!(lang, "`protocol` or `scenario`", "`protocol` 或 `scenario`")));
         };
         let preset = self.preset.map(|at| unquote(at.peek()));
-        let format = self.format.unwrap_or(1);
+        let format = self.format.unwrap_or(FORMAT);
         let with = |changes| start(&Source { preset, seed: self.seed, format, changes });
         // As in a command, a name is tried only where the text is refused as typed.
         let addressed: Vec<Override> =

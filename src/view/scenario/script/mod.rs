@@ -39,7 +39,5 @@ pub use viewpoint::{BROKEN_RULE, Viewpoint};
 pub use what_if::{Mood, Trial, VerdictId, WhatIf};
 pub use words::without_comments;
 
-/// The newest version of the language. A script without a `format` line has version 1.
-pub const FORMAT: u64 = 2;
 /// The longest script, in bytes.
 pub const BYTES_MAX: usize = 1024 * 1024;

@@ -14,9 +14,10 @@ use crate::{Presets, Scenario};
 pub fn print<P: Presets>(scenario: &Scenario<P>, written: fn(InterventionOf<P>) -> Action) -> String {
     let preset = scenario.preset.and_then(P::preset);
     let preset = preset.map(|preset| (preset.name, preset.seed, value_of(&(preset.setup)())));
-    let (setup, default) = (value_of(&*scenario.setup), value_of(&ClusterSetup::<P>::default()));
-    let names_format = !P::FORMAT_2_DEFAULTS.is_empty();
-    header(P::NAME, names_format, scenario.seed, &setup, &default, preset)
+    let mut default = ClusterSetup::<P>::default();
+    default.client.timeout_us = P::CLIENT_TIMEOUT_US.unwrap_or(default.client.timeout_us);
+    default.nodes = P::default_nodes(&scenario.setup.options).unwrap_or(default.nodes);
+    header(P::NAME, scenario.seed, &value_of(&*scenario.setup), &value_of(&default), preset)
         + &lines(&Plan::of(scenario, written).sequence)
 }
 
@@ -90,7 +91,6 @@ fn line(statement: &Statement, named: &[String]) -> String {
 /// The shorter of the headers that start from the scenario's preset and from the protocol's defaults.
 fn header(
     protocol: &str,
-    names_format: bool,
     seed: u64,
     setup: &Value,
     default: &Value,
@@ -100,8 +100,7 @@ fn header(
         let seed = if seed == base_seed { String::new() } else { format!("seed {seed}\n") };
         first + &seed + &settings(setup, base)
     };
-    let format = if names_format { "format 1\n" } else { "" };
-    let plain = from(format!("protocol {protocol}\n{format}"), 1, default);
+    let plain = from(format!("protocol {protocol}\n"), 1, default);
     match preset.map(|(name, seed, base)| {
         (base == *setup, from(format!("scenario {protocol}/{name}\n"), seed, &base))
     }) {

@@ -52,6 +52,13 @@ impl ScriptError {
         let suggestion = Some(suggestion).filter(|suggestion| !suggestion.is_empty());
         Box::new(ScriptError { line, column, message, suggestion, text })
     }
+
+    /// The same error with a further suggestion.
+    pub(super) fn with_remedy(self: Box<Self>, remedy: Option<&str>, lang: Lang) -> Box<Self> {
+        let Some(remedy) = remedy else { return self };
+        let suggestion = say!(lang, "{} {remedy}", "{}{remedy}", self.suggestion.unwrap_or_default());
+        ScriptError::new(self.line, self.column, self.message, suggestion.trim_start().to_owned(), lang)
+    }
 }
 
 pub(super) type Parsed<T> = Result<T, Box<ScriptError>>;

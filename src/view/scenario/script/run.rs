@@ -204,7 +204,7 @@ fn run_into<M: AsMut<dyn Machine>>(
         origins.insert(0, Origin { start: first, leader: None });
     }
     plan.timed.extend_from_slice(variation.timed);
-    execution.hints.extend(header.format_hint(machine.format_2_defaults(), lang));
+    let remedy = header.format_remedy(machine, lang);
     execution.hints.extend(header.numbering_hint(machine, lang));
     execution.hints.extend(slips::trailing_marks(&plan.sequence, &origins));
     execution.hints.extend(slips::repeated_answers(&plan.sequence, &origins));
@@ -224,6 +224,9 @@ fn run_into<M: AsMut<dyn Machine>>(
     (execution.machine, execution.plan) = (Some(started), plan);
     execution.expectations =
         outcome.observations.iter().map(|seen| expectation(seen, origin(seen.statement))).collect();
+    if let Some((failed, remedy)) = execution.expectations.iter_mut().find(|it| !it.holds).zip(remedy) {
+        failed.message = say!(lang, "{} {remedy}", "{}{remedy}", failed.message);
+    }
     execution.warnings =
         outcome.refusals.iter().map(|refusal| warning(refusal, origin(refusal.statement))).collect();
     execution.hints.extend(outcome.near_misses.iter().map(|(statement, condition)| {
@@ -237,7 +240,7 @@ fn run_into<M: AsMut<dyn Machine>>(
     if matches!(outcome.halt, Some(Halt { cause: HaltCause::Impossible(_), .. })) {
         execution.hints.extend(slips::lasting_delay(&origins));
     }
-    outcome.halt.map_or(Ok(()), |halt| Err(error(&halt, origin(halt.statement), &roles)))?;
+    outcome.halt.map_or(Ok(()), |halt| Err(error(&halt, origin(halt.statement), &roles).with_remedy(remedy, lang)))?;
     ending?;
     execution.what_if = what_if.map(|block| within_limit(block, &execution.guide, lang)).transpose()?;
     Ok(())

@@ -211,8 +211,8 @@ impl<P: Portray> Machine for MachineOf<P> {
         P::presets().iter().map(|preset| preset.name).collect()
     }
 
-    fn format_2_defaults(&self) -> &'static [(&'static str, &'static str)] {
-        P::FORMAT_2_DEFAULTS
+    fn depends_on_format(&self) -> bool {
+        lamplight_scenario::format::matters_to(P::NAME)
     }
 
     fn schedule(&mut self, timed: &[Scripted<Action>], lang: Lang) -> Result<(), String> {

@@ -14,7 +14,7 @@ use std::rc::Rc;
 pub use lamplight_scenario::plan::STEPS_MAX;
 use lamplight_scenario::plan::{Outcome, Plan};
 use lamplight_scenario::script::{self as language, Execution, Variation};
-pub use lamplight_scenario::script::{BYTES_MAX, Expectation, FORMAT, ScriptError, protocol_of};
+pub use lamplight_scenario::script::{BYTES_MAX, Expectation, ScriptError, protocol_of};
 pub use lamplight_scenario::script::{Guide, Slot, Stop};
 use serde::Serialize;
 use serde::de::DeserializeOwned;

@@ -403,7 +403,6 @@ impl Page {
             (None, Some(Dialog::Setup)) => {
                 (known.settings, known.labels) = run.settings(lang).await;
                 known.groups = run.option_groups(lang).await;
-                known.real_defaults = run.real_defaults().await;
             }
             _ => {}
         }

@@ -396,7 +396,6 @@ impl Page {
             }
             Some(Dialog::Setup) => {
                 html! { <SetupDialog {ui} known={known.settings.clone()} labels={known.labels.clone()} groups={known.groups.clone()}
-                real_defaults={known.real_defaults.clone()}
                 wrong={self.wrong.clone()} {refusal} /> }
             }
             Some(Dialog::Experiment) => html! { <ExperimentDialog {ui} target={known.experiment.clone()} /> },

@@ -28,8 +28,6 @@ pub(crate) struct SetupProps {
     pub labels: Labels,
     /// The headings that they are grouped under.
     pub groups: Vec<OptionGroup>,
-    /// The paths and values of the options that format 2 changes.
-    pub real_defaults: Vec<(String, SettingValue)>,
     /// What was wrong with the last attempt.
     pub wrong: Rc<Vec<WrongSetting>>,
     /// What else was wrong.
@@ -70,17 +68,6 @@ pub(crate) fn SetupDialog(props: &SetupProps) -> Html {
             typed.set(good);
             unreadable.set(bad);
         }
-    };
-    let use_real_defaults = {
-        let typed = typed.clone();
-        let unreadable = unreadable.clone();
-        let real = BTreeMap::from_iter(props.real_defaults.clone());
-        Callback::from(move |_| {
-            unreadable.set(
-                (*unreadable).clone().into_iter().filter(|(path, _)| !real.contains_key(path)).collect(),
-            );
-            typed.set((*typed).clone().into_iter().chain(real.clone()).collect());
-        })
     };
     let field = |setting: &Setting| {
         let path = &setting.path;
@@ -125,11 +112,6 @@ pub(crate) fn SetupDialog(props: &SetupProps) -> Html {
                     "The run restarts with the same seed. Use “Conditions” to change the network, disks and clients at any step.",
                     "运行将以相同的种子重新开始。网络、磁盘与客户端在“环境”中设置，可随时更改。") }</p>
                 <div class="button-row">
-                    if !props.real_defaults.is_empty() {
-                        <button type="button" class="boxed" onclick={use_real_defaults}>
-                            { word!(lang, "Use the real system's defaults", "使用真实系统的默认值") }
-                        </button>
-                    }
                     <button type="button" class="boxed" onclick={ui.on(Ask::Close)}>{ word!(lang, "Cancel", "取消") }</button>
                     <button type="submit" class="strong" disabled={!unreadable.is_empty()}>{ word!(lang, "Start the run", "开始运行") }</button>
                 </div>

@@ -1,7 +1,7 @@
 //! Compresses the text of a link, and checks that it is whole.
 //!
-//! Versions 1 and 2 deflate a CRC-32C of the text, followed by the text. Version 3 leaves the first line, the protocol's
-//! name, uncompressed in front, so that a script can choose an engine. It deflates the checksum and the other lines with
+//! Versions 1 and 2 deflate a CRC-32C of the text, followed by the text. Later versions leave the first line, the protocol's
+//! name, uncompressed in front, so that a script can choose an engine. They deflate the checksum and the other lines with
 //! a preset dictionary (as in RFC 1950 §2.2), which spares each link the field names.
 
 use crc::{CRC_32_ISCSI, Crc, NoTable};
@@ -11,12 +11,12 @@ use miniz_oxide::deflate::core::{
 use miniz_oxide::inflate::decompress_to_vec_with_limit;
 
 /// Links are short, so they need no table, which would be a part of every first visit.
-pub(super) static CHECKSUM: Crc<u32, NoTable> = Crc::<u32, NoTable>::new(&CRC_32_ISCSI);
+static CHECKSUM: Crc<u32, NoTable> = Crc::<u32, NoTable>::new(&CRC_32_ISCSI);
 
 /// The most bytes that a fragment may inflate to.
 const INFLATED_BYTES_MAX: usize = 2 * 1024 * 1024;
 
-/// Part of version 3: changing one byte of it would break every saved link.
+/// Part of the format: changing one byte of it would break every saved link.
 const DICTIONARY: &str = concat!(
     r#"{"chaos":{"chaos":{"beat_us_mean":,"clock":1,"corrupt_tail":0,"crash":,"cut":,"delay":,"delay_us_max":,"#,
     r#""disks_lost_max":0,"drop":,"duplicate":,"duplication_ppm":,"heal":,"hold":,"lose_disk":0,"loss_ppm":,"#,
