@@ -10,7 +10,33 @@ use serde_json::Value;
 const EXAMINED_STEPS_MAX: u32 = 500;
 
 /// The reasons of a transaction that commits without a retry, which is the only run that is unchanged since that release.
-const UNCHANGED_COMMIT_REASONS: &[&str] = &["starts", "takes_part", "limits_work", "sends_work", "will_repeat", "limits_wait_for_prepare", "updates", "work_done", "forces_initiation", "asks_for_votes", "limits_voting", "forces_prepared", "limits_doubt", "votes_yes", "votes_read_only", "limits_pre_commit", "pre_commits", "acknowledges_pre_commit", "commits_after_pre_commit", "decides_commit", "tells_decision", "learns_decision", "acknowledges", "forgets", "forgets_by_presumption"];
+const UNCHANGED_COMMIT_REASONS: &[&str] = &[
+    "starts",
+    "takes_part",
+    "limits_work",
+    "sends_work",
+    "will_repeat",
+    "limits_wait_for_prepare",
+    "updates",
+    "work_done",
+    "forces_initiation",
+    "asks_for_votes",
+    "limits_voting",
+    "forces_prepared",
+    "limits_doubt",
+    "votes_yes",
+    "votes_read_only",
+    "limits_pre_commit",
+    "pre_commits",
+    "acknowledges_pre_commit",
+    "commits_after_pre_commit",
+    "decides_commit",
+    "tells_decision",
+    "learns_decision",
+    "acknowledges",
+    "forgets",
+    "forgets_by_presumption",
+];
 
 /// Whether that release wrote this scenario file. It has format 1 like later ones, but only that release wrote out the
 /// rules that are not broken, along with every other field.

@@ -67,7 +67,8 @@ pub fn of_address(has_step: bool) -> u32 {
 /// A script from the time when a missing `format` line meant format 1, with that line.
 pub fn with_first_format(script: &str) -> String {
     let script = script.trim_start_matches('\u{feff}');
-    let is_format = |line: &str| line.trim_start().get(..6).is_some_and(|word| word.eq_ignore_ascii_case("format"));
+    let is_format =
+        |line: &str| line.trim_start().get(..6).is_some_and(|word| word.eq_ignore_ascii_case("format"));
     if script.split(['\n', '\r']).any(is_format) { script.to_owned() } else { format!("format 1\n{script}") }
 }
 

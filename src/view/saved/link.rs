@@ -62,7 +62,9 @@ pub enum LinkError {
     #[error("unknown scenario `{0}`")]
     Preset(String),
     /// It was made by an earlier version, and what it starts from cannot be read any more.
-    #[error("the link was created by an earlier version of Lamplight, and its settings are no longer supported")]
+    #[error(
+        "the link was created by an earlier version of Lamplight, and its settings are no longer supported"
+    )]
     EarlierUnread,
     /// Its figures are not valid.
     #[error("{}", .0.iter().map(ToString::to_string).collect::<Vec<_>>().join("; "))]

@@ -21,7 +21,6 @@ pub const JSON_BYTES_MAX: usize = 4 * 1024 * 1024;
 /// The same for a tape, which also holds all that an external program printed.
 pub const TAPE_BYTES_MAX: usize = 64 * 1024 * 1024;
 
-
 /// How many acts that cannot be are named, of many.
 const WRONG_MAX: usize = 10;
 

@@ -2,8 +2,8 @@
 
 use std::sync::Arc;
 
-pub use lamplight_saved::link::{LINK_CHARS_MAX, LinkError, PREFIX, Unpacked, VERSION, fragment_of, unpack};
 use lamplight_saved::link::{Contents, pack, take};
+pub use lamplight_saved::link::{LINK_CHARS_MAX, LinkError, PREFIX, Unpacked, VERSION, fragment_of, unpack};
 use lamplight_saved::{first_release, format};
 use serde::Deserialize;
 use serde_json::Value;
@@ -46,7 +46,11 @@ fn read_run<P: Presets>(unpacked: &Unpacked) -> Result<Read<P>, LinkError> {
         (Some(mut setup), _) => {
             format::add_former_defaults(P::NAME, format, &mut setup);
             let is_unsupported = is_outdated && unpacked.whole;
-            setup_of(&setup).ok_or(if is_unsupported { LinkError::EarlierUnread } else { LinkError::Damaged })?
+            setup_of(&setup).ok_or(if is_unsupported {
+                LinkError::EarlierUnread
+            } else {
+                LinkError::Damaged
+            })?
         }
         (None, Some(preset)) => preset.in_format(format).0,
         (None, None) => return Err(LinkError::Preset(name.unwrap_or_default())),

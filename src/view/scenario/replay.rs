@@ -92,8 +92,7 @@ impl<P: Presets> SavedReplay<P> {
         let mut replay = Replay::new(scenario);
         let covered = evidence.fingerprint.as_ref().map_or(0, |fingerprint| fingerprint.steps);
         replay.cursor = replay.cursor.max(covered.min(limits::STEPS_MAX));
-        let differences =
-            Differences { is_outdated: evidence.is_outdated, ..Differences::default() };
+        let differences = Differences { is_outdated: evidence.is_outdated, ..Differences::default() };
         SavedReplay { replay, evidence, differences, first_unreliable_event: None }
     }
 

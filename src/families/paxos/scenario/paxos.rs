@@ -20,6 +20,11 @@ impl Presets for Synod {
         &[("proposers", FieldKind::Nodes), ("acceptors", FieldKind::Nodes), ("learners", FieldKind::Nodes)];
 
     const POINTS: &'static [(&'static str, &'static str)] = &[
+        ("paxos/one-proposer", "c1 was answered"),
+        ("paxos/second-proposer", "any node learned tea and c2 was answered"),
+        ("paxos/livelock", "any node.ballot >= 3.n2"),
+        ("paxos/lost-promise", "violated"),
+        ("paxos/disjoint-quorums", "violated"),
         ("paxos/calm", "c1 was answered"),
         ("paxos/duel", "any node.ballot >= 3.n2"),
         ("paxos/duel-back-off", "n2.chosen != none"),
@@ -29,15 +34,41 @@ impl Presets for Synod {
         ("paxos/minority", "cluster.split and n3.chosen != none"),
         ("paxos/flexible", "3 nodes are down and n1.chosen != none"),
         ("paxos/flexible-broken", "violated"),
-        ("paxos/one-proposer", "c1 was answered"),
-        ("paxos/second-proposer", "any node learned tea and c2 was answered"),
-        ("paxos/livelock", "any node.ballot >= 3.n2"),
-        ("paxos/lost-promise", "violated"),
-        ("paxos/disjoint-quorums", "violated"),
     ];
 
     fn presets() -> Vec<Preset<Synod>> {
         vec![
+            // The first is the widget's default, so those that the workbench offers come first.
+            preset(
+                "one-proposer",
+                |l| word!(l, "Choosing one value", "选定一个值"),
+                one_proposer_text,
+                one_proposer,
+            ),
+            preset(
+                "second-proposer",
+                |l| word!(l, "A second proposer takes over", "第二个提议者接手"),
+                second_proposer_text,
+                second_proposer,
+            ),
+            preset(
+                "livelock",
+                |l| word!(l, "Two proposers livelock", "两个提议者陷入活锁"),
+                livelock_text,
+                livelock,
+            ),
+            preset(
+                "lost-promise",
+                |l| word!(l, "An acceptor loses its promise", "接受者丢失承诺"),
+                lost_promise_text,
+                lost_promise,
+            ),
+            preset(
+                "disjoint-quorums",
+                |l| word!(l, "Quorums that are too small", "法定人数太少"),
+                disjoint_quorums_text,
+                disjoint_quorums,
+            ),
             preset("calm", |l| word!(l, "A single proposer", "单个提议者"), calm_text, calm),
             preset("duel", |l| word!(l, "Dueling proposers", "提议者竞争（活锁）"), duel_text, duel),
             preset(
@@ -76,36 +107,6 @@ impl Presets for Synod {
                 |l| word!(l, "Quorums that do not intersect", "不相交的法定人数"),
                 flexible_broken_text,
                 flexible_broken,
-            ),
-            preset(
-                "one-proposer",
-                |l| word!(l, "Choosing one value", "选定一个值"),
-                one_proposer_text,
-                one_proposer,
-            ),
-            preset(
-                "second-proposer",
-                |l| word!(l, "A second proposer takes over", "第二个提议者接手"),
-                second_proposer_text,
-                second_proposer,
-            ),
-            preset(
-                "livelock",
-                |l| word!(l, "Two proposers livelock", "两个提议者陷入活锁"),
-                livelock_text,
-                livelock,
-            ),
-            preset(
-                "lost-promise",
-                |l| word!(l, "An acceptor loses its promise", "接受者丢失承诺"),
-                lost_promise_text,
-                lost_promise,
-            ),
-            preset(
-                "disjoint-quorums",
-                |l| word!(l, "Quorums that are too small", "法定人数太少"),
-                disjoint_quorums_text,
-                disjoint_quorums,
             ),
         ]
     }

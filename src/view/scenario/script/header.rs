@@ -84,7 +84,10 @@ impl Source<'_> {
         let seed = self.seed.unwrap_or(seed);
         Ok(match self.changes {
             [] => Scenario { preset: Some(preset.name), ..Scenario::of_setup(setup, seed) },
-            changes => Scenario::of_setup(overrides::apply_in_format(self.format, Some(&value_of(&setup)), changes)?, seed),
+            changes => Scenario::of_setup(
+                overrides::apply_in_format(self.format, Some(&value_of(&setup)), changes)?,
+                seed,
+            ),
         })
     }
 }

@@ -240,7 +240,9 @@ fn run_into<M: AsMut<dyn Machine>>(
     if matches!(outcome.halt, Some(Halt { cause: HaltCause::Impossible(_), .. })) {
         execution.hints.extend(slips::lasting_delay(&origins));
     }
-    outcome.halt.map_or(Ok(()), |halt| Err(error(&halt, origin(halt.statement), &roles).with_remedy(remedy, lang)))?;
+    outcome
+        .halt
+        .map_or(Ok(()), |halt| Err(error(&halt, origin(halt.statement), &roles).with_remedy(remedy, lang)))?;
     ending?;
     execution.what_if = what_if.map(|block| within_limit(block, &execution.guide, lang)).transpose()?;
     Ok(())
