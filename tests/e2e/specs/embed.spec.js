@@ -52,7 +52,7 @@ test("a figure fetches its engine once, whatever its reader does", async ({ page
   await figure.evaluate((one) => one.step(20));
   const seen = () => figure.evaluate((one) => JSON.stringify(one.state()));
   const before = await seen();
-  expect(await figure.evaluate((one) => one.link())).toMatch(/^run=3\./);
+  expect(await figure.evaluate((one) => one.link())).toMatch(/^run=4\./);
   expect(await seen()).toBe(before);
   await figure.evaluate((one) => one.step(1).then(() => one.intervene({ crash: { node: 0 } })));
   await expect(figure.locator(".sentence")).toContainText("n1 crashes");
@@ -198,7 +198,7 @@ test("a condition says where a figure begins and ends, and its link opens the ve
   await expect(figure.getByRole("button", { name: "Play", exact: true })).toBeVisible();
   const headline = await figure.evaluate((one) => one.state().stage.headline);
   await figure.getByRole("link").hover();
-  await expect(figure.getByRole("link")).toHaveAttribute("href", /#raft\/calm\?seed=\d+&step=\d+$/);
+  await expect(figure.getByRole("link")).toHaveAttribute("href", /#raft\/calm\?seed=\d+&step=\d+&format=3$/);
   const [workbench] = await Promise.all([page.context().waitForEvent("page"), figure.getByRole("link").click()]);
   await expect(workbench.locator(".narration")).toBeVisible();
   await expect(workbench.getByText(headline, { exact: true }).first()).toBeVisible();

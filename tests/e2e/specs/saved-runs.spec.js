@@ -31,7 +31,7 @@ for (const [locale, say] of Object.entries(words)) {
       await expect(notices).toHaveCount(0);
       await stepBy(page, ".");
       await addressWritten(page);
-      await expect(page).toHaveURL(/#run=3\./);
+      await expect(page).toHaveURL(/#run=4\./);
       await page.reload();
       await expect(notices).toContainText(say.skipped);
     });
