@@ -59,7 +59,7 @@ async function editorText(page) {
 for (const { name, family, url, text, shown } of EDITOR.links) {
   test(`an editor link with ${name} has its whole text, its stops and its names`, { tag: `@${family}` }, async ({ page }) => {
     await openEditor(page, url);
-    expect(await editorText(page)).toBe(text);
+    expect(await editorText(page)).toBe(name === "no format line" ? `format 1\n${text}` : text);
     await page.locator("#reader").check();
     expect(await shownInFigure(page.locator("#figure"))).toEqual(shown);
   });

@@ -75,13 +75,11 @@ for (const words of [
   });
 }
 
-test("one button sets the real system's defaults @dfs", async ({ page }) => {
-  await openPage(page, "./#gluster/quorum");
-  await chooseMore(page, "Cluster setup …");
-  const option = page.locator("#setting-blocking_locks");
-  await expect(option).not.toBeChecked();
-  await page.getByRole("button", { name: "Use the real system's defaults" }).click();
-  await expect(option).toBeChecked();
-  await page.getByRole("button", { name: "Start the run" }).click();
-  await expect(page).toHaveURL(/#run=/);
+test("a built-in scenario has the real system's defaults, and an address that was shared earlier keeps its own @dfs", async ({ page }) => {
+  for (const [address, checked] of [["gluster/quorum", true], ["gluster/quorum?seed=1&step=12", false]]) {
+    await page.goto("about:blank");
+    await openPage(page, `./#${address}`);
+    await chooseMore(page, "Cluster setup …");
+    await expect(page.locator("#setting-blocking_locks")).toBeChecked({ checked });
+  }
 });
