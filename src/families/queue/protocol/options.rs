@@ -114,13 +114,11 @@ pub struct Options {
     #[cfg_attr(feature = "schema", schemars(range(min = DURATION_US_MIN, max = DURATION_US_MAX)))]
     pub work_us: u64,
     /// Where a consumer starts without a committed offset. If the option is set, consumers also detect that the log was truncated
-    /// below their position (KIP-320). If it is unset, as it is by default in a file of format 1, they start at offset 0 and
-    /// never rewind. `manual` is the value that Kafka calls `none`.
-    #[serde(skip_serializing_if = "Option::is_none")]
+    /// below their position (KIP-320). If it is `null`, they start at offset 0 and never rewind. `manual` is the value that
+    /// Kafka calls `none`.
     pub auto_offset_reset: Option<OffsetReset>,
     /// Whether the controller elects the previous leader once restarts have left no replica eligible, as Kafka does. That broker
     /// may have lost committed records. If false, the controller waits for all formerly eligible replicas, and compares their logs.
-    #[serde(skip_serializing_if = "std::ops::Not::not")]
     pub elect_last_known_leader: bool,
     /// Whether a leader compares only a follower's end offset with its own, and not the epochs of their records, as
     /// before KIP-101. This applies only while the rule `truncate_to_high_watermark` is broken.
@@ -151,8 +149,8 @@ impl Default for Options {
             flush_us: 200_000,
             retry_us: 150_000,
             work_us: 10_000,
-            auto_offset_reset: None,
-            elect_last_known_leader: false,
+            auto_offset_reset: Some(OffsetReset::Latest),
+            elect_last_known_leader: true,
             compare_offsets_only: false,
             break_rules: BreakRules::default(),
         }

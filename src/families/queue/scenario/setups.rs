@@ -61,12 +61,18 @@ fn brokers(brokers: u16, min_insync_replicas: u16) -> Options {
     Options { brokers, replication_factor: brokers, min_insync_replicas, consumers: 0, ..Options::default() }
 }
 
+/// Adds consumers that also read the records from before their group's first offset commit. With `latest`, they would
+/// skip those.
+fn with_consumers(consumers: u16, options: Options) -> Options {
+    Options { consumers, auto_offset_reset: Some(OffsetReset::Earliest), ..options }
+}
+
 fn with_acks(acks: Acks, options: Options) -> Options {
     Options { acks, idempotent: acks == Acks::All, ..options }
 }
 
 pub(super) fn replication() -> Setup {
-    cluster(Options { consumers: 1, ..brokers(3, 2) }, vec![send_one(5), send(450, 0, 1, 2)])
+    cluster(with_consumers(1, brokers(3, 2)), vec![send_one(5), send(450, 0, 1, 2)])
 }
 
 pub(super) fn leader_crashes(acks: Acks) -> Setup {
@@ -117,7 +123,7 @@ pub(super) fn lost_request(idempotent: bool) -> Setup {
 
 /// n1 is the only broker, n2 produces, and n3 and n4 consume.
 fn group(delivery: Delivery) -> Options {
-    Options { consumers: 2, delivery, work_us: 60_000, ..brokers(1, 1) }
+    Options { delivery, work_us: 60_000, ..with_consumers(2, brokers(1, 1)) }
 }
 
 pub(super) fn consumer_crashes(delivery: Delivery) -> Setup {
@@ -132,7 +138,7 @@ pub(super) fn zombie(is_fenced: bool) -> Setup {
 }
 
 pub(super) fn rebalance() -> Setup {
-    let options = Options { consumers: 2, partitions: 2, ..brokers(2, 1) };
+    let options = Options { partitions: 2, ..with_consumers(2, brokers(2, 1)) };
     cluster(options, vec![send(5, 0, 2, 1), send(5, 0, 1, 1), crash(450, N5), send(450, 0, 1, 1)])
 }
 
@@ -181,5 +187,5 @@ pub(super) fn failover() -> Setup {
         send(130, 0, 1, 3),
         restart(615, N1),
     ];
-    cluster(with_acks(Acks::One, Options { consumers: 1, ..brokers(3, 2) }), script)
+    cluster(with_acks(Acks::One, with_consumers(1, brokers(3, 2))), script)
 }

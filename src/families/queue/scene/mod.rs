@@ -96,8 +96,8 @@ impl Portray for Queue {
 
     fn setup_form(_: Lang) -> SetupForm {
         let omitted = vec![
+            // The form would have no field for a `null`.
             ("auto_offset_reset", SettingValue::Word(String::new())),
-            ("elect_last_known_leader", SettingValue::Switch(false)),
             ("compare_offsets_only", SettingValue::Switch(false)),
         ];
         SetupForm { omitted, ..SetupForm::default() }
