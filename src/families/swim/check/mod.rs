@@ -111,7 +111,7 @@ impl Checkable for Swim {
                 _ => options.timeout_us = options.period_us * 3 / 2,
             }
         }
-        // The defaults of format 2.
+        // The defaults, which are memberlist's and Akka's.
         if stream.chance(100_000) {
             (options.fixed_ack_timeout, options.phi_pause_us) = (true, 300_000);
         }

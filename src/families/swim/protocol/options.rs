@@ -86,8 +86,6 @@ pub struct Options {
     pub break_rules: BreakRules,
     /// A Lifeguard node lengthens its period if it seems to be slow itself. If this option is true, its Ack timeout stays fixed,
     /// as in memberlist. Otherwise that timeout grows too.
-    // It is written only when it is set, so that files and links without it keep their checksums.
-    #[serde(skip_serializing_if = "std::ops::Not::not")]
     pub fixed_ack_timeout: bool,
 }
 
@@ -100,7 +98,7 @@ impl Default for Options {
             phi_threshold: 8,
             phi_window: 100,
             phi_deviation_us_min: 10_000,
-            phi_pause_us: 0,
+            phi_pause_us: 300_000,
             ack_timeout_us: 30_000,
             indirect_probes: 3,
             suspicion_periods: 4,
@@ -108,7 +106,7 @@ impl Default for Options {
             gossip_fanout: 0,
             push_pull_periods: 10,
             break_rules: BreakRules::default(),
-            fixed_ack_timeout: false,
+            fixed_ack_timeout: true,
         }
     }
 }

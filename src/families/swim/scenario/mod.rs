@@ -110,7 +110,7 @@ impl Presets for Swim {
                     )
                 },
                 seed: 1,
-                setup: || setups::congestion(Detector::Phi),
+                setup: setups::congestion_with_phi_alone,
             },
             Preset {
                 name: "one-way-cut",

@@ -55,6 +55,13 @@ pub(super) fn congestion(detector: Detector) -> Setup {
     cluster(4, Options { timeout_us: 150_000, phi_window: 20, ..using(detector) }, script)
 }
 
+/// Akka's acceptable pause exceeds all of this jitter, so with it φ would have nothing to adapt to.
+pub(super) fn congestion_with_phi_alone() -> Setup {
+    let mut setup = congestion(Detector::Phi);
+    setup.options.phi_pause_us = 0;
+    setup
+}
+
 pub(super) fn one_way_cut(indirect_probes: u16) -> Setup {
     let cut = Intervention::Cut { from: Address::Node(N1), to: Address::Node(N2), both_ways: false };
     cluster(5, Options { indirect_probes, ..Options::default() }, vec![at(1, cut)])

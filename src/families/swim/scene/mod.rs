@@ -19,12 +19,10 @@ use lamplight_scene::lang::time;
 use lamplight_scene::model::{Field, Prompt, Table, Tone};
 use lamplight_scene::moment::Moment;
 use lamplight_scene::names::Names;
-use lamplight_scene::option_group::SetupForm;
 use lamplight_scene::picture::Picture;
 use lamplight_scene::playback::{Cue, Parties};
 use lamplight_scene::portray::{Face, Portrait, Portray};
 use lamplight_scene::property::Property;
-use lamplight_scene::settings::SettingValue;
 use lamplight_scene::slider::Slider;
 use lamplight_scene::story::Hints;
 use lamplight_scene::{Lang, Topic, say, word};
@@ -81,11 +79,6 @@ impl Portray for Swim {
             "Detects failures with heartbeats, φ accrual or SWIM.",
             "用心跳、φ 累积检测或 SWIM 发现故障。"
         )
-    }
-
-    fn setup_form(_: Lang) -> SetupForm {
-        let omitted = vec![("fixed_ack_timeout", SettingValue::Switch(false))];
-        SetupForm { omitted, ..SetupForm::default() }
     }
 
     fn option_label(field: &str, lang: Lang) -> Option<&'static str> {

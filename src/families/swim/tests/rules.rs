@@ -64,7 +64,8 @@ fn a_slow_node_survives_full_queues_and_recovers_after_its_stalls() {
 
 #[test]
 fn phi_recovers_after_a_burst_of_heartbeats_has_filled_its_window() {
-    let mut run = Run::of(&json!({ "options": { "detector": "phi", "phi_window": 10 } }), 1);
+    let options = json!({ "detector": "phi", "phi_window": 10, "phi_pause_us": 0 });
+    let mut run = Run::of(&json!({ "options": options }), 1);
     run.until_us(1_000_000);
     operate(&mut run, Operation::Slow { ms: 2_000, stalls: 1 });
     let settled = run.until_us(6_000_000).false_positives;
