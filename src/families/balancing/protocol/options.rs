@@ -151,8 +151,7 @@ options! {
     ejected_percent_max: u32 = 50, 0..=100;
     /// Whether an ejected server returns to service when it passes a health check, as it does by default in Envoy. This applies
     /// only if the checks have not marked it unhealthy.
-    #[serde(skip_serializing_if = "std::ops::Not::not")]
-    check_ends_ejection: bool = false;
+    check_ends_ejection: bool = true;
     /// A balancer ignores health checks and ejections while fewer than this percentage of servers are available. `max_fails`
     /// still applies.
     panic_percent: u32 = 50, 0..=100;

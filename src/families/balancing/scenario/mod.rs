@@ -249,7 +249,13 @@ impl Presets for Balancing {
                     )
                 },
                 seed: 1,
-                setup: || with(setups::black_hole(), |options| options.eject_after = 3),
+                setup: || {
+                    with(setups::black_hole(), |options| {
+                        options.eject_after = 3;
+                        // Server 1 passes its checks, so with Envoy's default no ejection would last.
+                        options.check_ends_ejection = false;
+                    })
+                },
             },
             Preset {
                 name: "early-readmission",
@@ -262,12 +268,7 @@ impl Presets for Balancing {
                     )
                 },
                 seed: 1,
-                setup: || {
-                    with(setups::black_hole(), |options| {
-                        options.eject_after = 3;
-                        options.check_ends_ejection = true;
-                    })
-                },
+                setup: || with(setups::black_hole(), |options| options.eject_after = 3),
             },
             Preset {
                 name: "cascade",

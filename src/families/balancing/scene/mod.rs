@@ -86,10 +86,7 @@ impl Portray for Balancing {
     }
 
     fn setup_form(lang: Lang) -> SetupForm {
-        let omitted = vec![
-            ("zipf_keys", SettingValue::Switch(false)),
-            ("check_ends_ejection", SettingValue::Switch(false)),
-        ];
+        let omitted = vec![("zipf_keys", SettingValue::Switch(false))];
         let option_groups = vec![
             OptionGroup::new(
                 word!(lang, "Balancing", "负载均衡"),
