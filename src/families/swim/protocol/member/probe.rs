@@ -6,7 +6,8 @@ use super::Member;
 use crate::protocol::context::{Context, ContextExt};
 use crate::protocol::{Belief, Detector, Kind, Reason, Rule, State, Timer, Update};
 
-/// An unhealthy node stretches its period, and by default its Ack timeout, to at most eight times their length.
+/// An unhealthy node stretches its period to at most eight times its length. Without `fixed_ack_timeout`, its Ack timeout
+/// grows too.
 pub(in crate::protocol) const HEALTH_MAX: u8 = 7;
 
 /// A probe that has had no Ack yet.
