@@ -40,8 +40,7 @@ fn arbiter() -> Setup {
 }
 
 fn contention() -> Setup {
-    let script = volume(1, Options { blocking_locks: true, ..Options::default() });
-    script.command(5, 1, "write doc cat").command(15, 2, "write doc dog").0
+    volume(1, Options::default()).command(5, 1, "write doc cat").command(15, 2, "write doc dog").0
 }
 
 impl Presets for Gluster {

@@ -27,7 +27,15 @@ fn stale_replica(broken: Option<Rule>) -> Setup {
         1,
         "hsync log c",
     );
-    script.at(490, Intervention::Heal).command(520, 1, "read log").command(520, 1, "close log").0
+    script.at(499, Intervention::Heal).command(520, 1, "read log").command(520, 1, "close log").0
+}
+
+/// A replacement DataNode joins a pipeline only under a new stamp. With replacement, the write would therefore fail, and no
+/// reader could miss an acknowledged byte.
+fn unchanged_stamp() -> Setup {
+    let mut setup = stale_replica(Some(Rule::KeepGenerationStamp));
+    setup.options.replace_datanode = false;
+    setup
 }
 
 /// The second packet reaches only the first DataNode, n4.
@@ -61,18 +69,17 @@ fn bit_rot(broken: Option<Rule>) -> Setup {
     closed_file(broken).at(220, rot).command(230, 1, "read log").0
 }
 
-fn replaced_node() -> Setup {
+/// The counterpart of `replace-datanode`: the same failure under Hadoop's policy `NEVER`.
+fn without_replacement() -> Setup {
     let mut setup = middle_node_dies(None);
-    setup.options.replace_datanode = true;
+    setup.options.replace_datanode = false;
     setup
 }
 
 fn power_cut_after_close(write: &str) -> Setup {
     let script = cluster(1, 4, None).command(30, 1, write).command(30, 1, "close log");
     let script = script.crash(220, &[3, 4, 5, 6]).restart(280, &[3, 4, 5, 6]);
-    let mut setup = script.command(320, 1, "read log").0;
-    setup.options.close_without_sync = true;
-    setup
+    script.command(320, 1, "read log").0
 }
 
 impl Presets for Hdfs {
@@ -118,9 +125,9 @@ impl Presets for Hdfs {
                 "middle-node-dies",
                 "The middle DataNode dies",
                 "中间的 DataNode 宕机",
-                "The acknowledgement does not come. The writer drops DataNode 3, moves the survivors to stamp 1002, and sends the packet again.",
-                "确认迟迟不来。写入者剔除 DataNode 3，把其余副本改为世代戳 1002，然后重发数据包。",
-                middle_node_dies(None)
+                "The acknowledgement does not come. With replacement turned off, the writer drops DataNode 3, moves the survivors to stamp 1002, and sends the packet again. For Hadoop's default, see “A failed DataNode is replaced”.",
+                "确认迟迟不来。这里关闭了节点替换，写入者剔除 DataNode 3，把其余副本改为世代戳 1002，然后重发数据包。Hadoop 的默认行为见“替换故障的 DataNode”。",
+                without_replacement()
             ),
             preset!(
                 "no-new-stamp",
@@ -128,7 +135,7 @@ impl Presets for Hdfs {
                 "错误做法：恢复时沿用世代戳",
                 "DataNode 1 misses a write and returns with the same stamp as the others, so a reader gets a short file. For the fix, see “A stale replica returns”.",
                 "DataNode 1 错过一次写入，回来时世代戳却与其他副本相同，于是读到的文件变短了。修正见“过时的副本回来了”。",
-                stale_replica(Some(Rule::KeepGenerationStamp))
+                unchanged_stamp()
             ),
             preset!(
                 "stale-replica",
@@ -216,7 +223,7 @@ impl Presets for Hdfs {
                 "替换故障的 DataNode",
                 "DataNode 3 dies. The writer has “ab” copied to DataNode 2 and adds it to the pipeline, so “c” also reaches three DataNodes.",
                 "DataNode 3 宕机。写入者让“ab”复制到 DataNode 2，并把它加入流水线，因此“c”同样到达三个 DataNode。",
-                replaced_node()
+                middle_node_dies(None)
             ),
             preset!(
                 "close-without-sync",

@@ -84,6 +84,9 @@ fn sweep(seeds: u64) {
     for seed in 0..seeds {
         let mut random = Stream::new(seed, 0);
         let mut setup = Hdfs::draw_setup(3 + seed as u16 % 3, &mut random);
+        // Otherwise, a crash can lose a closed file.
+        setup.options.close_without_sync = false;
+        setup.options.replace_datanode = seed % 2 == 1;
         let (nodes, network, disk) = (setup.nodes, setup.network, setup.disk);
         let chaos = Hdfs::fault_model(&setup).chaos;
         setup.chaos = Some(Chaos { corrupt_tail: 0, lose_disk: 0, disks_lost_max: 0, ..chaos });

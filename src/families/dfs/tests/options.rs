@@ -6,7 +6,6 @@ use lamplight_testkit::field::passes;
 /// The pipeline is n3, n5 and n6, and n4 is spare.
 const REPLACING: &str = "protocol hdfs
     nodes 6
-    set options.replace_datanode = true
     set client.timeout_us = 30s
     wait 30ms
     c1 hsync log ab
@@ -72,7 +71,6 @@ fn blocking_locks_are_granted_in_order_of_arrival() {
         "protocol gluster
         nodes 7
         set options.mounts = 3
-        set options.blocking_locks = true
         hold Unlock from n1
         c1 write doc a
         when c1.answered = 1: c3 write doc b
@@ -92,7 +90,6 @@ fn contention_does_not_fail_a_write_under_blocking_locks() {
         nodes 8
         clients 4
         set options.mounts = 4
-        set options.blocking_locks = true
         set workload = {\"keys\": 1, \"think_us_mean\": \"10ms\"}
         expect never cluster.failures >= 1 within 10s
         expect now c1.answered >= 50 and c2.answered >= 50 and c3.answered >= 50 and c4.answered >= 50",

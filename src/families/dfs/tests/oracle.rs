@@ -44,6 +44,8 @@ fn hdfs_gives_the_same_results_stamps_and_replicas() {
     const MIDDLE: NodeId = NodeId(5);
     let mut setup = ClusterSetup::<Hdfs> { nodes: 6, clients: 2, ..ClusterSetup::default() };
     setup.options.writers = 2;
+    // The recorded cluster has the replacement policy NEVER.
+    setup.options.replace_datanode = false;
     setup.client.timeout_us = 30_000_000;
     let (mut cluster, mut scratch, mut seen) =
         (Cluster::new(Arc::new(setup), 1), Scratch::default(), LastAnswer(None));

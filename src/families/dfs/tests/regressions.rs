@@ -13,9 +13,10 @@ fn passes(script: &str) {
     }
 }
 
-/// n2 and n3 are writers, and n4 is the only DataNode.
+/// n2 and n3 are writers, and n4 is the only DataNode. An append would fail if it needed a replacement.
 const TWO_WRITERS: &str = "protocol hdfs
     nodes 4
+    set options.replace_datanode = false
     set options.writers = 2
     set client.timeout_us = 30s
     wait 30ms";

@@ -115,7 +115,7 @@ impl Checkable for Hdfs {
         model
     }
 
-    /// Draws Hadoop's defaults for replacement and close, and in a third of the runs each option over its whole range.
+    /// Draws both switches for replacement and close, and in a third of the runs each option over its whole range.
     fn harden(setup: &mut ClusterSetup<Self>, faults: &mut FaultModel, stream: &mut Stream) {
         let options = &mut setup.options;
         options.replace_datanode = stream.chance(400_000);

@@ -38,7 +38,6 @@ pub struct Options {
     pub heal_us: u64,
     /// Whether a write that finds a lock taken waits for the bricks' locks in order, as in AFR. Otherwise it retries after a
     /// random delay.
-    #[serde(skip_serializing_if = "std::ops::Not::not")]
     pub blocking_locks: bool,
     /// Rules to break on purpose.
     pub break_rules: BreakRules,
@@ -53,7 +52,7 @@ impl Default for Options {
             quorum: true,
             timeout_us: 40_000,
             heal_us: 500_000,
-            blocking_locks: false,
+            blocking_locks: true,
             break_rules: BreakRules::default(),
         }
     }

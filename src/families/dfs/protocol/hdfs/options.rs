@@ -49,11 +49,9 @@ pub struct Options {
     pub lease_us: u64,
     /// Whether a writer adds a DataNode to a short pipeline, as under Hadoop's default policy for
     /// `dfs.client.block.write.replace-datanode-on-failure`. It needs a `replication` of at least 3.
-    #[serde(skip_serializing_if = "std::ops::Not::not")]
     pub replace_datanode: bool,
     /// Whether a DataNode finalizes a replica without fsync, unless it received an hsync for it. This is Hadoop's default:
     /// `dfs.datanode.synconclose` is false.
-    #[serde(skip_serializing_if = "std::ops::Not::not")]
     pub close_without_sync: bool,
     /// Rules to break on purpose.
     pub break_rules: BreakRules,
@@ -70,8 +68,8 @@ impl Default for Options {
             heartbeat_us: 100_000,
             timeout_us: 60_000,
             lease_us: 300_000,
-            replace_datanode: false,
-            close_without_sync: false,
+            replace_datanode: true,
+            close_without_sync: true,
             break_rules: BreakRules::default(),
         }
     }

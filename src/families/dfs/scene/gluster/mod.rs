@@ -17,12 +17,10 @@ use lamplight_scene::grid::Grid;
 use lamplight_scene::model::{Field, Outline, Prompt, Table, Tone};
 use lamplight_scene::moment::Moment;
 use lamplight_scene::names::{self, Names, Roles};
-use lamplight_scene::option_group::SetupForm;
 use lamplight_scene::picture::Picture;
 use lamplight_scene::playback::{Cue, Parties};
 use lamplight_scene::portray::{Face, Portrait, Portray};
 use lamplight_scene::property::Property;
-use lamplight_scene::settings::SettingValue;
 use lamplight_scene::story::Hints;
 use lamplight_scene::zone::Zone;
 use lamplight_scene::{Lang, Topic, say, word};
@@ -94,11 +92,6 @@ impl Portray for Gluster {
 
     fn summary(lang: Lang) -> &'static str {
         word!(lang, "Replicates files without a metadata server.", "不依赖元数据服务器复制文件。")
-    }
-
-    fn setup_form(_: Lang) -> SetupForm {
-        let omitted = vec![("blocking_locks", SettingValue::Switch(false))];
-        SetupForm { omitted, ..SetupForm::default() }
     }
 
     fn option_label(field: &str, lang: Lang) -> Option<&'static str> {

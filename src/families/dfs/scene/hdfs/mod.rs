@@ -18,12 +18,10 @@ use lamplight_scene::lang::plural;
 use lamplight_scene::model::{Field, Outline, Prompt, Table, Tone};
 use lamplight_scene::moment::Moment;
 use lamplight_scene::names::{self, Names, Roles};
-use lamplight_scene::option_group::SetupForm;
 use lamplight_scene::picture::Picture;
 use lamplight_scene::playback::{Cue, Parties};
 use lamplight_scene::portray::{Face, Portrait, Portray};
 use lamplight_scene::property::Property;
-use lamplight_scene::settings::SettingValue;
 use lamplight_scene::story::Hints;
 use lamplight_scene::zone::Zone;
 use lamplight_scene::{Lang, Topic, say, word};
@@ -82,14 +80,6 @@ impl Portray for Hdfs {
 
     fn summary(lang: Lang) -> &'static str {
         word!(lang, "Writes blocks through a pipeline across racks.", "通过跨机架的流水线写入数据块。")
-    }
-
-    fn setup_form(_: Lang) -> SetupForm {
-        let omitted = vec![
-            ("replace_datanode", SettingValue::Switch(false)),
-            ("close_without_sync", SettingValue::Switch(false)),
-        ];
-        SetupForm { omitted, ..SetupForm::default() }
     }
 
     fn option_label(field: &str, lang: Lang) -> Option<&'static str> {
