@@ -1,4 +1,4 @@
-//! Evaluates PromQL as Prometheus 2.42 does, or with `prometheus_3` as Prometheus 3 does.
+//! Evaluates PromQL as Prometheus 3 does, or with `prometheus_3` off as Prometheus 2.42 does.
 //!
 //! Values are `f64`, with only the four basic operations and the square root, which give the same result on every platform. The bits of a
 //! NaN do not, so a value becomes a [`Value`] before it enters any state or message.

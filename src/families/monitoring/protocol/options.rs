@@ -107,8 +107,6 @@ pub struct Options {
     pub break_rules: BreakRules,
     /// Evaluates ranges as Prometheus 3 does rather than 2.42. A range then excludes its start. If a series begins long after the
     /// start of the range, `rate` extrapolates backward by at most half a scrape interval.
-    // It is written only when it is set, so that files and links without it keep their checksums.
-    #[serde(skip_serializing_if = "std::ops::Not::not")]
     pub prometheus_3: bool,
 }
 
@@ -137,7 +135,7 @@ impl Default for Options {
             log_ids: true,
             log_flush_us: 500_000,
             break_rules: BreakRules::default(),
-            prometheus_3: false,
+            prometheus_3: true,
         }
     }
 }

@@ -20,12 +20,10 @@ use lamplight_scene::facts::{ClusterFactOf, FactOf, Verb};
 use lamplight_scene::model::{Cell, Field, Prompt, Table, Tone};
 use lamplight_scene::moment::Moment;
 use lamplight_scene::names::{Names, Role as NodeRole};
-use lamplight_scene::option_group::SetupForm;
 use lamplight_scene::picture::Picture;
 use lamplight_scene::playback::{Cue, Parties};
 use lamplight_scene::portray::{Face, Portrait, Portray};
 use lamplight_scene::property::Property;
-use lamplight_scene::settings::SettingValue;
 use lamplight_scene::slider::Slider;
 use lamplight_scene::story::Hints;
 use lamplight_scene::tiers::{Queue, Tier};
@@ -104,11 +102,6 @@ impl Portray for Monitoring {
 
     fn summary(lang: Lang) -> &'static str {
         word!(lang, "Scrapes metrics, fires alerts and ships logs.", "抓取指标、触发告警并传送日志。")
-    }
-
-    fn setup_form(_: Lang) -> SetupForm {
-        let omitted = vec![("prometheus_3", SettingValue::Switch(false))];
-        SetupForm { omitted, ..SetupForm::default() }
     }
 
     fn option_label(field: &str, lang: Lang) -> Option<&'static str> {

@@ -123,7 +123,7 @@ fn each_checker_objects_to_a_falsified_effect() {
 /// The monitor takes each rule's result from Prometheus, so only the step checker can see that this one is wrong.
 #[test]
 fn alerts_are_compared_with_the_samples() {
-    let alerts = json!([{ "alert": "Falls", "expr": "increase(http_requests_total[4s]) < 0" }]);
+    let alerts = json!([{ "alert": "Falls", "expr": "increase(http_requests_total[5s]) < 0" }]);
     let options = json!({ "alerts": alerts, "rate": 100, "break_rules": { "ignore_counter_resets": true } });
     let (_, found) = findings(setup(options), 1, 6_000).checkers.unwrap();
     assert!(found.contains("for Falls at 5000 ms, but its samples imply []"), "{found}");

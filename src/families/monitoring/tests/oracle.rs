@@ -30,6 +30,8 @@ fn record_with(run: &str, options: &[(&str, Value)]) -> Recording<Monitoring> {
     let read = |file| serde_json::from_str::<Value>(&fs::read_to_string(oracle(file)).unwrap()).unwrap();
     let mut setup = read("runs.json")[run].take();
     setup["options"]["alerts"] = read("alerts.json");
+    // The recorded promtool is version 2.
+    setup["options"]["prometheus_3"] = false.into();
     for (name, value) in options {
         setup["options"][name] = value.clone();
     }

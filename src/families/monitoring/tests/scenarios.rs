@@ -87,7 +87,7 @@ fn each_fix_changes_what_its_failure_reports() {
             "cluster.pages = 1",
         ),
         ("late-alert", "prompt-alert", "time >= 20s", "cluster.pages = 0", "cluster.pages = 1"),
-        ("flapping", "keep-firing", "time >= 30s", "cluster.pages = 5", "cluster.pages = 1"),
+        ("flapping", "keep-firing", "time >= 30s", "cluster.pages = 6", "cluster.pages = 1"),
         (
             "average",
             "percentile",
