@@ -52,19 +52,15 @@ pub struct Options {
     #[cfg_attr(feature = "schema", schemars(length(max = SERVERS_MAX), inner(range(max = INITIAL_LOG_MAX))))]
     pub initial_logs: Vec<u32>,
     /// Whether the leader sends SNAP where TRUNC would cross an epoch boundary, as ZooKeeper does.
-    #[serde(skip_serializing_if = "std::ops::Not::not")]
     pub snap_across_epochs: bool,
     /// Whether a server joins an established leader only if a quorum of other servers names it, as in ZooKeeper.
     /// If false, the joining server counts itself toward that quorum.
-    #[serde(skip_serializing_if = "std::ops::Not::not")]
     pub join_by_quorum: bool,
     /// Whether every failed connection attempt fails the queued requests with ConnectionLoss, as in ZooKeeper.
     /// If false, a request fails only after it has waited as long as the session timeout.
-    #[serde(skip_serializing_if = "std::ops::Not::not")]
     pub fail_queued_requests: bool,
     /// Whether a server adds each transaction that it applies to a separate list in memory, and makes DIFF from that list,
     /// like ZooKeeper's committedLog. Otherwise it makes DIFF from its transaction log.
-    #[serde(skip_serializing_if = "std::ops::Not::not")]
     pub separate_committed_log: bool,
     /// Rules to break on purpose.
     pub break_rules: BreakRules,
@@ -81,10 +77,10 @@ impl Default for Options {
             committed_log: 32,
             snapshot_every: 64,
             initial_logs: Vec::new(),
-            snap_across_epochs: false,
-            join_by_quorum: false,
-            fail_queued_requests: false,
-            separate_committed_log: false,
+            snap_across_epochs: true,
+            join_by_quorum: true,
+            fail_queued_requests: true,
+            separate_committed_log: true,
             break_rules: BreakRules::default(),
         }
     }

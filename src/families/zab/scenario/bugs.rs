@@ -218,7 +218,11 @@ fn epoch_first() -> Setup {
 }
 
 fn late_joiner() -> Setup {
-    ensemble(&[1, 1, 2], 1, vec![absent(3), at(50, command(1, create("/x", false))), at(120, restart(3))])
+    let script = vec![absent(3), at(50, command(1, create("/x", false))), at(120, restart(3))];
+    let mut setup = ensemble(&[1, 1, 2], 1, script);
+    // The TRUNC that ZOOKEEPER-1154 omits crosses an epoch boundary, where today's ZooKeeper sends SNAP instead.
+    setup.options.snap_across_epochs = false;
+    setup
 }
 
 fn log_hole() -> Setup {
@@ -233,7 +237,7 @@ fn committed_log() -> Setup {
     let script =
         vec![absent(1), at(50, command(2, create("/x", false))), at(110, crash(3)), at(195, restart(1))];
     let mut setup = ensemble(&[1, 1, 3], 2, script);
-    (setup.options.sync_limit, setup.options.separate_committed_log) = (2, true);
+    setup.options.sync_limit = 2;
     setup
 }
 

@@ -19,12 +19,10 @@ use lamplight_scene::facts::{FactOf, Verb};
 use lamplight_scene::model::{Field, Outline, Prompt, Table, Tone};
 use lamplight_scene::moment::Moment;
 use lamplight_scene::names::{Names, Role, Roles};
-use lamplight_scene::option_group::SetupForm;
 use lamplight_scene::picture::Picture;
 use lamplight_scene::playback::{Cue, Parties};
 use lamplight_scene::portray::{Face, Portrait, Portray};
 use lamplight_scene::property::Property;
-use lamplight_scene::settings::SettingValue;
 use lamplight_scene::story::Hints;
 use lamplight_scene::tree::TreeView;
 use lamplight_scene::{Lang, Topic, say, turn, word};
@@ -110,16 +108,6 @@ impl Portray for Zab {
             "Orders the writes, sessions and watches of ZooKeeper.",
             "为 ZooKeeper 的写入、会话和监视排序。"
         )
-    }
-
-    fn setup_form(_: Lang) -> SetupForm {
-        let omitted = vec![
-            ("snap_across_epochs", SettingValue::Switch(false)),
-            ("join_by_quorum", SettingValue::Switch(false)),
-            ("fail_queued_requests", SettingValue::Switch(false)),
-            ("separate_committed_log", SettingValue::Switch(false)),
-        ];
-        SetupForm { omitted, ..SetupForm::default() }
     }
 
     fn option_label(field: &str, lang: Lang) -> Option<&'static str> {

@@ -27,7 +27,7 @@ fn a_request_fails_without_a_quorum() {
 #[test]
 fn fail_queued_requests_fails_a_request_after_one_attempt() {
     let script = include_str!("field/no-quorum.lamp")
-        .replace("nodes 4", "nodes 4\nset options.fail_queued_requests = true")
+        .replace("fail_queued_requests = false", "fail_queued_requests = true")
         .replace("within 10s", "within 700ms");
     passes::<Zab>(&script);
 }

@@ -166,6 +166,8 @@ fn a_revived_transaction_of_an_earlier_epoch_violates_global_primary_order() {
     for elect_by_id in [false, true] {
         let mut setup = ClusterSetup::<Zab> { nodes: 4, clients: 0, ..ClusterSetup::default() };
         (setup.options.initial_logs, setup.options.break_rules.elect_by_id) = (vec![1, 1, 2], elect_by_id);
+        // The write waits in the session's queue until there is a leader.
+        setup.options.fail_queued_requests = false;
         let mut driver = Driver::new(setup, 1);
         driver.until(|driver| driver.cluster.nodes().iter().all(Option::is_some));
         driver.act(Intervention::Partition { groups: vec![vec![N3]] });

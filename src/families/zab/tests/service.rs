@@ -34,6 +34,16 @@ fn each_bug_violates_its_invariant_and_its_fix_does_not() {
 }
 
 #[test]
+fn a_hole_also_reaches_a_diff_that_is_made_from_the_transaction_log() {
+    let preset = Zab::preset("log-hole-broken").unwrap();
+    let mut setup = (preset.setup)();
+    setup.options.separate_committed_log = false;
+    let mut driver = Driver::new(setup, preset.seed);
+    driver.until(|driver| !driver.seen.violations.is_empty());
+    assert_eq!(driver.seen.violations[0], "TotalOrder");
+}
+
+#[test]
 fn the_read_after_sync_is_stale_only_without_a_quorum() {
     for (name, expected) in [("stale-sync", "new"), ("stale-sync-broken", "old")] {
         let driver = played(name);
@@ -152,7 +162,11 @@ fn a_deposed_leader_does_not_resume_a_session_of_a_later_epoch() {
         to: Address::Node(NodeId(to)),
         both_ways: true,
     };
-    let mut driver = Driver::established(|setup| setup.options.sync_limit = 20);
+    let mut driver = Driver::established(|setup| {
+        setup.options.sync_limit = 20;
+        // The last read waits in the session's queue while the old leader refuses the session.
+        setup.options.fail_queued_requests = false;
+    });
     driver.run(3, "create /a old").result.unwrap();
     driver.until(Driver::is_converged);
     [Intervention::Pause { node: NodeId(2) }, cut(2, 0), cut(2, 1)]
@@ -190,6 +204,8 @@ fn the_others_elect_a_leader_if_the_winner_has_a_slow_disk() {
     for (servers, sync_us) in [(3, 260_000), (3, 495_000), (3, 700_000), (3, 5_000_000), (5, 700_000)] {
         let mut setup = ClusterSetup::<Zab> { nodes: servers + 1, clients: 0, ..ClusterSetup::default() };
         setup.options.servers = servers;
+        // The write waits in the session's queue until it reaches a server that serves.
+        setup.options.fail_queued_requests = false;
         let (mut driver, slow) = (Driver::new(setup, 1), NodeId(servers - 1));
         let options = DiskOptions { sync_us_min: sync_us, sync_us_max: sync_us };
         driver.act(Intervention::Disk { node: Some(slow), options });
