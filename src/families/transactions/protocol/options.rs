@@ -66,11 +66,9 @@ pub struct Options {
     #[cfg_attr(feature = "schema", schemars(range(min = 1, max = SNAPSHOT_ENTRIES_MAX)))]
     pub snapshot_every_entries: u32,
     /// Whether an open transaction holds the safe point of garbage collection below its start timestamp, as in TiDB.
-    #[serde(skip_serializing_if = "std::ops::Not::not")]
     pub hold_safe_point: bool,
     /// Whether PD waits for a response from a move's destination before it freezes the slots. If false, the slots
     /// stay frozen while the destination is down.
-    #[serde(skip_serializing_if = "std::ops::Not::not")]
     pub probe_destination: bool,
     /// Rules to break on purpose.
     pub break_rules: BreakRules,
@@ -90,8 +88,8 @@ impl Default for Options {
             gc_lifetime_us: 5_000_000,
             rpc_timeout_us: 150_000,
             snapshot_every_entries: 200,
-            hold_safe_point: false,
-            probe_destination: false,
+            hold_safe_point: true,
+            probe_destination: true,
             break_rules: BreakRules::default(),
         }
     }

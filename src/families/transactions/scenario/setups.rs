@@ -123,7 +123,7 @@ pub(super) fn withdrawals(isolation: Isolation) -> Setup {
     })
 }
 
-/// The freeze takes effect 35 ms after the operation, between the prewrite and the commit.
+/// The freeze takes effect 52 ms after the operation, between the prewrite and the commit.
 pub(super) fn move_slot() -> Setup {
     cluster(options(), |it| {
         let operation = Operation::Move { key: it.alice, shard: ShardId(1) };
@@ -138,8 +138,9 @@ pub(super) fn rebalance() -> Setup {
     })
 }
 
+/// The safe point passes an open transaction, which `hold_safe_point` would prevent.
 pub(super) fn garbage_collection() -> Setup {
-    cluster(Options { gc_lifetime_us: 400_000, ..options() }, |it| {
+    cluster(Options { gc_lifetime_us: 400_000, hold_safe_point: false, ..options() }, |it| {
         vec![(0, ask(C2, Command::Begin)), (10, pay_bob(it)), (800, ask(C2, Command::Get { key: it.alice }))]
     })
 }

@@ -43,6 +43,9 @@ pub(super) fn cue(message: &M, from: &Parties, lang: Lang) -> Option<Cue> {
             Request::Place { .. } => {
                 say!(lang, "{from} ask{s} PD to reassign slots.", "{from} 请求重新分配槽位。")
             }
+            Request::Probe => {
+                say!(lang, "PD checks that the destination is up.", "PD 探测目标分片是否可用。")
+            }
             Request::Freeze { .. } => {
                 say!(lang, "PD asks to freeze moving slots.", "PD 要求冻结待迁移的槽位。")
             }

@@ -20,13 +20,11 @@ use lamplight_scene::facts::{ClusterFactOf, FactOf, Verb};
 use lamplight_scene::model::{Field, Outline, Prompt, Table, Tone};
 use lamplight_scene::moment::Moment;
 use lamplight_scene::names::{Names, Role};
-use lamplight_scene::option_group::SetupForm;
 use lamplight_scene::picture::Picture;
 use lamplight_scene::playback::traffic::TokenLabel;
 use lamplight_scene::playback::{Cue, Parties};
 use lamplight_scene::portray::{Face, Portrait, Portray};
 use lamplight_scene::property::Property;
-use lamplight_scene::settings::SettingValue;
 use lamplight_scene::story::Hints;
 use lamplight_scene::{Lang, Topic, say, word};
 use lamplight_sim::step::Body;
@@ -75,14 +73,6 @@ impl Portray for Transactions {
             fact,
             "write_skews" | "locked" | "timestamp" | "safe_point" | "alice" | "bob" | "carol" | "dave"
         )
-    }
-
-    fn setup_form(_: Lang) -> SetupForm {
-        let omitted = vec![
-            ("hold_safe_point", SettingValue::Switch(false)),
-            ("probe_destination", SettingValue::Switch(false)),
-        ];
-        SetupForm { omitted, ..SetupForm::default() }
     }
 
     fn option_label(field: &str, lang: Lang) -> Option<&'static str> {

@@ -168,7 +168,7 @@ fn a_verdict_gives_way_to_what_happens_next() {
     }
     let late = picture_of(include_str!("../lessons/late-no-record.lamp"), "cluster.locked has alice");
     assert!(late.contains("T1 was rolled back, yet its late prewrite locked alice."), "{late}");
-    let grown = picture_of(include_str!("../lessons/grow.lamp"), "cluster.carol = 130");
+    let grown = picture_of(include_str!("../lessons/grow.lamp"), "cluster.carol = 130 and cluster.epoch = 2");
     assert!(grown.contains("PD moved dave to shard 3."), "{grown}");
 }
 

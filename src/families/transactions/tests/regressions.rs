@@ -113,6 +113,7 @@ fn a_dead_spare_shard_does_not_stop_collection() {
 fn a_repeated_commit_is_not_told_that_it_aborted() {
     passes(
         "protocol transactions
+         set client.timeout_us = 400ms
          at 1s: c1 begin
          c1 put alice 5
          when c1.answered = 2: c1 commit
