@@ -293,8 +293,17 @@ fn bytes_and_texts_of_no_kind() {
         let mut stream = Stream::new(number, 6);
         let bytes = random_bytes(200, &mut stream);
         let text = String::from_utf8_lossy(&bytes);
-        let looks_like =
-            ["", "run=1.", "run=2.", "run=3.", "run=4.", "#run=", "{\"format\":1,\"protocol\":\"raft\",", "raft/", "{"];
+        let looks_like = [
+            "",
+            "run=1.",
+            "run=2.",
+            "run=3.",
+            "run=4.",
+            "#run=",
+            "{\"format\":1,\"protocol\":\"raft\",",
+            "raft/",
+            "{",
+        ];
         let text = format!("{}{text}", pick(&looks_like, &mut stream));
         assert!(!read_link(&text, &mut stream) || text.contains("run="));
         let _ = json::read::<Server>(&text);

@@ -27,7 +27,7 @@ pub fn check<P: Portray>() {
 /// Plays with one scenario. An odd seed has reduced motion.
 pub fn play_with(open: &dyn Fn(&str) -> Box<dyn Workbench>, id: &str, seed: u64) {
     let glides = seed.is_multiple_of(2);
-    let player = watch(open(&format!("{id}?step=20")), glides);
+    let player = watch(open(&format!("{id}?step=20&format=3")), glides);
     let mut monkey =
         Monkey { player, glides, stream: Stream::new(seed, 71), log: format!("{id}, seed {seed}:") };
     for _ in 0..PRESSES {

@@ -2,6 +2,9 @@
 //!
 //! The command line and the page read files through here, so that both read the same ones. Bytes that are no text are
 //! refused: a letter that became "�" on the way would be another key or value, and nobody would be told.
+//!
+//! This is part of every engine, so it uses the standard library's decoders. `encoding_rs` links all of its tables, which
+//! take about 130 KB with gzip in a native build.
 
 /// Why bytes are no text.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, thiserror::Error)]
