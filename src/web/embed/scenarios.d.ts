@@ -42,6 +42,11 @@ export type ScenarioId =
   | "raft/election-timer-broken"
   | "raft/forced-recovery"
   | "raft/two-clusters"
+  | "paxos/one-proposer"
+  | "paxos/second-proposer"
+  | "paxos/livelock"
+  | "paxos/lost-promise"
+  | "paxos/disjoint-quorums"
   | "paxos/calm"
   | "paxos/duel"
   | "paxos/duel-back-off"
@@ -51,11 +56,6 @@ export type ScenarioId =
   | "paxos/minority"
   | "paxos/flexible"
   | "paxos/flexible-broken"
-  | "paxos/one-proposer"
-  | "paxos/second-proposer"
-  | "paxos/livelock"
-  | "paxos/lost-promise"
-  | "paxos/disjoint-quorums"
   | "multi-paxos/calm"
   | "multi-paxos/gap"
   | "multi-paxos/leader-crash"
@@ -1008,6 +1008,11 @@ export interface PaxosFile {
     target?: string;
   }[];
   preset?:
+    | "one-proposer"
+    | "second-proposer"
+    | "livelock"
+    | "lost-promise"
+    | "disjoint-quorums"
     | "calm"
     | "duel"
     | "duel-back-off"
@@ -1017,11 +1022,11 @@ export interface PaxosFile {
     | "minority"
     | "flexible"
     | "flexible-broken"
-    | "one-proposer"
-    | "second-proposer"
-    | "livelock"
-    | "lost-promise"
-    | "disjoint-quorums"
+    | "paxos/one-proposer"
+    | "paxos/second-proposer"
+    | "paxos/livelock"
+    | "paxos/lost-promise"
+    | "paxos/disjoint-quorums"
     | "paxos/calm"
     | "paxos/duel"
     | "paxos/duel-back-off"
@@ -1030,12 +1035,7 @@ export interface PaxosFile {
     | "paxos/forgotten"
     | "paxos/minority"
     | "paxos/flexible"
-    | "paxos/flexible-broken"
-    | "paxos/one-proposer"
-    | "paxos/second-proposer"
-    | "paxos/livelock"
-    | "paxos/lost-promise"
-    | "paxos/disjoint-quorums";
+    | "paxos/flexible-broken";
   protocol: "paxos";
   seed?: number | null;
   setup?: {
