@@ -252,7 +252,7 @@ fn plain_act<P: Portray>(act: &InterventionOf<P>, names: &dyn Names) -> String {
             let node = machine(*node, names);
             say!(
                 lang,
-                "{node} crashes partway through its last step, before it has sent every message.",
+                "{node} crashes partway through sending its messages.",
                 "{node} 在最后一步执行到一半时崩溃，该步的消息还没有发完。"
             )
         }

@@ -75,6 +75,7 @@ fn option(name: &str, label: Option<&str>, value: &Value, lang: Lang) -> String 
     let value = match value {
         Value::Bool(true) => word!(lang, "on", "开").to_owned(),
         Value::Bool(false) => word!(lang, "off", "关").to_owned(),
+        Value::Null => word!(lang, "none", "无").to_owned(),
         Value::String(choice) => choice.replace('_', " "),
         Value::Number(number) => match number.as_u64().filter(|_| is_duration) {
             Some(us) => crate::lang::time(us, lang),
