@@ -297,7 +297,7 @@ fn what_cannot_be_used_is_refused_in_one_line() {
     let files = [
         ("no-json.json", "raft"),
         ("torn.json", r#"{"format":1,"protocol":"raft","#),
-        ("newer.json", r#"{"format":3,"protocol":"raft"}"#),
+        ("newer.json", r#"{"format":4,"protocol":"raft"}"#),
         ("unknown.json", r#"{"format":1,"protocol":"chord"}"#),
         ("field.json", r#"{"format":1,"protocol":"raft","speed":3}"#),
         ("nodes.json", r#"{"format":1,"protocol":"raft","setup":{"nodes":0}}"#),

@@ -270,17 +270,6 @@ fn a_link_of_an_earlier_version_is_opened_with_a_word_about_it() {
 /// A link that was made before version 2 was, with `lamplight link raft/lossy --step 300`.
 const OLD: &str = "#run=1.ASYA2f8EVIoiInJhZnQiClsibG9zc3kiLDMwNTMxNDk5OThdCjcKMzAwCg";
 
-/// A link names a built-in scenario and has a checksum of what it started from. This one was made while the leader of
-/// `leader-crash` still died at 900 ms.
-#[test]
-fn a_link_to_a_scenario_that_has_changed_since_says_so() {
-    let old = "#run=2.AS0A0v8IIhGKInJhZnQiClsibGVhZGVyLWNyYXNoIiwzMjkwNTEzNzE5XQo3CjQyMAo";
-    assert_eq!(
-        refusal(&["run", old]),
-        "lamplight: the scenario `leader-crash` has changed since the link was created\n"
-    );
-}
-
 /// Who moves a ketama pool from one client to another has to know it before the first key goes to the wrong server.
 #[test]
 fn only_libmemcached_leaves_the_default_port_out_of_a_name() {

@@ -108,7 +108,7 @@ fn what_the_schema_refuses_is_refused() {
         file
     };
     let wrong = [
-        set("/format", json!(3)),
+        set("/format", json!(4)),
         set("/protocol", json!("chord")),
         set("/speed", json!(1)),
         set("/seed", json!(-1)),

@@ -346,7 +346,7 @@ fn no_other_code_names_a_family() {
             && !families.iter().any(|family| file.starts_with(&format!("src/families/{family}/")))
     });
     let files: Vec<String> = outside.filter(|(_, code)| names_one(code)).map(|(file, _)| file).collect();
-    assert_eq!(files, ["src/tools/cli/hash.rs", "src/families/mod.rs", "src/lib.rs"]);
+    assert_eq!(files, ["src/families/mod.rs", "src/lib.rs", "src/tools/cli/hash.rs"]);
 }
 
 #[test]

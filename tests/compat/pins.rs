@@ -5,6 +5,7 @@ use std::fs;
 
 use lamplight::scene::open;
 use lamplight::scene::registry::PROTOCOLS;
+use lamplight_scenario::format::with_first_format;
 use lamplight_scene::Workbench;
 use lamplight_scene::lang::Lang;
 use lamplight_scene::registry::run_script;
@@ -39,7 +40,7 @@ macro_rules! ensure_eq {
 impl Pin {
     fn check_script(&self, script: &str) -> Result<(), String> {
         // The changelog's step for a script that is to keep its steps. It may add a first line.
-        let upgraded = lamplight_scenario::format::with_first_format(script);
+        let upgraded = with_first_format(script);
         let added = u32::from(upgraded.lines().count() > script.lines().count());
         let report = run_script(PROTOCOLS, &upgraded, None, Lang::En);
         ensure_eq!("error", report.error.as_ref().map(|error| &error.text), None::<&String>);
@@ -114,6 +115,9 @@ fn check(release: &str) -> usize {
             // `stored.test.mjs` opens these, because a lab's program needs a JavaScript engine.
             None if name.starts_with("labs/") || name.starts_with("tapes/") => continue,
             None if pin.stops.is_some() => pin.check_script(&read(name).unwrap()).err(),
+            None if name.ends_with(".lamp") => {
+                pin.check(opened(name, &with_first_format(&read(name).unwrap()))).err()
+            }
             None => pin.check(opened(name, &read(name).unwrap())).err(),
         };
         count += 1;

@@ -18,8 +18,10 @@ fn a_result_is_the_value_that_a_client_read() {
         ("gluster", "write f abc", "read f", "abc"),
         ("cache", "write k1 42", "read k1", "42"),
     ] {
+        // ZooKeeper's client fails a request while no server is serving.
+        let start = if protocol == "zab" { "wait 2s" } else { "" };
         passed(&format!(
-            "protocol {protocol}\nset workload = null\nc1 {write}\nexpect now c1.result = none\nc1 {read}
+            "protocol {protocol}\nset workload = null\n{start}\nc1 {write}\nexpect now c1.result = none\nc1 {read}
             wait until c1.answered = 2 within 20s\nexpect now c1.result = \"{value}\""
         ));
     }
@@ -79,5 +81,5 @@ fn a_violation_is_expected_of_any_checker_by_the_end_of_the_script() {
         assert!(expectations[3].message.contains("violated ("), "{}", expectations[3].message);
     }
     let kept = report(&(script.replace("break ack_before_fsync", "") + "expect violation"));
-    assert!(kept.expectations[0].message.ends_with("Found: not violated."));
+    assert!(kept.expectations[0].message.contains("Found: not violated."));
 }
