@@ -268,13 +268,12 @@ impl<'t, M> Header<'t, M> {
 
     /// What to try if the script fails, because it may have been written for earlier defaults.
     pub(super) fn format_remedy(&self, machine: &dyn Machine, lang: Lang) -> Option<&'static str> {
-        (self.format.is_none() && machine.depends_on_format()).then(|| {
-            word!(
-                lang,
-                "If this script worked in an earlier version, add the line `format 1` to keep that version's defaults.",
-                "如果此脚本在较早的版本中可以运行，请添加一行 `format 1` 以保留该版本的默认值。"
-            )
-        })
+        let remedy = word!(
+            lang,
+            "If this script worked in an earlier version, add the line `format 1` to keep that version's defaults.",
+            "如果此脚本在较早的版本中可以运行，请添加一行 `format 1` 以保留该版本的默认值。"
+        );
+        (self.format.is_none() && machine.depends_on_format()).then_some(remedy)
     }
 
     /// A cluster in which nothing has happened yet. `first` is the start of the script.
