@@ -154,6 +154,9 @@ impl Routes {
         if is_short_hop || penalty(&direct) == 0.0 {
             return direct;
         }
+        // A line behind a card would hide its messages and its wall, so even a very flat curve is better.
+        let is_hidden = self.hidden(&direct) > 0.9 * length(&direct);
+        let divisors: &[f64] = if is_hidden { &[1.0, 2.0, 4.0] } else { &[1.0, 2.0] };
         let mut candidates = vec![(length(&direct) + penalty(&direct), direct)];
         let mut add = |controls: [Point; 4], extra: f64| {
             let route: Route = curve(controls).map(|point| self.inside(point)).collect();
@@ -167,7 +170,7 @@ impl Routes {
             let free = distance(start, self.inside(moved(start, side, 110.0))) / 0.75;
             let usual = (20.0 + 0.4 * distance(start, end)).min(110.0);
             let depth = usual.min(free * (0.35 + apart / 450.0).min(1.0));
-            for depth in [depth, depth / 2.0] {
+            for depth in divisors.iter().map(|divisor| depth / divisor) {
                 add(
                     [start, moved(start, side, depth), moved(end, side, depth), end],
                     FLAT_COST * (usual - depth),

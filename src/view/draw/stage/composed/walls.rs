@@ -25,8 +25,6 @@ pub(super) const THICKNESS: f64 = 7.0;
 pub(super) const OVERHANG: f64 = 13.0;
 /// Where a short wall is tried along its link.
 const PLACES: [f64; 7] = [0.5, 0.4, 0.6, 0.3, 0.7, 0.2, 0.8];
-/// Into how many parts a link is divided if none of those places is clear.
-const FINE_PLACES: u8 = 100;
 /// Among more nodes, a short wall cannot avoid the other links.
 const AVOIDED_NODES_MAX: usize = 5;
 
@@ -118,10 +116,8 @@ impl Composed {
             let best = PLACES.into_iter().filter(is_free).map(ends_at).filter(is_clear).min_by_key(crossed);
             // In a narrow gap, it covers only the link's own two lanes.
             let stub = |at: f64| ends_at(at).map(|end| lerp(midway(&route, at), end, 0.5));
-            // A link may pass behind a card, and be visible only in the gaps beside it.
-            let everywhere = (1..FINE_PLACES).map(|at| f64::from(at) / f64::from(FINE_PLACES));
-            let mut stubs = PLACES.into_iter().chain(everywhere).map(stub);
-            let ends = best.or_else(|| stubs.find(is_clear)).unwrap_or_else(|| stub(0.5));
+            let ends =
+                best.or_else(|| PLACES.into_iter().map(stub).find(is_clear)).unwrap_or_else(|| stub(0.5));
             walls.push(Wall { cut, line: ends.into(), link: Some(route) });
         }
         walls
