@@ -74,7 +74,7 @@ async function click(page, text) {
 const ids = new Set(JSON.parse(readFileSync(join(FAMILIES, "../../static/challenges.json"), "utf8")).map(({ id }) => id));
 const courses = [...new Set([...ids].map((id) => id.split("/")[0]))];
 const allChallenges = courses.flatMap((course) => {
-  const lessons = join(FAMILIES, course === "foundations" ? "../lab" : course, "lessons");
+  const lessons = join(FAMILIES, course === "foundations" ? "../tools/lab" : course, "lessons");
   const names = readdirSync(lessons).filter((name) => ids.has(`${course}/${name.replace(".en.md", "")}`));
   return names.flatMap((name) => {
     const { parts } = readLesson(join(lessons, name), readFileSync(join(lessons, name), "utf8"));
