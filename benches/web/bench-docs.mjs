@@ -17,7 +17,6 @@ const CAPTIONS = ["No node leads yet.", "n1 wins the election.", "A majority has
 
 const FIGURE = `lamplight
 protocol raft
-format 2
 nodes 3
 say "${CAPTIONS[0]}"
 fire election timer of n1
