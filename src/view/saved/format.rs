@@ -3,7 +3,7 @@
 //! | Format | Defaults | Built-in scenarios | Since |
 //! |---|---|---|---|
 //! | 1 | the former ones | the former ones | 5588e95 |
-//! | 2 | today's | the former ones | a3181632 |
+//! | 2 | today's, except in `locks` | the former ones | a3181632 |
 //! | 3 | today's | today's | 0.6.0 |
 //!
 //! `former/PROTOCOL.json` has what differs from today. `tests/compat/setups.rs` fails if a default or a built-in scenario
@@ -14,12 +14,13 @@ use serde_json::Value;
 /// The format that is written, and that a script without a `format` line has.
 pub const FORMAT: u32 = 3;
 
-/// Each file has `defaults`, which are fields of a setup. The former built-in scenarios had those of the `options` too,
-/// unless `presets` gives a scenario's own `setup` fields or `seed`.
+/// Each file has `defaults`, which are fields of a setup, and hold up to its `last_format`, or in format 1. The former
+/// built-in scenarios had those of the `options` too, unless `presets` gives a scenario's own `setup` fields or `seed`.
 const FORMER: &[(&str, &str)] = &[
     ("balancing", include_str!("former/balancing.json")),
     ("gluster", include_str!("former/gluster.json")),
     ("hdfs", include_str!("former/hdfs.json")),
+    ("locks", include_str!("former/locks.json")),
     ("monitoring", include_str!("former/monitoring.json")),
     ("queue", include_str!("former/queue.json")),
     ("swim", include_str!("former/swim.json")),
@@ -38,9 +39,9 @@ pub fn matters_to(protocol: &str) -> bool {
 
 /// Sets the fields that a setup of this format leaves out, where today's defaults are other ones.
 pub fn add_former_defaults(protocol: &str, format: u32, setup: &mut Value) {
-    if format == 1
-        && let Some(defaults) = former(protocol).as_ref().and_then(|former| former.get("defaults"))
-    {
+    let Some(former) = former(protocol) else { return };
+    let last_format = former.get("last_format").and_then(Value::as_u64).unwrap_or(1);
+    if let Some(defaults) = former.get("defaults").filter(|_| u64::from(format) <= last_format) {
         merge(setup, defaults, Existing::Keep);
     }
 }

@@ -68,6 +68,9 @@ pub struct Options {
     pub persistence: Persistence,
     /// Whether a waiter watches the whole queue instead of its predecessor, so that every release wakes it.
     pub watch_all: bool,
+    /// Whether the `zookeeper` service runs Zab with its defaults, which follow ZooKeeper. If false, Zab's
+    /// `snap_across_epochs`, `join_by_quorum`, `fail_queued_requests` and `separate_committed_log` are off.
+    pub zab_defaults: bool,
     /// Rules to break on purpose.
     pub break_rules: BreakRules,
 }
@@ -83,6 +86,7 @@ impl Default for Options {
             retry_us: 60_000,
             persistence: Persistence::Everysec,
             watch_all: false,
+            zab_defaults: true,
             break_rules: BreakRules::default(),
         }
     }

@@ -19,12 +19,12 @@ fn zab_options(nodes: u16, options: &Options) -> zab::Options {
     zab.servers = options.servers(nodes).len() as u16;
     zab.session_timeout_us = options.ttl_us;
     zab.tick_us = zab.tick_us.min(options.ttl_us / 4);
-    // These differ from ZooKeeper and from Zab's defaults. A saved run of `locks` does not record them, so other values
-    // would change its steps.
-    zab.snap_across_epochs = false;
-    zab.join_by_quorum = false;
-    zab.fail_queued_requests = false;
-    zab.separate_committed_log = false;
+    if !options.zab_defaults {
+        zab.snap_across_epochs = false;
+        zab.join_by_quorum = false;
+        zab.fail_queued_requests = false;
+        zab.separate_committed_log = false;
+    }
     zab
 }
 

@@ -100,6 +100,7 @@ impl Portray for Locks {
             "retry_us" => word!(lang, "Timeout and backoff, µs", "超时与退避（µs）"),
             "persistence" => word!(lang, "Redis persistence", "Redis 持久化方式"),
             "watch_all" => word!(lang, "Watch the whole queue", "监听整个队列"),
+            "zab_defaults" => word!(lang, "Zab's defaults", "Zab 的默认值"),
             _ => return None,
         })
     }
