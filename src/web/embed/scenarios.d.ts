@@ -662,6 +662,7 @@ export interface Settings {
   "options.watch_all"?: boolean;
   "options.work_us"?: number;
   "options.workers"?: number;
+  "options.zab_defaults"?: boolean;
   "options.ack_timeout_us"?: number;
   "options.break_rules.accept_any_ack"?: boolean;
   "options.break_rules.accept_stale_alive"?: boolean;
@@ -4791,6 +4792,7 @@ export interface LocksOptions {
   watch_all?: boolean;
   work_us?: number;
   workers?: number;
+  zab_defaults?: boolean;
 }
 
 export type MonitoringCommand =
