@@ -215,7 +215,7 @@ fn lists_take_a_protocol() {
 fn every_listed_option_has_its_true_default() {
     for name in PROTOCOLS.iter().map(|protocol| protocol.name) {
         let file = format!("flags-{name}.lamp");
-        write(&file, &format!("protocol {name}\nformat 2\n"));
+        write(&file, &format!("protocol {name}\n"));
         let rows = json(&format!("options {name} --json"));
         let rows =
             rows.as_array().unwrap().iter().map(|row| (row["path"].as_str().unwrap(), &row["default"]));
