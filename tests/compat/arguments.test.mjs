@@ -88,6 +88,7 @@ test("sources open the run that they name", async () => {
   for (const [source, scenario, seed] of [
     [{ protocol: "paxos", scenario: "duel", seed: 0 }, "paxos/duel", "0"],
     [{ protocol: "paxos", scenario: "paxos/duel", seed: 2n ** 64n - 1n }, "paxos/duel", "18446744073709551615"],
+    [{ protocol: "paxos", seed: 1 }, "paxos/one-proposer", "1"],
     [{ protocol: "Multi_Paxos", seed: "0x10", carrier: "worker" }, "multi-paxos/calm", "16"],
     [{ scenario: "raft/calm?seed=3&step=10" }, "raft/calm", "3"],
     [{ scenario: null, link: new URL(`https://example.org/#${link}`), seed: null, lang: null, settings: { nodes: undefined } }, "paxos/duel", "9"],
@@ -95,6 +96,13 @@ test("sources open the run that they name", async () => {
   ]) {
     const { place } = (await Cluster.open(source)).state();
     assert.deepEqual([place.scenario, place.seed], [scenario, seed]);
+  }
+});
+
+test("Paxos without a scenario takes any number of nodes", async () => {
+  for (const nodes of [3, 7]) {
+    const cluster = await Cluster.open({ protocol: "paxos", settings: { nodes } });
+    assert.notEqual(await cluster.until(`${nodes} nodes learned tea`), null);
   }
 });
 

@@ -209,6 +209,10 @@ impl Figure {
             return Ok(source.to_owned());
         }
         let protocol = self.get("protocol").unwrap_or("raft");
+        // The element does the same (`sourceText` in `arguments.ts`).
+        if aliases::names(protocol, "paxos") && self.get("nodes").or(self.get("settings")).is_some() {
+            return Ok("paxos/calm".to_owned());
+        }
         let first = catalogue(Lang::En).into_iter().find(|card| aliases::names(protocol, card.protocol));
         first.map(|card| card.id).ok_or_else(|| {
             let all: Vec<_> = PROTOCOLS.iter().map(|protocol| protocol.name).collect();

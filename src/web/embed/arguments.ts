@@ -172,6 +172,8 @@ function sourceText(given: Record<string, unknown>, protocol: string | undefined
   const [name, other] = SOURCES.filter((name) => !isAbsent(given[name]));
   if (other) console.warn(`Lamplight: Ignoring ${other}, because ${name} was also given.`);
   if (given.engine && (!name || name === "scenario")) return text("scenario", given.scenario ?? "");
+  // Paxos's first scenario gives each of five nodes one role, which other settings may not fit.
+  if (!name && protocol === "paxos" && checkSettings(given.settings)) return "paxos/calm";
   if (!name) return `${protocol ?? "raft"}/`;
   const value = given[name];
   if (name === "scenario") return checkScenario(value, protocol);
