@@ -15,11 +15,15 @@ export const lines = (release, path) => (existsSync(pathOf(release, path)) ? rea
 const rows = (release, path) => lines(release, path).map((line) => line.split("\t"));
 const list = (release, path) => (existsSync(pathOf(release, path)) ? JSON.parse(read(release, path)) : []);
 
+/** The changelog's step for a script that is to keep its steps. It may add a first line. */
+const upgraded = (script) => (/^\s*format\b/im.test(script) ? script : `format 1\n${script}`);
+const readFile = (release, name) => (name.endsWith(".lamp") ? upgraded(read(release, name)) : read(release, name));
+
 /** Each stored run of a release, with the step at which it is pinned. A script is pinned at the end of its first run. */
 export function storedRuns(release) {
   const linked = ([name, link, step]) => ({ name, source: { link }, step: Number(step) });
   const filesOf = ([stem, , step]) =>
-    [`${stem}.json`, `${stem}.lamp`].filter((name) => existsSync(pathOf(release, name))).map((name) => ({ name, source: { file: read(release, name) }, step: Number(step) }));
+    [`${stem}.json`, `${stem}.lamp`].filter((name) => existsSync(pathOf(release, name))).map((name) => ({ name, source: { file: readFile(release, name) }, step: Number(step) }));
   const scripts = readdirSync(pathOf(release, ""), { recursive: true }).filter((path) => /^(scripts|guided|inputs)\/.+\.lamp$/.test(path));
   return [
     ...rows(release, "links.tsv").flatMap((row) => [linked(row), ...filesOf(row)]),
@@ -56,10 +60,11 @@ async function resultsOf(cluster, last) {
 
 async function runScript(script) {
   const cluster = await Cluster.open({ protocol: /^(?:protocol|scenario) ([\w-]+)/m.exec(script)[1] });
-  const { error, link, steps, expectations, stops } = await cluster.runScript(script);
+  const { error, link, steps, expectations, stops } = await cluster.runScript(upgraded(script));
   cluster.close();
   if (error) throw new Error(error.text);
-  const met = expectations.filter(({ holds }) => holds).map(({ line }) => line);
+  const added = Number(upgraded(script) !== script);
+  const met = expectations.filter(({ holds }) => holds).map(({ line }) => line - added);
   return { source: { link }, step: steps, script: { met, stops: stops.map(({ step }) => step) } };
 }
 
