@@ -159,11 +159,12 @@ fn a_sheet_without_submissions_does_not_pass() {
 #[test]
 fn a_variant_counts_only_for_its_student() {
     let own = include_str!("fixtures/variant-key.txt").trim();
-    let sheet = format!("ID,Link\n0042,{own}\n43,{own}\n42,{}\n,{own}\n", key(ELECTION));
+    let stored = include_str!("compat/stored/e7be67d1/variant-key.txt").trim();
+    let sheet = format!("ID,Link\n0042,{own}\n43,{own}\n42,{}\n,{own}\n42,{stored}\n", key(ELECTION));
     let rows = rows(&lamplight(&["grade", ELECTION, "--class", "-", "--variants", "id"], sheet).1);
     assert_eq!(
         Vec::from_iter(rows.iter().map(|row| &row[2])),
-        ["verdict", "solved", "not solved", "not solved", "unreadable"]
+        ["verdict", "solved", "not solved", "not solved", "unreadable", "solved"]
     );
     assert_eq!(rows[2][3], "this is not the student's own variant");
 }

@@ -1,8 +1,9 @@
 // Tour URLs of release 0.4.0, which have no revision, on a site whose tours have the same or a later one.
 
 import { readFileSync } from "node:fs";
+import { pathToFileURL } from "node:url";
 import { revisionAttributes } from "../../../src/tools/site/tour-revisions.mjs";
-import { addressWritten, expect, openPage, test } from "../support/lamplight.js";
+import { addressWritten, expect, folder, openPage, test } from "../support/lamplight.js";
 
 test.use({ startsInInspect: false, viewport: { width: 1366, height: 650 }, reducedMotion: "reduce" });
 
@@ -19,14 +20,20 @@ const revise = (page, changes) =>
     await route.fulfill({ response, body });
   });
 
-/** The link without its script, whose bytes say the scenario, every intervention and the step. */
-const runOf = (url) => new URL(url, "http://localhost").hash.replace(/\.script1\..*/, "");
+/** A link's run as a scenario file, which has the setup, every intervention and the step in any link version. */
+async function runOf(url) {
+  const { Cluster } = await import(pathToFileURL(`${folder}/embed/cluster.js`).href);
+  const cluster = await Cluster.open({ link: new URL(url, "http://localhost").hash.replace(/\.script1\..*/, "") });
+  const file = await cluster.file();
+  cluster.close();
+  return file;
+}
 
 for (const [tour, address] of FORKS) {
   test(`a fork of the ${tour} tour opens whole, and never under a later revision's captions`, async ({ page }) => {
     await openPage(page, `./${address}`);
     await addressWritten(page);
-    expect(runOf(page.url())).toBe(runOf(address));
+    expect(await runOf(page.url())).toBe(await runOf(address));
     await expect(page.locator(".failure, .notices")).toHaveCount(0);
 
     await page.goto("about:blank");
@@ -39,7 +46,7 @@ for (const [tour, address] of FORKS) {
     await page.keyboard.press("ArrowLeft");
     await addressWritten(page);
     await expect(page).not.toHaveURL(/tour=|fork=/);
-    expect(runOf(page.url())).toBe(runOf(address));
+    expect(await runOf(page.url())).toBe(await runOf(address));
   });
 }
 

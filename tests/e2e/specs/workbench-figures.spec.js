@@ -33,7 +33,7 @@ async function compareGif([base64, svg]) {
 test("the share dialog saves a script's stops as SVG and GIF, until the run leaves the script", async ({ page }) => {
   await page.goto(`./editor.html#script2=${deflateRawSync(SCRIPT).toString("base64url")}`);
   const toWorkbench = page.getByRole("link", { name: "Open in Lamplight" });
-  await expect(toWorkbench).toHaveAttribute("href", /script2/);
+  await expect(toWorkbench).toHaveAttribute("href", /script1/);
   await openPage(page, await toWorkbench.getAttribute("href"));
   await page.getByRole("button", { name: "Share run" }).click();
   await page.getByLabel("Width in pixels").fill("400");
@@ -61,7 +61,7 @@ test("the share dialog saves a script's stops as SVG and GIF, until the run leav
 test("another seed and another setup run a script again, and the link keeps both", async ({ page }) => {
   await page.goto(`./editor.html#script2=${deflateRawSync(SCRIPT).toString("base64url")}`);
   const toWorkbench = page.getByRole("link", { name: "Open in Lamplight" });
-  await expect(toWorkbench).toHaveAttribute("href", /script2/);
+  await expect(toWorkbench).toHaveAttribute("href", /script1/);
   await openPage(page, await toWorkbench.getAttribute("href"));
   const dialog = page.getByRole("dialog");
   async function change(item, label, value) {
