@@ -16,6 +16,6 @@ export function expectedDigests(protocol) {
       workload: { think_us_mean: 10_000 },
       chaos: { beat_us_mean: 20_000, lose_disk: 1, corrupt_tail: 1, disks_lost_max: 1 },
     };
-    return [JSON.stringify({ format: 1, protocol, seed: Number(seed), cursor: STEPS, setup }), digest];
+    return [JSON.stringify({ format: 3, protocol, seed: Number(seed), cursor: STEPS, setup }), digest];
   });
 }
