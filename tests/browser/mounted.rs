@@ -38,7 +38,8 @@ pub(crate) struct Mounted {
 impl Mounted {
     /// Opens a scenario in Inspect, paused at a step.
     pub(crate) async fn at(registry: &'static [Protocol], scenario: &str, step: u32) -> Mounted {
-        Mounted::open(registry, &format!("{scenario}?step={step}"), ["inspect", "system"], None).await
+        Mounted::open(registry, &format!("{scenario}?step={step}&format=3"), ["inspect", "system"], None)
+            .await
     }
 
     /// Opens a run in Watch, paused.

@@ -12,6 +12,9 @@ export function expectedDigests(protocol) {
   return lines.map((line) => {
     const [seed, digest] = line.split("\t");
     const setup = {
+      // A file gives `transactions` more nodes and a longer timeout than `ClusterSetup::default` has.
+      nodes: 5,
+      client: { timeout_us: 400_000 },
       clients: 2,
       workload: { think_us_mean: 10_000 },
       chaos: { beat_us_mean: 20_000, lose_disk: 1, corrupt_tail: 1, disks_lost_max: 1 },
