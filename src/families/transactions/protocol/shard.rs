@@ -126,12 +126,8 @@ impl Shard {
     pub(super) fn collect(&mut self, safe_point: Timestamp) -> usize {
         self.horizon.collected = self.horizon.collected.max(safe_point);
         let serving = self.serving;
-        let mut deleted = 0;
-        self.rows.for_each_mut(|key, row| {
-            if serving.holds(*key) {
-                deleted += row.collect(safe_point);
-            }
-        });
+        let rows = self.rows.iter_mut().filter(|(key, _)| serving.holds(**key));
+        let deleted = rows.map(|(_, row)| row.collect(safe_point)).sum();
         self.retain(|_, row| !row.is_empty());
         deleted
     }

@@ -156,7 +156,8 @@ impl Server {
         let why = Reason::Started { starts: self.starts, keys: self.data.len() as u32 };
         self.append(Record::Started { starts: self.starts, life: self.life }, why, cx);
         if !self.data.is_empty() && cx.breaks(Rule::ReadAtStartCountsAsDurable) {
-            Arc::make_mut(&mut self.data).for_each_mut(|_, held| held.durable = held.siblings.clone());
+            let held = Arc::make_mut(&mut self.data).values_mut();
+            held.for_each(|held| held.durable = held.siblings.clone());
             self.fresh = self.data.keys().cloned().collect();
             self.is_ready = true;
             self.disk.trust();
@@ -275,7 +276,7 @@ impl Server {
         self.append(Record::Heard { node: self.id, entry }, why, cx);
         if status == Status::Leaving {
             self.know_of_leave.clear();
-            Arc::make_mut(&mut self.data).for_each_mut(|_, held| held.delivered.clear());
+            Arc::make_mut(&mut self.data).values_mut().for_each(|held| held.delivered.clear());
         }
         self.set_rings(cx);
         self.tell_everyone(why, cx);

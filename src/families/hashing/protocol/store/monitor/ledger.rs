@@ -140,7 +140,7 @@ impl Ledger {
     ) -> Option<Violation> {
         let id = node.id();
         let mut violation = None;
-        Arc::make_mut(&mut self.keys).for_each_mut(|place, all| {
+        for (place, all) in Arc::make_mut(&mut self.keys).iter_mut() {
             let read = node.siblings_of(place);
             let there: Vec<bool> = all.iter().map(|known| include(&read, &known.dot, all)).collect();
             let lacking = all.iter_mut().zip(there).filter(|(_, is_there)| !is_there);
@@ -154,7 +154,7 @@ impl Ledger {
                     violation.get_or_insert(Violation::AcknowledgementKept { position, dot, node: id });
                 }
             }
-        });
+        }
         // What the operator wrote to a disk before the first start is durable, though the node does not take its word
         // for that before a sync of its own.
         let is_first = !disk_lost && !self.has_started.contains(id);
