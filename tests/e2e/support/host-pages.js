@@ -22,6 +22,8 @@ export async function openPasted(page, markup) {
   writeFileSync(file, `<!doctype html><meta charset="utf-8">${markup}`);
   await page.route(/^https?:/, (route) => route.abort());
   await page.goto(pathToFileURL(file).href);
+  // The pasted script unpacks the element's code, and the load event does not wait for that.
+  await page.waitForFunction(() => customElements.get("lamplight-cluster") !== undefined);
 }
 
 /** Opens a file of tests/field/widget/, which finds the element in `lamplight/` and reveal.js in `reveal/`. */
