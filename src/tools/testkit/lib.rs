@@ -36,6 +36,7 @@ pub mod stills;
 mod tier_tests;
 pub mod tours;
 pub mod validator;
+pub mod verdicts;
 
 use lamplight_scene::registry::{Protocol, line, open_among, run_script};
 use lamplight_scene::{Lang, Portray, Workbench, settings};

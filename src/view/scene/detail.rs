@@ -5,7 +5,7 @@ use crate::protocol::{Effect, Participant};
 use crate::sim::{Address, Cluster, EventId, Happening, Recording, Step, Watcher};
 
 /// One step in full.
-#[derive(Clone, Debug)]
+#[derive(Clone, PartialEq, Debug)]
 pub struct Detail<P: Participant> {
     /// Its number, counted from 0.
     pub index: u32,

@@ -1,16 +1,16 @@
 //! The key-value commands that Raft and Multi-Paxos serve, as people type and read them.
 
 use super::Lang;
-use super::conclusion::{Conclusion, State};
 use super::model::Prompt;
 use super::model::{Cell, Row, Table, Tone};
 use super::names::{Names, is_for_picture};
 use super::playback::Parties;
+use super::situation::{Fact, State, Words};
 use crate::protocol::NodeId;
 use crate::protocol::key_value::{Command, Outcome, Store, TEXT_BYTES_MAX};
 use crate::sim::Address;
 use crate::sorted::SortedSet;
-use crate::{say, word};
+use crate::{Portray, say, word};
 
 /// A command as a person would type it.
 pub fn command_text(command: &Command) -> String {
@@ -89,43 +89,65 @@ pub fn short_outcome_text(outcome: &Outcome, lang: Lang) -> Option<String> {
     }
 }
 
-/// The verdict on a command that has its response, without a cause unless the outcome implies one.
-pub fn served(command: &Command, outcome: &Outcome, lang: Lang) -> Conclusion {
-    let done = |label: &str, text: String| Conclusion::new(State::Done, label, text);
+/// Whether the store has done what a command asked for.
+pub fn state_of(outcome: &Outcome) -> State {
+    if matches!(outcome, Outcome::Swapped(false) | Outcome::Stale) { State::Refused } else { State::Done }
+}
+
+/// What a verdict says of a command that has its response.
+pub fn served(command: &Command, outcome: &Outcome, lang: Lang) -> Words {
     match outcome {
-        Outcome::Value(Some(value)) if is_quotable(value) => {
-            done(&format!("“{value}”"), say!(lang, "Your read returns “{value}”", "你读到了“{value}”"))
-        }
-        Outcome::Value(Some(_)) => {
-            done(word!(lang, "found", "已找到"), say!(lang, "Your read returns a value", "你读到了一个值"))
-        }
-        Outcome::Value(None) => {
-            done(word!(lang, "no value", "无值"), say!(lang, "Your read finds no value", "你读取的键没有值"))
-        }
+        Outcome::Value(value) => read(value.as_deref(), lang),
         Outcome::Applied | Outcome::Swapped(true) => {
-            done(word!(lang, "done", "完成"), say!(lang, "Your write is committed", "你的写入已提交"))
+            Words::new(word!(lang, "done", "完成"), say!(lang, "Your write is committed", "你的写入已提交"))
         }
         Outcome::Swapped(false) => {
-            let outcome =
-                say!(lang, "Your compare-and-set changes nothing", "你的比较并设置没有改变任何内容");
-            Conclusion::new(State::Refused, word!(lang, "not set", "未设置"), outcome).because(say!(
+            let text = say!(lang, "Your compare-and-set changes nothing", "你的比较并设置没有改变任何内容");
+            Words::new(word!(lang, "not set", "未设置"), text).detail(say!(
                 lang,
                 "the key does not have the expected value",
                 "该键的值与预期不符"
             ))
         }
-        Outcome::Stale => {
-            Conclusion::new(State::Refused, word!(lang, "stale", "已过期"), unanswered(command, lang))
-                .because(say!(lang, "a later request has replaced it", "它已被后续请求取代"))
-        }
+        Outcome::Stale => Words::new(word!(lang, "stale", "已过期"), unanswered(command.is_read(), lang))
+            .detail(say!(lang, "a later request has replaced it", "它已被后续请求取代")),
     }
 }
 
-/// The outcome of a command that waits.
-pub fn unanswered(command: &Command, lang: Lang) -> String {
-    match command.is_read() {
+/// What a verdict says of a read that returns at most one value.
+pub fn read(value: Option<&str>, lang: Lang) -> Words {
+    match value {
+        Some(value) if is_quotable(value) => {
+            Words::new(format!("“{value}”"), say!(lang, "Your read returns “{value}”", "你读到了“{value}”"))
+        }
+        Some(_) => Words::new(
+            word!(lang, "found", "已找到"),
+            say!(lang, "Your read returns a value", "你读到了一个值"),
+        ),
+        None => Words::new(
+            word!(lang, "no value", "无值"),
+            say!(lang, "Your read finds no value", "你读取的键没有值"),
+        ),
+    }
+}
+
+fn unanswered(is_read: bool, lang: Lang) -> String {
+    match is_read {
         true => say!(lang, "Your read gets no answer", "你的读取得不到答复"),
         false => say!(lang, "Your write gets no answer", "你的写入得不到答复"),
+    }
+}
+
+/// The reader's command waits.
+#[derive(PartialEq, Debug)]
+pub struct Unanswered {
+    /// Whether it is a read.
+    pub is_read: bool,
+}
+
+impl<P: Portray> Fact<P> for Unanswered {
+    fn words(&self, _: bool, names: &dyn Names) -> Words {
+        Words::new(word!(names.lang(), "no answer", "无答复"), unanswered(self.is_read, names.lang()))
     }
 }
 

@@ -23,8 +23,6 @@ pub mod adjusting;
 pub mod animation;
 mod broken_rules;
 pub mod compare;
-#[allow(missing_docs, reason = "internal, and most names explain themselves")]
-pub mod conclusion;
 pub mod condition;
 pub mod cone;
 mod deployment;
@@ -44,7 +42,8 @@ pub mod load;
 pub mod menu;
 pub mod metrics;
 pub mod moment;
-mod moves;
+#[allow(missing_docs, reason = "internal, and most names explain themselves")]
+pub mod moves;
 pub mod names;
 mod narration;
 mod notices;
@@ -74,6 +73,8 @@ pub mod script;
 pub mod seeded;
 mod setting_value;
 pub mod settings;
+#[allow(missing_docs, reason = "internal, and most names explain themselves")]
+pub mod situation;
 #[allow(missing_docs, reason = "internal, and most names explain themselves")]
 pub mod source;
 pub mod stage;

@@ -21,6 +21,7 @@ use super::picture::Picture;
 #[doc(inline)]
 pub use super::playback::{Because, Cue, Decision, Parties};
 use super::property::Property;
+use super::situation::{Facts, Move};
 use super::slider::Slider;
 use super::tiers::Tier;
 use super::timeline::Timeline;
@@ -266,16 +267,11 @@ pub trait Portray: Presets {
     /// `Ping` or `KeepAlive`, and the responses to them, need not be listed.
     const ROUTINE_KINDS: &'static [&'static str] = &[];
 
-    /// What has come of a reader's move at this moment. Without one, the reader gets a generic verdict.
-    ///
-    /// The engine asks at the end of the run's news, and then looks for the first step with the same answer. So the answer
-    /// must not depend on what merely repeats, such as the term of a candidate that cannot win.
-    fn conclusion(
-        _made: &super::conclusion::Move<'_, Self>,
-        _now: &Moment<'_, Self>,
-    ) -> Option<super::conclusion::Conclusion> {
-        None
-    }
+    /// The facts that hold at this moment, whatever led to it. The engine compares them with those before a reader's move.
+    fn situation(_now: &Moment<'_, Self>, _facts: &mut Facts<Self>) {}
+
+    /// The facts that need the move or its request. Without any, the reader gets a generic verdict.
+    fn consequences(_made: &Move<'_, Self>, _now: &Moment<'_, Self>, _facts: &mut Facts<Self>) {}
 
     /// A command or an operation on the reader's track, in two or three words of their language. Without it, the track
     /// quotes what they could have typed.

@@ -25,9 +25,15 @@ pub struct Verdict {
     /// The first cursor position at which the outcome is known and the picture shows it.
     pub step: u32,
     pub state: State,
+    /// Whether something waits for a repair.
+    pub is_blocked: bool,
     pub label: String,
+    /// The first fact alone, as a sentence.
+    pub outcome: String,
     pub caption: Vec<Span>,
     pub explanation: String,
+    /// The cursor position after the step that *Why?* explains, if the facts name one.
+    pub decisive: Option<u32>,
     pub parties: Vec<Address>,
     /// The reader's client, if it still waits.
     pub waiting: Option<ClientId>,

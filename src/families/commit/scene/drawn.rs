@@ -30,6 +30,11 @@ pub trait Drawn: Staged {
     /// A sentence that lists the commands.
     fn parse_operation(text: &str, lang: Lang) -> Result<Self::Operation, String>;
 
+    /// Whether a bank in doubt asks the other banks too.
+    fn asks_peers(_options: &Self::Options) -> bool {
+        true
+    }
+
     /// The commands that this node would execute now, besides a checkpoint.
     fn prompts(_node: &Node<Self>, _lang: Lang) -> Vec<Prompt> {
         Vec::new()
@@ -47,6 +52,10 @@ impl Drawn for TwoPhase {
 
     fn parse_operation(text: &str, lang: Lang) -> Result<TwoPhaseOperation, String> {
         heuristic::parse_operation(text, lang)
+    }
+
+    fn asks_peers(options: &Self::Options) -> bool {
+        options.cooperative_termination
     }
 
     fn prompts(node: &Node<Self>, lang: Lang) -> Vec<Prompt> {

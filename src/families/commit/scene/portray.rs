@@ -2,7 +2,6 @@
 
 use lamplight_check::replay::RunChecker;
 use lamplight_protocol::{NodeId, Participant, RuleSet, Watched};
-use lamplight_scene::conclusion::{Conclusion, Move};
 use lamplight_scene::detail::Detail;
 use lamplight_scene::facts::{ClusterFactOf, FactOf, Verb};
 use lamplight_scene::model::{Cell, Field, Outline, Prompt, Quorum, Table, Tone};
@@ -13,6 +12,7 @@ use lamplight_scene::playback::traffic::TokenLabel;
 use lamplight_scene::playback::{Because, Cue, Decision, Parties};
 use lamplight_scene::portray::{Face, Layout, Portrait, Portray, ViolationOf};
 use lamplight_scene::property::Property;
+use lamplight_scene::situation::{Facts, Move};
 use lamplight_scene::story::Hints;
 use lamplight_scene::{Lang, Topic, say, word};
 use lamplight_sim::step::Body;
@@ -23,8 +23,8 @@ use super::facts;
 use super::headline::{self, Headline};
 use super::view::{View, views};
 use super::{
-    Drawn, TAIL_CELLS, badge, beats, because, broken_reasons, commands, conclusion, fields, heuristic,
-    messages, option_labels, picture, portrait, properties, quorums, reasons, records, refusals, roles,
+    Drawn, TAIL_CELLS, badge, beats, because, broken_reasons, commands, fields, heuristic, messages,
+    option_labels, picture, portrait, properties, quorums, reasons, records, refusals, roles, situation,
     story, tables, trace, violations,
 };
 use crate::describe;
@@ -104,8 +104,12 @@ impl<V: Drawn> Portray for Node<V> {
         Some(command_label(command, names.lang()))
     }
 
-    fn conclusion(made: &Move<'_, Self>, now: &Moment<'_, Self>) -> Option<Conclusion> {
-        Some(conclusion::of(made, now))
+    fn situation(now: &Moment<'_, Self>, facts: &mut Facts<Self>) {
+        situation::of(now, facts);
+    }
+
+    fn consequences(made: &Move<'_, Self>, now: &Moment<'_, Self>, facts: &mut Facts<Self>) {
+        situation::consequences(made, now, facts);
     }
 
     fn cue(message: &Message, from: &Parties, to: &Parties, lang: Lang) -> Option<Cue> {

@@ -1,12 +1,25 @@
-//! Every move of a reader ends in a true verdict.
+//! Every move of a reader ends in a verdict whose facts are true.
 
-use lamplight_commit::PROTOCOLS;
-use lamplight_protocol::{ClientId, NodeId};
-use lamplight_scene::{Action, Lang, Player, registry};
+use lamplight_commit::protocol::three_phase::ThreePhase;
+use lamplight_commit::protocol::two_phase::TwoPhase;
+use lamplight_commit::protocol::{
+    AbortCause, Answer, COORDINATOR, Command, Duty, Message, Node, Outcome, Reason, Record, TransactionId,
+    Vote,
+};
+use lamplight_commit::scene::Drawn;
+use lamplight_commit::scene::situation::{
+    Absent, ByHand, Ending, Loss, Named, Obstacle, Standing, Votes, Wait,
+};
+use lamplight_commit::{PROTOCOLS, PaxosCommit};
+use lamplight_protocol::{ClientId, Effect, EffectBody, NodeId, RequestId};
+use lamplight_scene::detail::Detail;
+use lamplight_scene::situation::{Entry, Fault};
 use lamplight_sim::random::Stream;
-use lamplight_testkit::moves::{Claim, Monkey, Seen, captures, make};
-use lamplight_testkit::questions::{crash, restart, send};
-use lamplight_testkit::tours::Script;
+use lamplight_sim::{Address, Cluster, Happening, Intervention, Step, Watcher};
+use lamplight_testkit::moves::Monkey;
+use lamplight_testkit::verdicts::{Oracle, Seen};
+
+const TOURS: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/tours");
 
 fn command(stream: &mut Stream) -> String {
     let amount = stream.between(1, 60);
@@ -22,404 +35,500 @@ fn command(stream: &mut Stream) -> String {
     }
 }
 
-/// The address of `the coordinator` or of `Bank A`.
-fn address(seen: &Seen, name: &str) -> String {
-    let name = name.to_lowercase();
-    seen.now.naming().find(name.trim_start_matches("the ")).unwrap_or_else(|| panic!("{name}")).to_string()
+/// What the nodes and the clients have done up to a verdict. It does not use the monitor, as the finders do.
+struct Trace<'a, V: Drawn> {
+    seen: &'a Seen<Node<V>>,
+    effects: Vec<(NodeId, Effect<Node<V>>)>,
+    /// The responses since the move.
+    responses: Vec<(ClientId, RequestId, Command, Answer)>,
 }
 
-fn addresses(seen: &Seen, names: &str) -> Vec<String> {
-    names.replace(" and ", ", ").split(", ").map(|name| address(seen, name)).collect()
-}
-
-/// Whether a condition holds for the named node, which is `{}` in it.
-fn is(seen: &mut Seen, name: &str, condition: &str) -> bool {
-    let node = address(seen, name);
-    seen.holds(&condition.replace("{}", &node))
-}
-
-/// The client's new response. A scenario's own commands may follow the reader's, and replace it.
-fn response_has(seen: &mut Seen, text: &str) -> bool {
-    let Some(client) = seen.client() else { return false };
-    seen.is_answered() && (seen.has_timed_actions() || seen.fact(&client, "result").contains(text))
-}
-
-fn is_committed(seen: &mut Seen) -> bool {
-    response_has(seen, "")
-        && (seen.has_timed_actions() || !response_has(seen, "aborted") && !response_has(seen, "rejected"))
-}
-
-/// Whether any step so far is narrated with this text.
-fn has_happened(seen: &Seen, text: &str) -> bool {
-    let text = text.to_lowercase();
-    let sentences = seen.now.sentences(1, seen.now.cursor(), Lang::En);
-    sentences.iter().any(|sentence| sentence.text.to_lowercase().contains(&text))
-}
-
-/// Whether a condition has held at any step of the run so far.
-fn has_held(seen: &mut Seen, condition: &str) -> bool {
-    let (condition, cursor) = (seen.now.condition(condition).unwrap(), seen.now.cursor());
-    seen.now.copy().unwrap().until(&condition, 0, cursor).is_some()
-}
-
-fn never(seen: &mut Seen, condition: &str) -> bool {
-    !seen.holds(condition) && (seen.has_timed_actions() || !seen.comes_true(condition))
-}
-
-fn are_blocked(seen: &mut Seen, texts: &[&str]) -> bool {
-    let names = texts.last().unwrap();
-    addresses(seen, names)
-        .iter()
-        .all(|bank| never(seen, &format!("not {bank} is in doubt or {bank}.locked = 0")))
-}
-
-fn is_cut(seen: &Seen, name: &str) -> bool {
-    let node = address(seen, name);
-    seen.now
-        .stage(Lang::En)
-        .cuts
-        .iter()
-        .any(|cut| [cut.from, cut.to].iter().any(|end| end.to_string() == node))
-}
-
-/// The run once every crashed node has restarted, the network has healed, and that has settled.
-fn repaired(seen: &Seen) -> Box<dyn lamplight_scene::Workbench> {
-    let mut run = seen.now.copy().unwrap();
-    for party in run.stage(Lang::En).parties {
-        let Some(node) = party.address.node() else { continue };
-        let _ =
-            run.act(if party.paused { Action::Resume { node } } else { Action::Restart { node } }, Lang::En);
+impl<V: Drawn> Watcher<Node<V>> for Trace<'_, V> {
+    fn wants_details(&self) -> bool {
+        true
     }
-    let _ = run.act(Action::Heal, Lang::En);
-    let settled = run.condition(&format!("at rest or time >= {}us", run.now_us() + 2_000_000)).unwrap();
-    // A resumed bank may first handle thousands of resent messages.
-    let step = run.until(&settled, run.cursor(), 20_000).unwrap();
-    run.seek(step);
-    run
-}
 
-fn holds_once_repaired(seen: &Seen, condition: &str) -> bool {
-    let mut run = repaired(seen);
-    let condition = run.condition(condition).unwrap();
-    run.holds_at(&condition, run.cursor())
-}
-
-fn has_lost_disk(seen: &mut Seen, texts: &[&str]) -> bool {
-    holds_once_repaired(seen, &format!("{}.kept_out", address(seen, texts[0])))
-}
-
-fn is_absent(seen: &mut Seen, text: &str) -> bool {
-    let (name, fault) = text.split_once(" is ").or(text.split_once(" has ")).unwrap();
-    match fault {
-        "down" | "paused" => is(seen, name, &format!("{{}} is {fault}")),
-        "unreachable" => is_cut(seen, name),
-        "lost its disk" => has_lost_disk(seen, &[name]),
-        _ => panic!("{text}"),
+    fn step(&mut self, _: &Cluster<Node<V>>, step: &Step<'_, Node<V>>) {
+        match (step.party, step.happening) {
+            (Some(Address::Node(node)), _) => {
+                self.effects.extend(step.effects.iter().map(|it| (node, it.clone())))
+            }
+            (Some(Address::Client(id)), Happening::Answered { request, command, answer, .. })
+                if step.index >= self.seen.before.steps() =>
+            {
+                self.responses.push((id, *request, command.clone(), answer.clone()));
+            }
+            _ => {}
+        }
     }
 }
 
-/// No bank has lost its disk, no guess is wrong, and the checker finds the clients' history serializable.
-fn loses_nothing(seen: &mut Seen, _: &[&str]) -> bool {
-    let has_wrong_guess = seen.now.protocol() == "two-phase-commit" && seen.holds("cluster.hazard");
-    let is_broken = seen.now.json().contains("break_rules\": {\n");
-    !holds_once_repaired(seen, "any node.kept_out and not (n1.kept_out and 1 node.kept_out)")
-        && !has_wrong_guess
-        && (is_broken || seen.holds("violated") || seen.now.verdicts(seen.now.cursor(), Lang::En).is_empty())
+fn is_in_doubt<V: Drawn>(node: Option<&Node<V>>, t: TransactionId) -> bool {
+    node.and_then(Node::site).is_some_and(|site| site.in_doubt().any(|(other, _)| other == t))
 }
 
-/// `Alice with 70 and Bob with 130` is in the response.
-fn has_balances(seen: &mut Seen, texts: &[&str]) -> bool {
-    texts[0].split(" and ").all(|part| response_has(seen, part.rsplit(' ').next().unwrap()))
-}
-
-/// `transaction 2` as `t1.2`.
-fn id(number: &str) -> String {
-    match number.parse::<u32>() {
-        Ok(plain @ ..200) => format!("t1.{plain}"),
-        Ok(later) => format!("t{}.{}", later / 100, later % 100),
-        Err(_) => format!("t{number}"),
+impl<'a, V: Drawn> Trace<'a, V> {
+    fn of(seen: &'a Seen<Node<V>>) -> Self {
+        let mut trace = Trace { seen, effects: Vec::new(), responses: Vec::new() };
+        seen.run.run_on(&mut seen.run.at(0), seen.now.steps(), &mut trace);
+        trace
     }
-}
 
-/// Whether a node has decided to `commit` or to `abort` a transaction.
-fn is_decided(seen: &Seen, number: &str, verb: &str) -> bool {
-    let (t, past) = (id(number), if verb == "commit" { "committed" } else { "aborted" });
-    let texts = [
-        format!("{t} {past}"),
-        format!("{verb}s {t}"),
-        format!("decides to {verb} {t}"),
-        format!("{t}: {verb}"),
-        format!("has not voted on {t}, so it {verb}s"),
-    ];
-    texts.iter().any(|text| has_happened(seen, text))
-        || (verb == "abort"
-            && has_happened(
-                seen,
-                &format!("no record of {t}, so it replies with the presumed outcome: abort"),
-            ))
-}
+    fn state(&self, node: NodeId) -> Node<V> {
+        self.seen.now.node(node).cloned().or_else(|| self.seen.now.on_disk(node)).unwrap()
+    }
 
-/// The same, and no running bank is still in doubt about it.
-fn has_ended(seen: &mut Seen, number: &str, verb: &str) -> bool {
-    let in_doubt = format!("{{}}.in_doubt has \"{}\" and not {{}} is paused", id(number));
-    seen.count(&in_doubt) == 0 && is_decided(seen, number, verb)
-}
+    fn is_out(&self, node: NodeId) -> bool {
+        matches!(self.state(node).duty(), Duty::Out(_))
+    }
 
-fn is_uncertain_backup(seen: &mut Seen, texts: &[&str]) -> bool {
-    let is_alone = has_happened(seen, &format!("{} is uncertain about t", texts[0]));
-    is_alone || (has_happened(seen, &format!("{} aborts t", texts[0])) && has_happened(seen, "are uncertain"))
-}
+    fn banks(&self) -> impl Iterator<Item = NodeId> + use<V> {
+        (1..self.seen.now.setup().nodes).map(NodeId)
+    }
 
-fn cannot_commit(seen: &mut Seen, texts: &[&str]) -> bool {
-    is(seen, texts[0], "{} is down or {} is paused") || is_cut(seen, texts[0])
-}
+    fn has(&self, from: impl Into<Address>, fault: Fault) -> bool {
+        match fault {
+            Fault::LostDisk(node) => self.is_out(node),
+            Fault::Down(node) => self.seen.now.node(node).is_none(),
+            Fault::Paused(node) => self.seen.now.host(node).unwrap().paused,
+            Fault::CutOff(node) => !self.seen.are_linked(from, node),
+        }
+    }
 
-fn are_all_running(seen: &mut Seen, _: &[&str]) -> bool {
-    let banks = (2..=seen.now.nodes()).map(|node| format!("n{node}"));
-    let is_ready = |bank: String| {
-        let cuts = seen.now.stage(Lang::En).cuts;
-        let is_cut = cuts.iter().any(|cut| [cut.from.to_string(), cut.to.to_string()] == ["n1", &bank]);
-        (!is_cut && seen.holds(&format!("{bank} is up and not {bank} is paused")))
-            || holds_once_repaired(seen, &format!("{bank}.kept_out"))
-    };
-    banks.into_iter().all(is_ready) && seen.holds("n1 is up and not n1 is paused and not n1.kept_out")
-}
+    fn is_absent(&self, Absent { faults, is_isolation }: &Absent) -> bool {
+        let is_silent = |bank| !self.seen.runs(bank) || !self.seen.are_linked(COORDINATOR, bank);
+        faults.iter().all(|it| self.has(COORDINATOR, *it)) && (!is_isolation || self.banks().all(is_silent))
+    }
 
-/// The bank is down, and is in doubt when it restarts.
-fn must_commit_again(seen: &mut Seen, name: &str) -> bool {
-    let mut run = seen.now.copy().unwrap();
-    let node = NodeId(address(seen, name)[1..].parse::<u16>().unwrap() - 1);
-    let in_doubt = run.condition(&format!("{node} is in doubt")).unwrap();
-    run.act(Action::Restart { node }, Lang::En).is_ok() && run.until(&in_doubt, run.cursor(), 200).is_some()
-}
-
-/// The opening sentence is about a response other than the subject's, and the rest is a true claim.
-fn has_settled_others(seen: &mut Seen, texts: &[&str]) -> bool {
-    let answered = |seen: &mut Seen, client| {
-        let now: u64 = seen.fact(&format!("c{client}"), "answered").parse().unwrap();
-        (0..now).rev().take_while(|count| seen.held(&format!("c{client}.answered <= {count}"))).count()
-    };
-    let responses: usize = (1..=seen.now.clients()).map(|client| answered(seen, client)).sum();
-    let own = usize::from(seen.client().is_some() && !seen.is_waiting());
-    let rest = CLAIMS.iter().find_map(|(pattern, check)| Some((captures(pattern, texts[1])?, check)));
-    let (captured, check) = rest.unwrap_or_else(|| panic!("no claim matches “{}”", texts[1]));
-    responses > own && check(seen, &captured)
-}
-
-const CLAIMS: &[Claim] = &[
-    ("Your {}. {}", has_settled_others),
-    // The reader's request.
-    ("Your {} is queued behind {}", |seen, _| {
-        seen.is_waiting() && seen.client().is_some_and(|client| seen.held(&format!("{client}.waiting")))
-    }),
-    ("Your {} is still pending", |seen, _| seen.is_waiting()),
-    ("Your {} committed, but {} must apply it again", |seen, texts| {
-        is_committed(seen) && must_commit_again(seen, texts[1])
-    }),
-    ("Your {} committed, but you get no answer", |seen, _| {
-        seen.is_waiting() && has_held(seen, "any node committed")
-    }),
-    ("Your {} was rolled back, but you get no answer", |seen, _| {
-        seen.is_waiting() && has_held(seen, "any node aborted")
-    }),
-    ("Your {} committed, but {} is blocked", |seen, texts| is_committed(seen) && are_blocked(seen, texts)),
-    ("Your {} committed, but {} are blocked", |seen, texts| is_committed(seen) && are_blocked(seen, texts)),
-    ("Your {} committed, but {} has not applied it", |seen, texts| {
-        is_committed(seen) && cannot_commit(seen, &texts[1..])
-    }),
-    ("Your {} committed", |seen, _| is_committed(seen)),
-    ("Your {} aborted", |seen, _| response_has(seen, "aborted")),
-    ("Your {} is rejected", |seen, _| response_has(seen, "rejected")),
-    ("Your {} gets no answer", |seen, _| seen.is_waiting()),
-    ("It leaves {}", has_balances),
-    ("It finds {}", has_balances),
-    ("an amount cannot be negative", |seen, _| seen.now.json().contains("\"amount\": -")),
-    ("{} is not a participant", |seen, texts| texts[0][1..].parse::<u16>().unwrap() > seen.now.nodes()),
-    // Another transaction.
-    ("Transaction {} committed, but {} must apply it again", |seen, texts| {
-        is_decided(seen, texts[0], "commit") && must_commit_again(seen, texts[1])
-    }),
-    ("the crash lost its unsynced commit record", |seen, _| {
-        let Action::Crash { node, .. } = seen.actions[0] else { return seen.has_timed_actions() };
-        seen.held(&format!("{node}.log_durable < {node}.log_length"))
-    }),
-    ("Transaction {} committed, but {} has not applied it", |seen, texts| {
-        cannot_commit(seen, &texts[1..]) && is_decided(seen, texts[0], "commit")
-    }),
-    ("Transaction {} has both committed and aborted", |seen, _| seen.holds("violated")),
-    ("Transaction {} committed", |seen, texts| has_ended(seen, texts[0], "commit")),
-    ("Transaction {} had no commit record and aborted", |seen, texts| has_ended(seen, texts[0], "abort")),
-    ("Transaction {} aborted", |seen, texts| has_ended(seen, texts[0], "abort")),
-    ("{} has committed transaction {}", |seen, texts| has_ended(seen, texts[1], "commit")),
-    ("{} has aborted transaction {}", |seen, texts| has_ended(seen, texts[1], "abort")),
-    // Why it ended so.
-    ("it learned the decision from {}", |seen, texts| {
-        let condition =
-            seen.now.condition(&format!("delivers decision from {}", address(seen, texts[0]))).unwrap();
-        let (from, to) = (seen.before.cursor(), seen.now.cursor());
-        seen.now.copy().unwrap().until(&condition, from, to - from).is_some()
-    }),
-    ("every bank voted yes", |seen, _| has_held(seen, "sends vote") && !is_readers_no(seen)),
-    ("no bank voted no", |seen, _| has_held(seen, "any node.outcome = dropped-out") && !is_readers_no(seen)),
-    ("{} could decide alone", |seen, texts| {
-        has_held(seen, &format!("delivers commit-one-phase to {}", address(seen, texts[0])))
-    }),
-    ("{} took over and found a pre-commit", |seen, texts| {
-        has_happened(seen, &format!("{} commits t", texts[0])) && has_held(seen, "sends pre-commit")
-    }),
-    ("{} found no pre-commit", is_uncertain_backup),
-    ("{} voted no: {} has only {}", |seen, texts| {
-        // A bank that is down has no facts.
-        let balance = format!("{}.balance = {}", address(seen, texts[0]), texts[2]);
-        response_has(seen, "overdrawn")
-            && (seen.has_timed_actions() || seen.holds(&balance) || holds_once_repaired(seen, &balance))
-    }),
-    ("{} voted no: {}", |seen, texts| {
-        has_happened(seen, &format!("{} voted no because {}", texts[0], texts[1]))
-    }),
-    ("{} gave up: {}", |seen, texts| has_happened(seen, texts[1])),
-    ("{} restarted during execution", |seen, texts| {
-        has_held(seen, &format!("{}.starts > 1", address(seen, texts[0])))
-    }),
-    ("{} never voted yes", |seen, _| has_held(seen, "any node aborted")),
-    ("it deadlocked with an older transaction", |seen, _| has_held(seen, "2 nodes.lock_waits >= 1")),
-    ("not every bank was ready in time", |seen, _| {
-        has_happened(seen, "timed out") || has_happened(seen, "did not arrive in time")
-    }),
-    ("the coordinator crashed before deciding", |seen, _| has_held(seen, "n1.starts > 1")),
-    ("the coordinator had logged no commit", |seen, _| {
-        has_held(seen, "n1.starts > 1") || seen.holds("n1 is down")
-    }),
-    ("every node crashed and none had logged a decision", |seen, _| {
-        has_happened(seen, "after a total failure")
-    }),
-    // Waits.
-    ("{} is blocked", are_blocked),
-    ("{} are blocked", are_blocked),
-    ("{} voted yes and {}", |seen, texts| seen.count("{} is in doubt") > 0 && is_absent(seen, texts[1])),
-    ("{} crashed after voting and {}", |seen, texts| {
-        seen.count("{} is in doubt and {}.starts > 1") > 0 && is_absent(seen, texts[1])
-    }),
-    ("{} is down", |seen, texts| is(seen, texts[0], "{} is down")),
-    ("{} is paused", |seen, texts| is(seen, texts[0], "{} is paused")),
-    ("{} is unreachable", |seen, texts| is_cut(seen, texts[0])),
-    ("{} has lost its disk", has_lost_disk),
-    ("No transaction can start", |seen, _| seen.holds("n1 is down or n1 is paused or n1.kept_out")),
-    ("No transaction with {} can commit", cannot_commit),
-    ("No transaction can commit", |seen, _| is_cut(seen, "coordinator")),
-    ("the coordinator reaches no bank", |seen, _| {
-        let cuts = seen.now.stage(Lang::En).cuts;
-        (1..seen.now.nodes()).all(|bank| {
-            seen.holds(&format!("{0} is down or {0} is paused", NodeId(bank)))
-                || cuts.iter().any(|cut| {
-                    [cut.from, cut.to]
-                        .iter()
-                        .filter_map(|end| end.node())
-                        .filter(|it| it.0 == 0 || it.0 == bank)
-                        .count()
-                        == 2
-                })
+    fn sent(&self) -> impl Iterator<Item = (NodeId, NodeId, &Message)> {
+        self.effects.iter().filter_map(|(from, effect)| match &effect.body {
+            EffectBody::Send { to, message } => Some((*from, *to, message)),
+            _ => None,
         })
-    }),
-    ("Transactions can commit", are_all_running),
-    ("the coordinator reaches every bank", |seen, texts| {
-        are_all_running(seen, texts) && seen.count("{}.kept_out") == 0
-    }),
-    ("the coordinator reaches every intact bank", are_all_running),
-    ("{} has recovered", |seen, texts| {
-        is(seen, texts[0], "{} is up and not {}.kept_out and not {} is in doubt")
-    }),
-    ("it replayed its log", |seen, _| matches!(seen.actions[..], [Action::Restart { .. }])),
-    // Losses.
-    ("No money is lost", loses_nothing),
-    ("The locks stay, but no money is lost", |seen, texts| {
-        seen.count("{} holds locks") > 0 && loses_nothing(seen, texts)
-    }),
-    ("Its log keeps the change, so no money is lost", |seen, texts| {
-        loses_nothing(seen, texts) && holds_once_repaired(seen, "no node is in doubt or n1.kept_out")
-    }),
-    ("It moved no money", loses_nothing),
-    ("It moved no money, and made way for the other", |seen, texts| {
-        loses_nothing(seen, texts) && holds_once_repaired(seen, "no node.lock_waits >= 1 or n1.kept_out")
-    }),
-    ("The accounts of {} are lost", has_lost_disk),
-    ("The accounts of {} remain lost", has_lost_disk),
-    ("its disk held the only copy", |seen, _| matches!(seen.actions[..], [Action::LoseDisk { .. }])),
-    ("No restart brings them back", |seen, _| holds_once_repaired(seen, "any node.kept_out")),
-    ("{} cannot take part again", has_lost_disk),
-    ("its disk held its accounts and its votes", |seen, _| seen.now.json().contains("lose_disk")),
-    ("Atomicity is lost", |seen, _| seen.holds("violated")),
-    ("{} got no pre-commit in time and aborted", is_uncertain_backup),
-    ("{} committed it while {} aborted it", |seen, _| seen.holds("violated")),
-    // An operator's guesses.
-    ("The guess at {} is wrong", |seen, _| seen.holds("cluster.hazard")),
-    ("The guess at {} is right", |seen, texts| !is(seen, texts[0], "{}.damaged >= 1")),
-    ("transaction {} committed", |seen, texts| is_decided(seen, texts[0], "commit")),
-    ("transaction {} aborted", |seen, texts| is_decided(seen, texts[0], "abort")),
-    ("Only an operator can repair the accounts", |seen, _| holds_once_repaired(seen, "cluster.hazard")),
-    ("{} has released its locks", |seen, texts| {
-        is(seen, texts[0], "not {} is in doubt") || seen.has_timed_actions()
-    }),
-    ("an operator guessed that transaction {} {}", |seen, texts| {
-        seen.count(&format!("{{}}.heuristic = {}", texts[1])) > 0
-    }),
-    ("The operator's guess may be wrong", |seen, _| {
-        has_held(seen, "any node.heuristic != none") && !seen.holds("cluster.hazard")
-    }),
-    ("The damage from the wrong guess remains", |seen, _| seen.holds("cluster.hazard")),
-    ("{} has forgotten a wrong guess", |seen, texts| is(seen, texts[0], "{}.damaged = none")),
-    ("an operator told it to", |seen, _| matches!(seen.actions[..], [Action::Operation { .. }])),
-    ("The damage report will return", |seen, _| holds_once_repaired(seen, "n1.damaged >= 1")),
-    ("{} still remembers its wrong guess", |seen, texts| {
-        holds_once_repaired(seen, &format!("{}.damaged >= 1", address(seen, texts[0])))
-    }),
-];
+    }
 
-/// Whether the reader's own response reports a no.
-fn is_readers_no(seen: &mut Seen) -> bool {
-    !seen.has_timed_actions() && response_has(seen, "voted no")
+    fn votes(&self, t: TransactionId) -> impl Iterator<Item = (NodeId, Vote)> {
+        self.sent().filter_map(move |(from, _, message)| match message {
+            Message::Vote { transaction, vote, .. } if *transaction == t => Some((from, *vote)),
+            _ => None,
+        })
+    }
+
+    /// Each transaction with a bank that it has sent work to, and its request.
+    fn work(&self) -> impl Iterator<Item = (TransactionId, NodeId, (ClientId, RequestId))> {
+        self.sent().filter_map(|(_, to, message)| match message {
+            Message::Work { transaction, client, request, .. } => {
+                Some((*transaction, to, (*client, *request)))
+            }
+            _ => None,
+        })
+    }
+
+    /// The nodes that have logged or announced a decision.
+    fn deciders(&self, t: TransactionId, wanted: Outcome) -> Vec<NodeId> {
+        let decides = |(node, effect): &&(NodeId, Effect<Node<V>>)| {
+            let decision = match &effect.body {
+                EffectBody::Append { record: Record::Commit { transaction, .. } }
+                | EffectBody::Reply { answer: Answer::Committed { transaction, .. }, .. } => {
+                    (*transaction, Outcome::Commit)
+                }
+                EffectBody::Append { record: Record::Abort { transaction, .. } }
+                | EffectBody::Reply { answer: Answer::Aborted { transaction, .. }, .. } => {
+                    (*transaction, Outcome::Abort)
+                }
+                EffectBody::Send { message: Message::Decision { transaction, outcome, .. }, .. } => {
+                    (*transaction, *outcome)
+                }
+                _ => {
+                    return *node != COORDINATOR
+                        && wanted == Outcome::Abort
+                        && effect.why.transaction() == Some(t)
+                        && is_unvoted_abort(&effect.why);
+                }
+            };
+            decision == (t, wanted)
+        };
+        self.effects.iter().filter(decides).map(|(node, _)| *node).collect()
+    }
+
+    /// A record of the other decision that a crash has erased counts for nothing, so only the nodes' states can contradict.
+    fn has_ended(&self, t: TransactionId, outcome: Outcome) -> bool {
+        let contradicts = |bank| {
+            self.state(bank).site().unwrap().ended(t).and_then(|it| it.outcome()) == Some(outcome.opposite())
+        };
+        let is_harmed =
+            self.seen.run.violations().next().is_some() || self.guesses().any(|(other, ..)| other == t);
+        !self.deciders(t, outcome).is_empty() && (is_harmed || !self.banks().any(contradicts))
+    }
+
+    fn guesses(&self) -> impl Iterator<Item = (TransactionId, NodeId, Outcome)> {
+        self.effects.iter().filter_map(|(node, effect)| match effect.why {
+            Reason::DecidesHeuristically { transaction, guessed } => Some((transaction, *node, guessed)),
+            _ => None,
+        })
+    }
+
+    /// Whether a name fits a request by its number, and says "your" only of the first client that the scenario leaves free.
+    fn is_name_of(&self, named: &Named, request: Option<RequestId>, t: Option<TransactionId>) -> bool {
+        let setup = self.seen.now.setup();
+        let is_taken = |id: &ClientId| {
+            setup.script.iter().any(|line| match &line.act {
+                Intervention::Command { client, .. } => client == id,
+                act => matches!(act, Intervention::Workload { workload: Some(_) }),
+            })
+        };
+        let own =
+            (0..setup.clients).map(ClientId).find(|id| !is_taken(id) && self.seen.now.workload().is_none());
+        let sent = Intervention::Command { client: named.client, command: named.command.clone() };
+        let mut attempts = self.work().filter(|(other, _, origin)| {
+            Some(*other) < t && Some(*origin) == request.map(|it| (named.client, it))
+        });
+        self.seen.run.interventions().values().any(|it| *it == sent)
+            && named.is_own == (named.client == own.unwrap_or(ClientId(0)))
+            && (!named.is_retried || attempts.any(|(other, ..)| self.has_ended(other, Outcome::Abort)))
+    }
+
+    /// The response to the last request that the client had at the move, which tells equal payments apart.
+    fn response(&self, named: &Named) -> Option<&Answer> {
+        let client = &self.seen.before.clients()[named.client.index()];
+        let sent = self
+            .seen
+            .actions
+            .iter()
+            .filter(|it| matches!(it, Intervention::Command { client, .. } if *client == named.client));
+        let count = client.outstanding.iter().count() + client.waiting.len() + sent.count();
+        let is_final = |answer: &Answer| !matches!(answer, Answer::Redirected { .. } | Answer::NotReady);
+        let (_, request, command, answer) = self
+            .responses
+            .iter()
+            .filter(|it| it.0 == named.client && is_final(&it.3))
+            .nth(count.checked_sub(1)?)?;
+        let t = match answer {
+            Answer::Committed { transaction, .. } | Answer::Aborted { transaction, .. } => Some(*transaction),
+            _ => None,
+        };
+        (*command == named.command && self.is_name_of(named, Some(*request), t)).then_some(answer)
+    }
+
+    fn is_commit_of(&self, t: TransactionId, request: &Option<Named>) -> bool {
+        self.has_ended(t, Outcome::Commit)
+            && request.iter().all(|it| matches!(self.response(it), Some(Answer::Committed { transaction, .. }) if *transaction == t))
+    }
+
+    fn is_ending(&self, fact: &Ending) -> bool {
+        match fact {
+            Ending::Committed { t, request, votes } => {
+                let agrees = |bank| {
+                    self.votes(*t).any(|it| {
+                        it == (bank, Vote::Yes)
+                            || (it == (bank, Vote::ReadOnly) && *votes == Some(Votes::NoneNo))
+                    })
+                };
+                self.is_commit_of(*t, request)
+                    && (votes.is_none() || self.work().all(|(other, bank, _)| other != *t || agrees(bank)))
+            }
+            Ending::Aborted { t, request, why, absent, balance, .. } => {
+                let is_answer = |named: &Named| {
+                    let is_short = |balance: &i64| {
+                        matches!(&named.command, Command::Transfer { from, amount, .. }
+                            if balance < amount && self.state(from.site).site().unwrap().store().get(&from.key).value == *balance)
+                    };
+                    self.response(named) == why.map(|why| Answer::Aborted { transaction: *t, why }).as_ref()
+                        && balance.iter().all(is_short)
+                };
+                let has_voted_no = match *why {
+                    Some(AbortCause::VotedNo { site, why }) => {
+                        self.votes(*t).any(|it| it == (site, Vote::No(why)))
+                    }
+                    _ => true,
+                };
+                self.has_ended(*t, Outcome::Abort)
+                    && request.iter().all(is_answer)
+                    && has_voted_no
+                    && self.is_absent(absent)
+            }
+            Ending::Rejected { request, why } => {
+                self.response(request) == Some(&Answer::Refused { why: *why })
+            }
+            Ending::Learned { t, bank, outcome } => {
+                self.deciders(*t, *outcome).contains(bank) && !is_in_doubt(self.seen.now.node(*bank), *t)
+            }
+            Ending::Replaced(t) => {
+                let is_retry = |(other, _, origin): (_, _, (ClientId, _))| {
+                    other > *t && self.work().any(|it| (it.0, it.2) == (*t, origin))
+                };
+                self.has_ended(*t, Outcome::Abort) && self.work().any(is_retry)
+            }
+        }
+    }
+
+    fn is_obstacle(&self, fact: &Obstacle) -> bool {
+        let seen = self.seen;
+        let is_owed = |t, bank| !seen.runs(bank) && is_in_doubt(Some(&self.state(bank)), t);
+        match fact {
+            Obstacle::InDoubt { t, banks, faults, have_crashed, committed, .. } => {
+                let is_free = |cluster: &Cluster<Node<V>>| {
+                    banks.iter().any(|bank| !is_in_doubt(cluster.node(bank), *t))
+                };
+                let has_voted = |bank| {
+                    self.effects.iter().any(|(node, it)| {
+                        (*node, it.why) == (bank, Reason::ForcesPrepared { transaction: *t })
+                    })
+                };
+                banks.iter().all(|bank| {
+                    seen.runs(bank)
+                        && has_voted(bank)
+                        && (!have_crashed || self.state(bank).incarnation() > 1)
+                }) && faults.iter().all(|fault| banks.iter().any(|bank| self.has(bank, *fault)))
+                    && !is_free(&seen.now)
+                    && (seen.has_timed_actions() || !seen.comes_true(is_free))
+                    && (committed.is_none() || self.is_commit_of(*t, committed))
+            }
+            Obstacle::NoCoordinator(fault) => fault.node() == COORDINATOR && self.has(COORDINATOR, *fault),
+            Obstacle::Unapplied { t, fault, committed } => {
+                self.is_commit_of(*t, committed)
+                    && is_owed(*t, fault.node())
+                    && self.has(fault.node(), *fault)
+            }
+            Obstacle::LostCommit { t, bank } => {
+                is_owed(*t, *bank) && self.deciders(*t, Outcome::Commit).contains(bank)
+            }
+            Obstacle::Unavailable(absent) => !absent.faults.is_empty() && self.is_absent(absent),
+        }
+    }
+
+    fn is_wait(&self, Wait { request, fault, ahead, outcome }: &Wait) -> bool {
+        let client = &self.seen.now.clients()[request.client.index()];
+        let first = client.outstanding.as_ref().unwrap();
+        let mut attempts = self.work().filter(|(_, _, origin)| *origin == (client.id, first.request));
+        let asker = if fault.node() == COORDINATOR { Address::Client(client.id) } else { COORDINATOR.into() };
+        self.seen.client == Some(client.id)
+            && self.is_name_of(request, None, None)
+            && *client.waiting.back().unwrap_or(&first.command) == request.command
+            && ahead.is_some() != client.waiting.is_empty()
+            && ahead.iter().flatten().all(|it| it.command == first.command && self.is_name_of(it, None, None))
+            && outcome.is_none_or(|outcome| attempts.any(|(t, ..)| self.has_ended(t, outcome)))
+            && self.has(asker, *fault)
+    }
+
+    fn is_loss(&self, fact: Loss) -> bool {
+        match fact {
+            Loss::Split { t, committer, aborter, .. } => {
+                self.deciders(t, Outcome::Commit).contains(&committer)
+                    && self.deciders(t, Outcome::Abort).contains(&aborter)
+            }
+            Loss::WrongGuess { t, bank, guessed } => {
+                self.guesses().any(|it| it == (t, bank, guessed)) && self.has_ended(t, guessed.opposite())
+            }
+            Loss::LockReleased { t, bank } => {
+                is_in_doubt(self.seen.now.node(bank), t)
+                    && self.state(bank).site().unwrap().locks().held_by(t) == 0
+            }
+            Loss::Accounts(bank) | Loss::StaysOut(bank) => bank != COORDINATOR && self.is_out(bank),
+            Loss::Permanent => self.banks().any(|bank| self.is_out(bank)),
+        }
+    }
+
+    fn is_by_hand(&self, fact: &ByHand) -> bool {
+        let has_noted = |node, test: fn(&Reason) -> bool| {
+            self.effects.iter().any(|(own, it)| *own == node && test(&it.why))
+        };
+        let is_unknown = |t| {
+            self.banks().all(|bank| {
+                self.state(bank).site().unwrap().ended(t).is_none()
+                    || self.guesses().any(|it| (it.0, it.1) == (t, bank))
+            })
+        };
+        let has_forgotten = |node| {
+            has_noted(node, |it| matches!(it, Reason::ForgetsHeuristic { .. } | Reason::ForgetsReport { .. }))
+        };
+        match *fact {
+            ByHand::Guessed { t, bank, guessed } => {
+                self.guesses().any(|it| it == (t, bank, guessed))
+                    && self.state(bank).site().unwrap().locks().held_by(t) == 0
+            }
+            ByHand::Right { t, bank, guessed } => {
+                self.guesses().any(|it| it == (t, bank, guessed)) && self.has_ended(t, guessed)
+            }
+            ByHand::Unchecked => self.guesses().any(|(t, ..)| is_unknown(t)),
+            ByHand::Forgotten(node) => has_forgotten(node),
+            ByHand::StillReported(bank) => {
+                has_forgotten(COORDINATOR) && has_noted(bank, |it| matches!(it, Reason::FindsDamage { .. }))
+            }
+        }
+    }
+
+    /// No bank has lost its disk, and no two have applied different outcomes. After a violation, the engine drops this claim.
+    fn loses_nothing(&self) -> bool {
+        let sites = Vec::from_iter(self.banks().map(|bank| self.state(bank).site().unwrap().clone()));
+        let is_applied =
+            |t, outcome| sites.iter().any(|site| site.ended(t).and_then(|it| it.outcome()) == Some(outcome));
+        !self.banks().any(|bank| self.is_out(bank))
+            && self.work().all(|(t, ..)| !(is_applied(t, Outcome::Commit) && is_applied(t, Outcome::Abort)))
+            && self.guesses().all(|(t, _, guessed)| !is_applied(t, guessed.opposite()))
+    }
+
+    fn is_standing(&self, fact: &Standing) -> bool {
+        let (seen, is_up) = (self.seen, |node| self.seen.runs(node) && !self.is_out(node));
+        let is_any_in_doubt = |runs| {
+            self.banks()
+                .any(|it| seen.runs(it) == runs && self.state(it).site().unwrap().in_doubt().next().is_some())
+        };
+        match fact {
+            Standing::Available { are_all_intact } => {
+                let is_ready = |bank| (is_up(bank) && seen.are_linked(COORDINATOR, bank)) || (!are_all_intact && self.is_out(bank));
+                is_up(COORDINATOR) && self.banks().all(is_ready)
+            }
+            Standing::Recovered(node) => is_up(*node) && seen.before.node(*node).is_none(),
+            Standing::NothingLost | Standing::NothingMoved { made_way: false } => self.loses_nothing(),
+            Standing::NothingMoved { made_way: true } => {
+                self.loses_nothing() && self.effects.iter().any(|(_, it)| matches!(it.why, Reason::BreaksDeadlock { .. }))
+            }
+            Standing::LocksStay => self.loses_nothing() && is_any_in_doubt(true),
+            Standing::LogKeeps => self.loses_nothing() && is_any_in_doubt(false),
+            Standing::Balances { readings: told, has_written } => self.responses.iter().any(|(client, _, _, answer)| {
+                matches!(answer, Answer::Committed { transaction, readings } if Some(*client) == seen.client
+                    && told.iter().all(|it| readings.contains(it))
+                    && *has_written == readings.iter().any(|it| it.written_by == Some(*transaction)))
+            }),
+        }
+    }
 }
 
-fn make_moves(protocol: &'static str, moves: usize) {
-    let tours = concat!(env!("CARGO_MANIFEST_DIR"), "/tours");
-    let tally = Monkey { protocols: PROTOCOLS, protocol, tours, command, claims: CLAIMS }.run(moves);
+fn is_unvoted_abort(reason: &Reason) -> bool {
+    matches!(
+        reason,
+        Reason::AbortsUnvoted { .. }
+            | Reason::AbortsUnvotedWhenAsked { .. }
+            | Reason::AbortsOfFormerCoordinator { .. }
+            | Reason::UndoesLoser { .. }
+    )
+}
+
+fn is_true<V: Drawn>(seen: &Seen<Node<V>>, entry: &Entry<Node<V>>) -> bool {
+    let (trace, fact) = (Trace::of(seen), entry.any());
+    fact.downcast_ref().is_some_and(|it| trace.is_ending(it))
+        || fact.downcast_ref().is_some_and(|it| trace.is_obstacle(it))
+        || fact.downcast_ref().is_some_and(|it| trace.is_wait(it))
+        || fact.downcast_ref().is_some_and(|it| trace.is_loss(*it))
+        || fact.downcast_ref().is_some_and(|it| trace.is_by_hand(it))
+        || fact.downcast_ref().is_some_and(|it| trace.is_standing(it))
+}
+
+/// The step must be about the fact's transaction, and the state before it must bear out what its reason says.
+fn is_cause<V: Drawn>(
+    seen: &Seen<Node<V>>,
+    entry: &Entry<Node<V>>,
+    step: &Detail<Node<V>>,
+    reason: &Reason,
+) -> bool {
+    let (trace, fact, node) = (Trace::of(seen), entry.any(), step.party.unwrap().node().unwrap());
+    let Some(t) = reason.transaction() else {
+        return match reason {
+            Reason::RefusesCommand { why } => {
+                matches!(fact.downcast_ref(), Some(Ending::Rejected { why: own, .. }) if own == why)
+            }
+            _ => {
+                matches!(reason, Reason::TakesPart { .. })
+                    && fact.downcast_ref() == Some(&Standing::Recovered(node))
+            }
+        };
+    };
+    let has_pre_commit =
+        || trace.effects.iter().any(|(_, it)| it.why == Reason::AcknowledgesPreCommit { transaction: t });
+    let is_uncertain = || {
+        matches!(reason, Reason::AllUncertain { .. })
+            && !trace
+                .effects
+                .iter()
+                .any(|(own, it)| (*own, it.why) == (node, Reason::AcknowledgesPreCommit { transaction: t }))
+    };
+    let book = step
+        .before
+        .iter()
+        .flat_map(Node::coordinator)
+        .flat_map(|it| it.transactions())
+        .find(|(other, _)| *other == t);
+    match (fact.downcast_ref::<Ending>(), *reason) {
+        (Some(ending), _) if ending.transaction() != Some(t) => false,
+        (Some(Ending::Learned { bank, outcome, .. }), Reason::LearnsDecision { from, .. }) => {
+            *bank == node
+                && is_in_doubt(step.before.as_ref(), t)
+                && trace.deciders(t, *outcome).contains(&from)
+        }
+        (Some(Ending::Committed { .. }), Reason::DecidesAlone { outcome, .. }) => {
+            outcome == Outcome::Commit && trace.work().all(|(other, bank, _)| other != t || bank == node)
+        }
+        (
+            Some(Ending::Committed { .. }),
+            Reason::SomeCommittable { .. } | Reason::CommitsAfterPreCommit { .. },
+        ) if node != COORDINATOR => has_pre_commit(),
+        (Some(Ending::Committed { votes, .. }), _) => {
+            votes.is_some() && book.is_some() && trace.deciders(t, Outcome::Commit).contains(&node)
+        }
+        (
+            Some(Ending::Aborted { why, absent, .. }),
+            Reason::DecidesAbort { cause, .. } | Reason::GivesWorkUp { cause, .. },
+        ) => {
+            let is_silent = |fault: &Fault| match (cause, book) {
+                (AbortCause::VoteTimeout { missing }, Some((_, book))) => {
+                    !book.votes.contains_key(&fault.node()) || is_fewer(missing, absent)
+                }
+                (AbortCause::WorkTimeout { missing }, Some((_, book))) => {
+                    !book.worked.contains_key(&fault.node()) || is_fewer(missing, absent)
+                }
+                _ => false,
+            };
+            why.is_none_or(|why| why == cause || why == AbortCause::CoordinatorCrashed)
+                && absent.faults.iter().all(is_silent)
+        }
+        (Some(Ending::Aborted { .. }), Reason::VotesNo { .. } | Reason::DecidesAlone { .. }) => {
+            trace.votes(t).any(|(bank, vote)| bank == node && matches!(vote, Vote::No(_)))
+        }
+        (Some(Ending::Aborted { .. }), Reason::TotalFailure { .. }) => trace
+            .work()
+            .all(|(other, bank, _)| other != t || trace.is_out(bank) || trace.state(bank).incarnation() > 1),
+        (Some(Ending::Aborted { .. }), Reason::Presumes { .. }) => book.is_none(),
+        (Some(Ending::Aborted { .. }), _) => {
+            is_uncertain() || (is_unvoted_abort(reason) && trace.votes(t).all(|it| it != (node, Vote::Yes)))
+        }
+        (Some(_), _) => false,
+        (None, Reason::DecidesHeuristically { guessed, .. }) => {
+            fact.downcast_ref() == Some(&ByHand::Guessed { t, bank: node, guessed })
+        }
+        (None, Reason::ForgetsHeuristic { .. } | Reason::ForgetsReport { .. }) => {
+            fact.downcast_ref() == Some(&ByHand::Forgotten(node))
+        }
+        (None, _) => {
+            is_uncertain() && matches!(fact.downcast_ref(), Some(Loss::Split { t: own, .. }) if *own == t)
+        }
+    }
+}
+
+/// A verdict names no bank if fewer replies were missing than banks are absent.
+fn is_fewer(missing: u16, absent: &Absent) -> bool {
+    usize::from(missing)
+        < std::collections::BTreeSet::from_iter(absent.faults.iter().map(|it| it.node())).len()
+}
+
+fn make_moves<V: Drawn>(moves: usize) {
+    let oracle = Some(Oracle { is_true: is_true::<V>, is_cause: is_cause::<V> });
+    let tally = Monkey { protocols: PROTOCOLS, tours: TOURS, command, oracle }.run(moves);
     tally.assert_specific();
     assert!(tally.repairs > moves / 10, "{tally:?}");
 }
 
 #[test]
 fn every_move_in_two_phase_commit_gets_a_true_verdict_within_six_seconds() {
-    make_moves("two-phase-commit", 250);
+    make_moves::<TwoPhase>(450);
 }
 
 #[test]
 fn every_move_in_three_phase_commit_gets_a_true_verdict_within_six_seconds() {
-    make_moves("three-phase-commit", 150);
+    make_moves::<ThreePhase>(200);
 }
 
 #[test]
-fn a_repair_tells_the_fate_of_a_payment_whose_client_the_scenario_also_uses() {
-    let bench = registry::open_among(PROTOCOLS, "two-phase-commit/presumed-commit?step=117", None);
-    let mut player = Player::new(bench.ok().unwrap());
-    player.set_beats(Some(Lang::En));
-    make(&mut player, crash(1));
-    assert!(
-        make(&mut player, send("transfer 9 from alice to bob"))
-            .text()
-            .contains("because the coordinator is down")
-    );
-    let verdict = make(&mut player, restart(1)).text();
-    assert!(verdict.contains("payment committed"), "{verdict}");
-}
-
-#[test]
-fn a_repair_tells_the_fate_of_the_readers_latest_payment() {
-    let text = include_str!("../tours/two-phase-commit.lamp");
-    let mut player = Script { protocols: PROTOCOLS, text }.player_at(0);
-    make(&mut player, crash(1));
-    make(&mut player, send("transfer 9 from alice to bob"));
-    let command = "transfer -1 from bob to alice".to_owned();
-    make(&mut player, Action::Command { client: ClientId(1), command });
-    let verdict = make(&mut player, restart(1)).text();
-    assert!(verdict.contains(" is rejected, because an amount"), "{verdict}");
+fn every_move_in_paxos_commit_gets_a_true_generic_verdict_within_six_seconds() {
+    Monkey::<PaxosCommit> { protocols: PROTOCOLS, tours: TOURS, command, oracle: None }.run(40);
 }

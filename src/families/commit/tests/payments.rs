@@ -1,21 +1,25 @@
 //! The verdict and the picture agree on what became of the reader's payments.
 
 use lamplight_commit::PROTOCOLS;
-use lamplight_protocol::NodeId;
+use lamplight_commit::TwoPhaseCommit;
+use lamplight_commit::scene::situation::{Ending, Obstacle};
+use lamplight_protocol::{ClientId, NodeId};
 use lamplight_scene::workbench::Layouts;
-use lamplight_scene::{Action, Lang, Player};
+use lamplight_scene::{Action, Lang, Player, registry};
 use lamplight_sim::Unsynced;
+use lamplight_sim::random::Stream;
 use lamplight_testkit::moves::make;
 use lamplight_testkit::questions::{crash, restart, send};
 use lamplight_testkit::stills::Drawing;
 use lamplight_testkit::tours::Script;
+use lamplight_testkit::verdicts::Seen;
 
 const BANK_B: NodeId = NodeId(2);
 
 /// The tour's cluster, after Alice has sent 42 to Bob and this condition has come true.
 fn paying_until(condition: &str) -> Player {
     let text = format!(
-        "scenario two-phase-commit/commit\nformat 2\nset script = []\nwait until every node.log_durable >= 1\n\
+        "scenario two-phase-commit/commit\nformat 2\nclients 2\nset script = []\nwait until every node.log_durable >= 1\n\
          c1 transfer 42 from alice to bob\nexpect {condition}\nsay \"Go.\""
     );
     Script { protocols: PROTOCOLS, text: text.leak() }.player_at(0)
@@ -59,15 +63,12 @@ fn a_second_payment_is_queued_and_the_restart_accounts_for_both() {
     assert!(Drawing::on_phone(&player, Lang::En).says("queued"));
     assert_eq!(
         make(&mut player, restart(1)).text(),
-        "Transaction 1 had no commit record and aborted. Your retried payment of 42 committed. Your payment of 7 committed, because every bank voted yes. It leaves Alice with 51 and Bob with 149."
+        "Your payment of 7 committed, because every bank voted yes. Before it, “pay 42” got “T201 committed”."
     );
     assert_shows(&player, &["Transaction 202 has committed", "counts from 201 after its restart"], &[]);
     player.set_beats(Some(Lang::Zh));
     let chinese = player.commentary(Lang::Zh).unwrap().text();
-    assert!(
-        chinese.starts_with("事务 1 没有提交记录，已中止。重试的转账 42 已提交。转账 7 已提交，"),
-        "{chinese}"
-    );
+    assert!(chinese.starts_with("你的转账 7 已提交，"), "{chinese}");
 }
 
 #[test]
@@ -75,12 +76,12 @@ fn payments_with_different_fates_are_told_apart() {
     let mut player = paying_until("c1 was answered and n1.phase = none");
     make(&mut player, crash(1));
     assert!(pay(&mut player, 1).starts_with("Your payment is still pending, because"));
-    for amount in [500, 2, 3, 4] {
+    for amount in [500, 4] {
         pay(&mut player, amount);
     }
     let verdict = make(&mut player, restart(1)).text();
-    let fates = "Your retried payment of 1 committed. Your payment of 500 aborted. Your payments of 2 and 3 committed. Your payment of 4 committed,";
-    assert!(verdict.starts_with(fates), "{verdict}");
+    let fates = "Before it, “pay 1” got “T201 committed”, “pay 500” got “T202 aborted”.";
+    assert!(verdict.starts_with("Your payment of 4 committed") && verdict.ends_with(fates), "{verdict}");
 }
 
 #[test]
@@ -88,7 +89,7 @@ fn a_single_payment_is_called_retried_only_if_a_retry_ran_it() {
     for (condition, verdict) in [
         (
             "2 nodes are in doubt",
-            "Transaction 1 had no commit record and aborted. Your retried payment committed",
+            "Your retried payment committed, because every bank voted yes. Its earlier attempt, transaction 1, aborted.",
         ),
         ("n1.phase = completing-commit", "Your payment committed"),
     ] {
@@ -155,7 +156,7 @@ fn a_crash_that_loses_a_commit_record_says_so() {
     let action = Action::Crash { node: BANK_B, unsynced: Unsynced::Lost, unsent: 0 };
     assert_eq!(
         make(&mut player, action).text(),
-        "Transaction 1 committed, but bank B must apply it again, because the crash lost its unsynced commit record. No money is lost."
+        "Transaction 1 committed, but bank B must apply it again: the crash lost its unsynced commit record. Its log keeps the change, so no money is lost."
     );
 }
 
@@ -167,7 +168,7 @@ fn a_crashed_coordinator_is_the_headline_and_the_repair_after_earlier_payments()
     let stuck = make(&mut player, crash(1));
     assert!(stuck.text().starts_with("No transaction can start"), "{}", stuck.text());
     assert!(stuck.offers[0].label.starts_with("Restart the coordinator"), "{:?}", stuck.offers);
-    assert_shows(&player, &["commit T1"], &[]);
+    assert_shows(&player, &["Transaction 1 commits"], &[]);
     make(&mut player, restart(3));
     pay(&mut player, 10);
     assert_shows(&player, &["The coordinator is down, so no transaction can start."], &[]);
@@ -180,4 +181,91 @@ fn an_isolated_coordinator_reaches_no_bank_even_if_one_has_crashed() {
     make(&mut player, Action::Partition { groups: vec![vec![NodeId(0)]] });
     let verdict = pay(&mut player, 7);
     assert!(verdict.contains("the coordinator reaches no bank"), "{verdict}");
+}
+
+#[test]
+fn a_repair_tells_the_fate_of_a_payment_whose_client_the_scenario_also_uses() {
+    let bench = registry::open_among(PROTOCOLS, "two-phase-commit/presumed-commit?step=117", None);
+    let mut player = Player::new(bench.ok().unwrap());
+    player.set_beats(Some(Lang::En));
+    make(&mut player, crash(1));
+    assert!(pay(&mut player, 9).contains("because the coordinator is down"));
+    let verdict = make(&mut player, restart(1)).text();
+    assert!(verdict.contains("payment of 9 committed"), "{verdict}");
+}
+
+fn repay(amount: i64) -> Action {
+    Action::Command { client: ClientId(1), command: format!("transfer {amount} from bob to alice") }
+}
+
+#[test]
+fn a_second_clients_payment_has_its_payers_name() {
+    let mut player = paying_until("c1 was answered and n1.phase = none");
+    make(&mut player, crash(1));
+    pay(&mut player, 9);
+    assert!(make(&mut player, repay(-1)).text().starts_with("Bob's payment of −1 is still pending"));
+    let verdict = make(&mut player, restart(1)).text();
+    assert!(verdict.starts_with("Bob's payment of −1 is rejected, because an amount"), "{verdict}");
+}
+
+#[test]
+fn the_last_of_two_equal_payments_gets_its_own_fate() {
+    let mut player = paying_until("c1 was answered and n1.phase = none");
+    make(&mut player, crash(1));
+    pay(&mut player, 40);
+    pay(&mut player, 40);
+    assert_eq!(
+        make(&mut player, restart(1)).text(),
+        "Your payment of 40 aborted, because bank A voted no: Alice has only 18. Before it, “pay 40” got “T201 committed”."
+    );
+}
+
+#[test]
+fn a_payment_that_waits_for_the_coordinator_displaces_a_retried_one_from_the_headline() {
+    let mut player = paying_until("2 nodes are in doubt");
+    for action in [crash(1), restart(1), crash(1)] {
+        make(&mut player, action);
+    }
+    assert!(pay(&mut player, 7).starts_with("Your payment is still pending"));
+    assert_shows(&player, &["The coordinator is down, so no transaction can start."], &[]);
+}
+
+#[test]
+fn the_headline_is_about_the_transaction_of_the_verdict() {
+    let mut stream = Stream::new(123, 0);
+    for condition in ["n2 holds locks", "n3 is in doubt", "2 nodes are in doubt", "n2 committed"].repeat(5) {
+        let (mut player, mut trail) = (paying_until(condition), condition.to_owned());
+        for _ in 0..6 {
+            let (stage, node) = (player.bench().stage(Lang::En), stream.between(1, 3) as u16);
+            let is_up = stage.parties.iter().any(|it| it.address.node() == Some(NodeId(node - 1)) && it.up);
+            let action = match stream.between(0, 5) {
+                0 => send("transfer 7 from alice to bob"),
+                1 => repay(5),
+                2 if stage.cuts.is_empty() => isolate_bank_b(),
+                2 => Action::Heal,
+                _ if is_up => crash(node),
+                _ => restart(node),
+            };
+            let from = player.bench().cursor();
+            trail += &format!("\n{action:?} → {}", make(&mut player, action.clone()).text());
+            let (_, judgment) = Seen::<TwoPhaseCommit>::of(player.bench(), from);
+            let lead = judgment.lead.any();
+            let t = lead
+                .downcast_ref()
+                .and_then(Ending::transaction)
+                .or(lead.downcast_ref().and_then(Obstacle::transaction));
+            let Some(t) = t else { continue };
+            let number = if t.incarnation == 1 { t.number } else { 100 * t.incarnation + t.number };
+            let headline = player
+                .frame(Layouts::Picture, Lang::En)
+                .annotations
+                .picture
+                .as_ref()
+                .map(|it| format!("{:?}", it.headline));
+            assert!(
+                headline.as_ref().unwrap().contains(&format!("ransaction {number} ")),
+                "{trail}\n{headline:?}"
+            );
+        }
+    }
 }

@@ -129,3 +129,19 @@ fn the_pre_commit_phase_is_done_once_the_coordinator_has_decided() {
     assert!(!is_done("any node is pre-committed"));
     assert!(is_done("sends decision"));
 }
+
+#[test]
+fn the_coordinator_forgot_its_commit_only_if_it_restarted_without_the_record() {
+    let has_forgotten = |rest: &str| {
+        let script = format!(
+            "scenario two-phase-commit/commit\nset script = []\nbreak tell_commit_before_durable\n{rest}\nwait 10ms\nrestart n1\nwait 2s"
+        );
+        picture_when(PROTOCOLS, &script, "n1.starts = 2 and n3 aborted").contains("forgot its commit")
+    };
+    let pay =
+        "wait 20ms\nc1 transfer 30 from alice to bob\nwait until n1.log_length = 3\ndrop decision to n3";
+    assert!(has_forgotten(&format!("{pay}\ncrash n1 unsynced=lost\nallow decision to n3")));
+    // The record is durable here, and another bug makes bank B abort.
+    let split = "partition n3\nwait until n3 aborted\ncrash n1";
+    assert!(!has_forgotten(&format!("break abort_alone_while_in_doubt\n{pay}\n{split}")));
+}

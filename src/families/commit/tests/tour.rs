@@ -81,7 +81,7 @@ fn the_banks_stay_blocked_on_the_readers_run_until_the_reader_restarts_the_coord
         stuck.text()
     );
     player.press(Press::Repair(0), Lang::En).unwrap();
-    assert!(play_to_verdict(&mut player, "").text().ends_with("Alice with 65 and Bob with 135."));
+    assert!(play_to_verdict(&mut player, "").text().starts_with("Your payment of 5 committed"));
 }
 
 #[test]
@@ -90,7 +90,7 @@ fn a_payment_on_the_fork_tells_the_scripted_restart() {
     play_out(&mut player);
     assert!(said(&player).text().ends_with("Play restarts it."), "{}", said(&player).text());
     let verdict = make(&mut player, Action::Command { client: ClientId(0), command: payment(5) });
-    assert!(verdict.text().starts_with("Your payment of 30 committed."), "{}", verdict.text());
+    assert!(verdict.text().ends_with("“pay 30” got “T1 committed”."), "{}", verdict.text());
     assert!(verdict.lead.starts_with("Meanwhile, as scripted: The coordinator restarts"), "{}", verdict.lead);
 }
 
@@ -183,10 +183,7 @@ fn a_lock_that_is_released_with_the_vote_breaks_the_promise() {
     player.press(Press::Why(true), Lang::En).unwrap();
     player.press(Press::WithoutRule, Lang::En).unwrap();
     let verdict = play_to_verdict(&mut player, "").text();
-    assert!(
-        verdict.starts_with("Bank A may be unable to keep its promise, because it released"),
-        "{verdict}"
-    );
+    assert!(verdict.starts_with("Bank A may be unable to keep its promise: it released"), "{verdict}");
 }
 
 #[test]
@@ -201,10 +198,9 @@ fn each_goal_can_be_reached() {
         Action::Command { client: ClientId(1), command: "transfer 10 from bob to alice".to_owned() };
     let mut player = TOUR.player_at(usize::MAX);
     let verdict = make(&mut player, repayment.clone()).text();
-    assert!(
-        verdict
-            .starts_with("Your payment of 30 committed. Your payment of 10 aborted, because it deadlocked"),
-        "{verdict}"
+    assert_eq!(
+        verdict,
+        "Bob's payment of 10 aborted, because it deadlocked with an older transaction. Your payment of 30 committed."
     );
     assert!(picture(&player).contains("✓ committed") && !picture(&player).contains("waiting…"));
     assert_eq!(said(&player).goals.iter().filter(|goal| goal.is_reached).count(), 1);

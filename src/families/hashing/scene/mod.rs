@@ -6,13 +6,11 @@ mod because;
 mod broken_reasons;
 mod circle;
 pub mod comparison;
-mod conclusion;
 mod facts;
 mod findings;
 pub mod headline;
 mod key;
 mod location;
-mod losses;
 mod messages;
 mod obstacles;
 mod option_labels;
@@ -21,6 +19,8 @@ mod properties;
 mod reasons;
 mod released_gossip;
 mod routing;
+#[allow(missing_docs, reason = "internal, and most names explain themselves")]
+pub mod situation;
 mod story;
 mod tables;
 mod without_ranges;
@@ -31,7 +31,6 @@ use lamplight_protocol::{NodeId, RuleSet};
 use lamplight_scene::Lang;
 use lamplight_scene::adjusting::Adjuster;
 use lamplight_scene::circle::{Circle, position_text};
-use lamplight_scene::conclusion::{Conclusion, Move};
 use lamplight_scene::detail::Detail;
 use lamplight_scene::facts::{ClusterFactOf, FactInCluster, FactOf, Verb};
 use lamplight_scene::key_value::{is_generated, named_value};
@@ -47,6 +46,7 @@ use lamplight_scene::portray::{Face, Layout, Portrait, Portray, ViolationOf};
 use lamplight_scene::property::Property;
 use lamplight_scene::scenario::json::value_of;
 use lamplight_scene::settings::SettingValue;
+use lamplight_scene::situation::{Facts, Move};
 use lamplight_scene::story::Hints;
 use lamplight_scene::{Topic, meaning, say, word};
 use lamplight_sim::step::Body;
@@ -194,8 +194,12 @@ impl Portray for Server {
         })
     }
 
-    fn conclusion(made: &Move<'_, Self>, now: &Moment<'_, Self>) -> Option<Conclusion> {
-        Some(conclusion::of(made, now))
+    fn situation(now: &Moment<'_, Self>, facts: &mut Facts<Self>) {
+        situation::of(now, facts);
+    }
+
+    fn consequences(made: &Move<'_, Self>, now: &Moment<'_, Self>, facts: &mut Facts<Self>) {
+        situation::consequences(made, now, facts);
     }
 
     fn host_name(node: NodeId, options: &Options) -> Option<String> {

@@ -77,17 +77,14 @@ fn a_crash_after_a_join_moves_no_key_and_its_count_stays() {
 #[test]
 fn a_leave_during_an_outage_gets_its_own_verdict_and_a_true_picture() {
     for (key, down, verdict, rule) in [
-        ("banana", 1, "n4 has left, but n", "banana → hash 20 → 20 mod 3 = 2"),
-        ("西瓜", 2, "n4 cannot finish leaving, because it waits for n2", "mod 4 = 1, soon mod 3 = 2"),
+        ("banana", 1, "n4 has left", "banana → hash 20 → 20 mod 3 = 2"),
+        ("西瓜", 2, "n4 cannot finish leaving.", "mod 4 = 1, soon mod 3 = 2"),
     ] {
         let mut player = grown(key);
         make(&mut player, crash(down));
         make(&mut player, send(&format!("get {key}")));
         let text = make(&mut player, operate(3, "leave")).text();
-        assert!(
-            text.starts_with(verdict) && text.ends_with("Your read still waits, but nothing is lost."),
-            "{text}"
-        );
+        assert!(text.starts_with("Your read gets no answer, because") && text.contains(verdict), "{text}");
         let part = buckets(&player);
         assert!(part.rule.text.starts_with(key) && part.rule.text.ends_with(rule), "{}", part.rule.text);
         assert_eq!(places(&player).len(), 13);
@@ -170,9 +167,11 @@ fn a_waiting_read_is_stale_if_its_keys_only_server_is_removed() {
     let mut player = grown("苹果");
     make(&mut player, crash(4));
     make(&mut player, send("get 苹果"));
-    let verdict = make(&mut player, operate(0, "remove n4")).text();
+    let stale = make(&mut player, operate(0, "remove n4"));
+    let verdict = stale.text();
+    assert_eq!(stale.offers[0].label, "Restart n4");
     assert!(
-        verdict.contains("” is stale") && verdict.ends_with("That is only on n4, which is down."),
+        verdict.contains("” is stale") && verdict.contains("That write is only on n4, which is down."),
         "{verdict}"
     );
 }

@@ -23,7 +23,7 @@ pub(crate) const FIRST_JOIN: usize = 1;
 pub(crate) const FIRST_READ: usize = 5;
 const SLIDER: usize = 14;
 /// The first stop with three replicas.
-const REPLICAS: usize = 17;
+pub(crate) const REPLICAS: usize = 17;
 
 pub(crate) fn operate(node: u16, operation: &str) -> Action {
     Action::Operation { node: NodeId(node), operation: operation.to_owned() }
@@ -189,7 +189,7 @@ fn a_read_of_an_unavailable_key_asks_only_members_and_says_why_it_waits() {
     let stuck = make(&mut player, send("get mango"));
     assert_eq!(
         stuck.text(),
-        "Your read gets no answer, because “mango” belongs to n3, which is down. Nothing is lost."
+        "Your read gets no answer, because “mango” belongs to n3, which is down. 4 of 12 keys are unavailable."
     );
     assert!(picture(&player).contains("waiting: unavailable") && !picture(&player).contains("waiting…"));
     assert!(format!("{:?}", drawn(&player, PHONE, Lang::En)).contains("\"unavailable\""));
@@ -234,8 +234,47 @@ fn a_wiped_disk_loses_the_only_copies_and_later_verdicts_remember_it() {
     assert!(make(&mut player, restart(3)).text().ends_with("4 keys remain lost."));
     assert_eq!(
         make(&mut player, send("get mango")).text(),
-        "Your read finds no value, because a write of “mango” was lost with a disk."
+        "Your read finds no value, because a write of “mango” was lost with a disk. 4 keys remain lost."
     );
+}
+
+#[test]
+fn a_fresh_value_is_not_blamed_on_a_lost_disk() {
+    let mut player = TOUR.player_at(FIRST_READ);
+    let wipe = Action::LoseDisk { node: NodeId(1) };
+    for action in [send("update kiwi 1"), wipe, restart(2), send("update kiwi 1"), send("update kiwi 2")] {
+        make(&mut player, action);
+    }
+    assert_eq!(
+        make(&mut player, send("get kiwi")).text(),
+        "Your read returns “2”, because “kiwi” belongs to n2, which has it on disk. 7 keys remain lost."
+    );
+}
+
+#[test]
+fn the_headline_and_the_picture_count_the_unavailable_keys_of_the_verdict() {
+    let mut player = TOUR.player_at(REPLICAS + 3);
+    make(&mut player, crash(3));
+    let verdict = make(&mut player, crash(2)).text();
+    assert!(verdict.starts_with("9 of 12 keys are unavailable"), "{verdict}");
+    let picture = picture(&player);
+    assert!(picture.contains("Reads fail for 9 of the 12 keys."), "{picture}");
+    assert_eq!(picture.matches("state: Unavailable").count(), 9);
+}
+
+#[test]
+fn a_read_during_a_handoff_names_who_has_the_missed_write() {
+    // n2 answers from its disk, before and while it receives the hint.
+    for moment in ["5ms", "until sends Handoff from n1 to n2\nwait 2ms"] {
+        let text = format!(
+            "scenario consistent-hashing/replica-down\nclients 2\nset options.read_quorum = 1\n\
+             wait until n1.hints = 1\nwait until n2 is up\nwait 3ms\nwait {moment}\nsay \"Go.\""
+        );
+        let mut player = Script { text: text.leak(), ..TOUR }.player_at(0);
+        let read = Action::Command { client: ClientId(1), command: "get cart".to_owned() };
+        let verdict = make(&mut player, read).text();
+        assert!(verdict.contains("is stale") && verdict.ends_with("has reached n2 since."), "{verdict}");
+    }
 }
 
 #[test]

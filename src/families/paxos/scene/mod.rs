@@ -2,12 +2,13 @@
 
 mod because;
 mod broken_rules;
-mod conclusion;
 pub mod multi;
 mod picture;
 mod properties;
 mod refusals;
 mod released_reply;
+#[allow(missing_docs, reason = "internal, and most names explain themselves")]
+pub mod situation;
 pub mod synod;
 
 use lamplight_protocol::{NodeId, NodeSet};

@@ -1,13 +1,22 @@
-//! Every move of a reader ends in a true verdict.
+//! Every move of a reader ends in a verdict whose facts are true.
 
-use lamplight_paxos::PROTOCOLS;
-use lamplight_protocol::ClientId;
-use lamplight_scene::{Action, Lang};
+use lamplight_paxos::protocol::multi::{self, Role, Slot};
+use lamplight_paxos::protocol::synod::{Answer, Command, Proposal, Reason, Value};
+use lamplight_paxos::protocol::{Ballot, Quorums};
+use lamplight_paxos::scene::multi::situation::{self as log, Leadership, Served};
+use lamplight_paxos::scene::situation::{Progress, Reach, Setback};
+use lamplight_paxos::scene::synod::situation::{Choice, Lack, Loss, Obstacle, Occasion, Response};
+use lamplight_paxos::{MultiPaxos, PROTOCOLS, Synod};
+use lamplight_protocol::{ClientId, NodeId, NodeSet};
+use lamplight_scene::detail::Detail;
+use lamplight_scene::situation::{Entry, NothingLost};
+use lamplight_scene::{Action, Portray};
+use lamplight_sim::Cluster;
 use lamplight_sim::random::Stream;
-use lamplight_testkit::moves::{Claim, Monkey, Seen, make};
+use lamplight_testkit::moves::{Monkey, make};
 use lamplight_testkit::questions::{crash, restart};
 use lamplight_testkit::tours::Script;
-use serde_json::Value;
+use lamplight_testkit::verdicts::{Oracle, Seen};
 
 fn proposal(stream: &mut Stream) -> String {
     format!("propose {}", ["tea", "coffee", "cocoa", "beer"][stream.between(0, 3) as usize])
@@ -23,388 +32,384 @@ fn command(stream: &mut Stream) -> String {
     }
 }
 
-fn number(text: &str) -> usize {
-    text.parse().unwrap()
+/// What the checks of both protocols need.
+struct Roles<'a, P: Portray> {
+    seen: &'a Seen<P>,
+    proposers: NodeSet,
+    acceptors: NodeSet,
+    quorums: Quorums,
+    is_out: fn(&P) -> bool,
+    ballot: fn(&P) -> Option<Ballot>,
 }
 
-fn option(seen: &Seen, name: &str) -> Value {
-    serde_json::from_str::<Value>(&seen.now.json()).unwrap()["setup"]["options"][name].clone()
-}
+impl<P: Portray> Roles<'_, P> {
+    fn available(&self, cluster: &Cluster<P>, among: NodeSet) -> NodeSet {
+        let is_in =
+            |id| cluster.node(id).is_some_and(|it| !(self.is_out)(it)) && !cluster.host(id).unwrap().paused;
+        self.seen.those(|id| among.contains(id) && is_in(id))
+    }
 
-fn address(seen: &Seen, name: &str) -> String {
-    seen.now.naming().find(name).map_or(name.to_owned(), |node| node.to_string())
-}
-
-/// The addresses of the acceptors or the proposers.
-fn role(seen: &Seen, name: &str) -> Vec<String> {
-    let listed = option(seen, name);
-    let has = |node: &u16| listed.as_array().is_none_or(|nodes| nodes.contains(&Value::from(*node)));
-    (0..seen.now.nodes()).filter(has).map(|node| format!("n{}", node + 1)).collect()
-}
-
-fn quorum(seen: &Seen, phase: u8) -> usize {
-    let size = option(seen, &format!("phase_{phase}_quorum")).as_u64();
-    size.map_or(role(seen, "acceptors").len() / 2 + 1, |size| size as usize)
-}
-
-fn available(seen: &Seen, name: &str) -> Vec<String> {
-    let is_available = |node: &String| {
-        [("up", "yes"), ("paused", "no"), ("kept_out", "no")]
+    fn reached(&self, cluster: &Cluster<P>, from: NodeId) -> NodeSet {
+        let is_open =
+            |one: NodeId, other: NodeId| one == other || cluster.network().is_open(one.into(), other.into());
+        self.available(cluster, self.acceptors)
             .iter()
-            .all(|(key, value)| seen.fact(node, key) == *value)
-    };
-    role(seen, name).into_iter().filter(is_available).collect()
-}
+            .filter(|id| is_open(from, *id) && is_open(*id, from))
+            .collect()
+    }
 
-/// The proposer had a ballot before the move, and a node has promised a higher one.
-fn was_preempted(seen: &mut Seen, texts: &[&str]) -> bool {
-    let proposer = address(seen, texts[0]);
-    let (_, facts) = seen.before.facts().into_iter().find(|(it, _)| it.to_string() == proposer).unwrap();
-    let ballot = facts.iter().find(|fact| fact.key == "ballot").unwrap().value.to_string();
-    seen.holds(&format!("any node.promised > {ballot}"))
-}
+    fn is_reach(&self, Reach { node, count, acceptors, needed }: Reach, is_enough: bool) -> bool {
+        (count, acceptors, count >= needed)
+            == (self.reached(&self.seen.now, node).len(), self.acceptors.len(), is_enough)
+            && [self.quorums.phase_1, self.quorums.phase_2].contains(&needed)
+    }
 
-/// The acceptors that a node reaches.
-fn reached(seen: &Seen, node: &str) -> Vec<String> {
-    let (own, cuts) = (address(seen, node), seen.now.stage(Lang::En).cuts);
-    let mut ends = Vec::from_iter(cuts.iter().map(|cut| [cut.from.to_string(), cut.to.to_string()]));
-    ends.retain(|ends| ends.contains(&own));
-    let is_linked = |other: &String| *other == own || ends.iter().all(|it| !it.contains(other));
-    available(seen, "acceptors").into_iter().filter(is_linked).collect()
-}
+    fn are_out(&self, nodes: NodeSet) -> bool {
+        self.seen.states().iter().all(|(id, node)| !nodes.contains(*id) || (self.is_out)(node))
+    }
 
-fn reach(seen: &Seen, node: &str) -> usize {
-    reached(seen, node).len()
-}
+    fn never(&self, holds: impl Fn(&Cluster<P>) -> bool) -> bool {
+        self.seen.has_timed_actions() || !self.seen.comes_true(holds)
+    }
 
-/// The leader with the highest ballot. `cluster.leader` compares only their rounds.
-fn leader(seen: &Seen) -> Option<String> {
-    let round = |node: &String| number(seen.fact(node, "ballot").split('.').next().unwrap());
-    role(seen, "proposers").into_iter().filter(|node| seen.fact(node, "role") == "leader").max_by_key(round)
-}
-
-/// "it" is the leader, or else a proposer.
-fn reaches(seen: &mut Seen, texts: &[&str]) -> bool {
-    let nodes = match (texts[0], leader(seen)) {
-        ("it", Some(leader)) => vec![leader],
-        ("it", _) => available(seen, "proposers"),
-        (name, _) => vec![name.to_owned()],
-    };
-    nodes.iter().any(|node| reach(seen, node) == number(texts[1]))
-        && role(seen, "acceptors").len() == number(texts[2])
-        && [quorum(seen, 1), quorum(seen, 2)].contains(&number(texts[3]))
-}
-
-/// Whether a condition holds for each node of a list, or for as many as it counts.
-fn holds_for(seen: &mut Seen, list: &str, condition: &str) -> bool {
-    match list.strip_suffix(" nodes") {
-        Some(count) => seen.count(condition) >= number(count),
-        None => {
-            list.replace(" and ", ", ").split(", ").all(|name| seen.holds(&condition.replace("{}", name)))
+    /// `prevents` checks what a livelock is said to prevent.
+    fn is_setback(&self, fact: &Setback, prevents: impl Fn(Progress) -> bool) -> bool {
+        let seen = self.seen;
+        let ballot = |cluster: &Cluster<P>, id| cluster.node(id).and_then(self.ballot);
+        let rises =
+            |id| seen.has_timed_actions() || seen.comes_true(|it| ballot(it, id) > ballot(&seen.now, id));
+        match *fact {
+            Setback::Livelock { rivals, prevents: progress } => {
+                rivals.len() > 1 && rivals.iter().all(rises) && prevents(progress)
+            }
+            Setback::IsLivelock => self.proposers.iter().filter(|id| rises(*id)).count() > 1,
+            Setback::ClientCutOff { client, servers } => {
+                servers.iter().all(|id| seen.runs(id) && !seen.are_linked(client, id))
+            }
+            Setback::Quarantined { node, is_back } => {
+                self.are_out(NodeSet::of(node)) && (!is_back || seen.now.node(node).is_some())
+            }
         }
     }
 }
 
-fn are_kept_out(seen: &mut Seen, list: &str) -> bool {
-    holds_for(seen, list, "{}.kept_out and {} is up")
+/// The acceptors that have held a proposal at some time up to a cursor position.
+fn voters(seen: &Seen<Synod>, until: u32, test: impl Fn(&Proposal) -> bool) -> NodeSet {
+    let (mut cluster, mut voters) = (seen.run.at(0), NodeSet::EMPTY);
+    for step in 1..=until {
+        seen.run.move_to(&mut cluster, step);
+        let holds = |id| cluster.node(id).and_then(|it| it.acceptor().accepted.as_ref()).is_some_and(&test);
+        voters = voters.union(seen.those(holds));
+    }
+    voters
 }
 
-/// Evaluates a check on the run before the move.
-fn earlier<T>(seen: &mut Seen, check: impl Fn(&mut Seen) -> T) -> T {
-    std::mem::swap(&mut seen.before, &mut seen.now);
-    let result = check(seen);
-    std::mem::swap(&mut seen.before, &mut seen.now);
-    result
-}
-
-fn has_lost_disk(seen: &mut Seen, _: &[&str]) -> bool {
-    seen.now.json().contains("lose_disk")
-}
-
-fn is_quorum_of_all(seen: &Seen, texts: &[&str]) -> bool {
-    (quorum(seen, 2)..=number(texts[1])).contains(&number(texts[0]))
-        && role(seen, "acceptors").len() == number(texts[1])
-}
-
-/// The clauses of both protocols.
-const SHARED: &[Claim] = &[
-    ("{} reaches {} of {} acceptors, and needs only {}", |seen, texts| {
-        reaches(seen, texts) && number(texts[1]) >= number(texts[3])
-    }),
-    ("{} reaches {} of {} acceptors, but needs {}", |seen, texts| {
-        reaches(seen, texts) && number(texts[1]) < number(texts[3])
-    }),
-    ("no proposer is available", |seen, _| available(seen, "proposers").is_empty()),
-    ("the request cannot reach a node that could answer", |seen, _| {
-        seen.now.stage(Lang::En).cuts.iter().any(|cut| cut.from.node().and(cut.to.node()).is_none())
-    }),
-    ("{} keep preempting each other", |seen, texts| {
-        let rises = |name: &str| seen.comes_true(&format!("{name}.ballot > {}", seen.fact(name, "ballot")));
-        seen.has_timed_actions() || texts[0].replace(" and ", ", ").split(", ").all(rises)
-    }),
-    ("This duel is a livelock", |seen, _| option(seen, "back_off") == false),
-    ("{} stays out of every ballot", |seen, texts| {
-        seen.holds(&format!("{0}.kept_out or {0} is down", texts[0]))
-    }),
-    ("{} may not vote after losing data", |seen, texts| are_kept_out(seen, texts[0])),
-    ("it has lost data on its disk", has_lost_disk),
-    ("every node that stored it has lost its data", has_lost_disk),
-];
-
-/// A broken rule can get a second value chosen, which the cluster's fact does not show.
-fn is_chosen(seen: &mut Seen, texts: &[&str]) -> bool {
-    let value = texts[0];
-    seen.holds(&format!("cluster.chosen = {value} or (violated and any node learned {value})"))
-}
-
-/// Whether the reader or the scenario has asked for a value, which is not the one that the reader's client got.
-fn was_passed_over(seen: &mut Seen, value: &str) -> bool {
-    let is_sent = matches!(&seen.actions[..], [Action::Command { command, .. }] if command.ends_with(value));
-    let was_waiting =
-        seen.held(&format!("any client waits or any node.wish = {value}")) && seen.now.json().contains(value);
-    let result = seen.client().map(|client| seen.fact(&client, "result"));
-    (is_sent && result.as_deref() != Some(value)) || was_waiting
-}
-
-/// The running acceptors that hold the chosen value, and the crashed ones, which may hold it.
-fn holders(seen: &mut Seen) -> (usize, usize) {
-    let (acceptors, chosen) = (role(seen, "acceptors"), seen.fact("cluster", "chosen"));
-    let count = |key, value: &str| acceptors.iter().filter(|node| seen.fact(node, key) == value).count();
-    (count("accepted_value", &chosen), count("up", "no"))
-}
-
-fn is_stuck(seen: &mut Seen, texts: &[&str]) -> bool {
-    seen.holds(&format!("{}.role != idle", texts[0]))
-        && (seen.has_timed_actions() || !seen.comes_true(&format!("{}.chosen != none", texts[0])))
-}
-
-fn cannot_finish(seen: &mut Seen, texts: &[&str]) -> bool {
-    reach(seen, texts[0]) < quorum(seen, 1).max(quorum(seen, 2))
-}
-
-/// Checks "Ada and Ben, Quinn": the proposer reaches these acceptors on one side of the move only.
-fn has_changed(seen: &mut Seen, text: &str, is_gain: bool, check: fn(&mut Seen, &[&str]) -> bool) -> bool {
-    let (list, proposer) = text.rsplit_once(", ").unwrap();
-    let (before, now) = (earlier(seen, |seen| reached(seen, proposer)), reached(seen, proposer));
-    let (mut changed, others) = if is_gain { (now, before) } else { (before, now) };
-    changed.retain(|node| !others.contains(node));
-    let is_listed = match list.strip_suffix(" nodes") {
-        Some(count) => changed.len() >= number(count),
-        None => list.replace(" and ", ", ").split(", ").all(|name| changed.contains(&address(seen, name))),
+fn is_true_of_synod(seen: &Seen<Synod>, entry: &Entry<Synod>) -> bool {
+    let (fact, options, nodes, now) =
+        (entry.any(), &seen.now.setup().options, seen.now.setup().nodes, &seen.now);
+    let (proposers, acceptors, quorums) =
+        (options.proposers(nodes), options.acceptors(nodes), options.quorums(nodes));
+    let roles = Roles {
+        seen,
+        proposers,
+        acceptors,
+        quorums,
+        is_out: Synod::is_out,
+        ballot: |it| it.proposer().ballot(),
     };
-    is_listed && check(seen, &[proposer])
+    let has_quorum = |at: &Cluster<Synod>, own: &Proposal| {
+        voters(seen, at.steps(), |it| it == own).len() >= quorums.phase_2
+    };
+    let is_chosen =
+        |at, value: &Value| now.monitor().votes().any(|(it, _)| it.value == *value && has_quorum(at, it));
+    let holders = |value: &Value| {
+        let holds = |node: &Synod| node.acceptor().accepted.as_ref().is_some_and(|it| it.value == *value);
+        seen.states().iter().filter(|(_, node)| holds(node)).count()
+    };
+    let knows = |at: &Cluster<Synod>, id, value: &Value| {
+        at.node(id).and_then(Synod::chosen).is_some_and(|it| it.value == *value)
+    };
+    let has_wished = |id, wish: &Value| {
+        let mut states = seen.steps_of(id).into_iter().filter_map(|step| step.before);
+        states.any(|it| it.proposer().wish.as_ref() == Some(wish))
+    };
+    let is_stuck = |id| {
+        now.node(id).unwrap().proposer().is_busy()
+            && roles.never(|it| it.node(id).unwrap().chosen().is_some())
+    };
+    let is_answer =
+        |value: &Value| seen.responses().iter().any(|(_, it)| *it == Answer::Chosen { value: value.clone() });
+    let target = |at: &Cluster<Synod>| at.clients()[seen.client.unwrap().index()].target;
+    if let Some(fact) = fact.downcast_ref() {
+        match fact {
+            Choice::Chosen(chosen, occasion) => {
+                let (proposal, value) = (&chosen.proposal, &chosen.proposal.value);
+                let at = if chosen.is_earlier { &seen.before } else { now };
+                has_quorum(at, proposal)
+                    && chosen.voters.without(voters(seen, at.steps(), |it| it == proposal)).is_empty()
+                    && (chosen.is_earlier
+                        || seen.before.monitor().chosen().is_none_or(|it| it.value != *value))
+                    && match occasion {
+                        Occasion::Decided => true,
+                        Occasion::InsteadOf(wish) => {
+                            let is_sent =
+                                seen.responses().iter().any(|(Command::Propose { value }, _)| value == wish);
+                            wish != value && (is_sent || proposers.iter().any(|id| has_wished(id, wish)))
+                        }
+                        Occasion::Learned(id) => knows(now, *id, value),
+                    }
+            }
+            Choice::Adopted { proposal: Proposal { ballot, value }, wish, reporters } => {
+                let earlier = voters(seen, now.steps(), |it| it.value == *value && it.ballot < *ballot);
+                wish != value
+                    && has_wished(ballot.node, wish)
+                    && knows(now, ballot.node, value)
+                    && reporters.without(earlier).is_empty()
+            }
+            Choice::Preempted(own) => {
+                let mut effects = seen.steps_of(own.node).into_iter().flat_map(|step| step.effects);
+                effects.any(|it| matches!(it.why, Reason::Preempted { ballot, .. } if ballot == *own))
+            }
+            Choice::Kept { value, holders: count, .. } => {
+                is_chosen(&seen.before, value) && holders(value) == usize::from(*count)
+            }
+            Choice::Open(reach) => now.monitor().chosen().is_none() && roles.is_reach(*reach, true),
+            Choice::IsChosen(value) => is_chosen(now, value),
+            Choice::StaysChosen(value) => is_chosen(&seen.before, value),
+            Choice::NothingYet => now.monitor().chosen().is_none(),
+        }
+    } else if let Some(fact) = fact.downcast_ref() {
+        match fact {
+            Obstacle::Lacks(Lack::Proposer { is_asked }) => {
+                roles.available(now, proposers).is_empty()
+                    && if *is_asked {
+                        now.clients().iter().any(|it| it.outstanding.is_some() || !it.waiting.is_empty())
+                    } else {
+                        now.monitor().chosen().is_none()
+                    }
+            }
+            Obstacle::Lacks(Lack::Acceptors(it)) => {
+                let [earlier, reached] = [&seen.before, now].map(|at| roles.reached(at, it.reach.node));
+                roles.is_reach(it.reach, false)
+                    && roles.are_out(it.out)
+                    && (!it.is_busy || is_stuck(it.reach.node))
+                    && it.lost == earlier.without(reached)
+                    && it.gained.without(reached.without(earlier)).is_empty()
+                    && (!it.is_unchanged || earlier == reached)
+            }
+            Obstacle::AlsoStuck(nodes) => nodes.iter().all(is_stuck),
+        }
+    } else if let Some(fact) = fact.downcast_ref() {
+        match fact {
+            Response::Known { server, value } => is_answer(value) && knows(&seen.before, *server, value),
+            Response::TimedOut { server, value } => {
+                is_answer(value) && knows(now, *server, value) && is_stuck(target(&seen.before))
+            }
+            Response::Rerouted { first, server } => {
+                (*first, *server) == (target(&seen.before), target(now)) && first != server
+            }
+            Response::SameServer(server) => [*server; 2] == [target(&seen.before), target(now)],
+        }
+    } else if let Some(fact) = fact.downcast_ref() {
+        match fact {
+            Loss::SecondValue { first, second, is_chosen, reporter } => {
+                let had_first = voters(seen, now.steps(), |it| it.value == first.value);
+                first.value != second.value
+                    && has_quorum(now, first)
+                    && (!is_chosen || has_quorum(now, second))
+                    && reporter.is_none_or(|id| had_first.contains(id))
+            }
+            Loss::Erased(value) => is_chosen(now, value) && holders(value) == 0,
+        }
+    } else {
+        let prevents = |progress| match progress {
+            Progress::Choice => {
+                now.monitor().chosen().is_none() && roles.never(|it| it.monitor().chosen().is_some())
+            }
+            _ => roles.never(|it| proposers.iter().any(|id| it.node(id).and_then(Synod::chosen).is_some())),
+        };
+        fact.downcast_ref().is_some_and(|fact| roles.is_setback(fact, prevents))
+    }
 }
 
-const HAS_ACCEPTED: &str = "{}.accepted_value = cluster.chosen or {} is down or {}.kept_out or violated";
-
-/// Checks "majority" or "majority (Ada, Ben and Cal)".
-fn quorum_accepted(seen: &mut Seen, texts: &[&str]) -> bool {
-    let list = texts[0].split_once(" (").map(|(_, list)| list.trim_end_matches(')'));
-    seen.count(HAS_ACCEPTED) >= quorum(seen, 2) && list.is_none_or(|list| holds_for(seen, list, HAS_ACCEPTED))
+/// Compares the node before and after the step.
+fn is_cause_in_synod(_: &Seen<Synod>, entry: &Entry<Synod>, step: &Detail<Synod>, _: &Reason) -> bool {
+    use lamplight_paxos::protocol::synod::Phase::Proposing;
+    let (fact, before, after) = (entry.any(), step.before.as_ref().unwrap(), step.after.as_ref().unwrap());
+    let proposes = |node: &Synod, own: &Proposal| matches!(&node.proposer().phase, Proposing { proposal, .. } if proposal == own);
+    let begins = |own| proposes(after, own) && !proposes(before, own);
+    match (fact.downcast_ref(), fact.downcast_ref()) {
+        (Some(Choice::Chosen(chosen, _)), _) => {
+            after.acceptor().accepted_ballot() >= Some(chosen.proposal.ballot)
+        }
+        (Some(Choice::Adopted { proposal, .. }), _) => begins(proposal),
+        (_, Some(Loss::SecondValue { second, .. })) => {
+            begins(second) && after.proposer().wish.as_ref() == Some(&second.value)
+        }
+        _ if fact.is::<Response>() => before.chosen().is_some(),
+        _ => fact.is::<Setback>() && after.proposer().ballot() > before.proposer().ballot(),
+    }
 }
 
-fn stopped_message(seen: &Seen) -> bool {
-    matches!(seen.actions[..], [Action::Drop { .. } | Action::Hold { .. }])
+fn ballot_led(cluster: &Cluster<MultiPaxos>, id: NodeId) -> Option<Ballot> {
+    cluster.node(id).filter(|it| matches!(it.role(), Role::Leading(_)))?.role().ballot()
 }
 
-const PAXOS: &[Claim] = &[
-    ("Without {} is stuck", |seen, texts| has_changed(seen, texts[0], false, is_stuck)),
-    ("Without {} cannot finish a ballot", |seen, texts| has_changed(seen, texts[0], false, cannot_finish)),
-    ("Even with {} is stuck", |seen, texts| has_changed(seen, texts[0], true, is_stuck)),
-    ("Even with {} cannot finish a ballot", |seen, texts| has_changed(seen, texts[0], true, cannot_finish)),
-    ("{} is still stuck", |seen, texts| {
-        is_stuck(seen, texts) && earlier(seen, |seen| cannot_finish(seen, texts))
-    }),
-    ("{} still cannot finish a ballot", |seen, texts| {
-        cannot_finish(seen, texts) && earlier(seen, |seen| cannot_finish(seen, texts))
-    }),
-    ("it needs {} acceptors, and reaches only {} besides {}, whose data is lost", |seen, texts| {
-        let acceptors = role(seen, "acceptors").len().to_string();
-        reaches(seen, &["it", texts[1], &acceptors, texts[0]]) && are_kept_out(seen, texts[2])
-    }),
-    ("{} is back but may not vote", |seen, texts| are_kept_out(seen, texts[0])),
-    ("{} timed out and resent its {} to {}", |seen, texts| {
-        let resend_us = option(seen, "resend_us").as_u64().unwrap_or(100_000);
-        stopped_message(seen)
-            && seen.now.now_us() >= resend_us
-            && seen.held(&format!("{}.role != idle", texts[0]))
-    }),
-    ("{} did not need that message", |seen, texts| {
-        stopped_message(seen) && seen.holds(&format!("{}.chosen != none", texts[0]))
-    }),
-    ("Both “{}” and “{}” are chosen", |seen, texts| {
-        let was_asked = |value: &&str| seen.now.json().contains(&format!("\"{value}\""));
-        texts[0] != texts[1]
-            && texts.iter().all(was_asked)
-            && seen.holds("violated")
-            && is_chosen(seen, texts)
-    }),
-    ("{} proposes “{}” although “{}” is chosen", |seen, texts| {
-        seen.holds("violated") && texts[1] != texts[2] && is_chosen(seen, &texts[2..])
-    }),
-    ("{} ignored that {} had accepted “{}”", |seen, texts| {
-        option(seen, "break_rules")["ignore_accepted_value"] == true && is_chosen(seen, &texts[2..])
-    }),
-    ("no promise told {} of “{}”", |seen, _| seen.holds("violated")),
-    ("“{}” is chosen instead of “{}”", |seen, texts| {
-        is_chosen(seen, texts) && was_passed_over(seen, texts[1])
-    }),
-    ("“{}” is chosen", is_chosen),
-    ("“{}” stays chosen", is_chosen),
-    ("{} has learned “{}”", |seen, texts| seen.holds(&format!("{} learned {}", texts[0], texts[1]))),
-    ("The answer is still “{}”", |seen, texts| result_is(seen, texts[0])),
-    ("{} already knows that it is chosen", |seen, texts| seen.held(&format!("{}.chosen != none", texts[0]))),
-    ("{} gave up “{}” and proposed “{}”", |seen, texts| {
-        seen.holds(&format!("{} learned {}", texts[0], texts[2])) && was_passed_over(seen, texts[1])
-    }),
-    ("it had accepted that value itself", |seen, _| {
-        seen.count("{}.chosen != none and {}.accepted_value = {}.chosen") > 0
-    }),
-    ("{} had accepted it", |seen, texts| holds_for(seen, texts[0], HAS_ACCEPTED)),
-    ("a {} had already accepted it", |seen, texts| earlier(seen, |seen| quorum_accepted(seen, texts))),
-    ("a {} accepted it", quorum_accepted),
-    ("it is on the disks of {} of {} acceptors", |seen, texts| {
-        let (running, crashed) = holders(seen);
-        (running..=running + crashed).contains(&number(texts[0]))
-            && role(seen, "acceptors").len() == number(texts[1])
-    }),
-    ("“{}” is on no disk any more", |seen, texts| is_chosen(seen, texts) && holders(seen).0 == 0),
-    ("{} gave no result, so the request went to {} automatically", |seen, texts| {
-        seen.is_answered() && texts[0] != texts[1] && seen.holds(&format!("{}.chosen != none", texts[1]))
-    }),
-    ("The request went to {}, which answered the last one", |seen, texts| {
-        let client = seen.client().unwrap();
-        seen.held(&format!("{client}.answered > 0")) && seen.holds(&format!("{}.chosen != none", texts[0]))
-    }),
-    ("The request timed out and went to {}, which answered “{}”", |seen, texts| {
-        result_is(seen, texts[1]) && seen.holds(&format!("{} learned {}", texts[0], texts[1]))
-    }),
-    ("Nothing is chosen yet", |seen, _| seen.holds("cluster.chosen = none")),
-    ("Nothing is chosen", |seen, _| {
-        seen.holds("cluster.chosen = none")
-            && (seen.has_timed_actions() || !seen.comes_true("cluster.chosen != none"))
-    }),
-    ("No proposer learns the result", |seen, _| seen.holds("cluster.chosen != none and any client waits")),
-    ("A value can still be chosen", |seen, _| seen.holds("cluster.chosen = none and no client waits")),
-    // The proposal may be the scenario's own.
-    ("The proposal gets no answer", |seen, _| {
-        seen.holds("any client waits") && (seen.has_timed_actions() || !seen.comes_true("no client waits"))
-    }),
-    ("{} is stuck too", is_stuck),
-    ("A higher ballot preempted {}", was_preempted),
-    ("{} happened to want the same value", |seen, texts| {
-        seen.holds(&format!("{0}.wish = {0}.chosen", texts[0]))
-    }),
-    ("{} is stuck", is_stuck),
-    ("{} cannot finish a ballot", cannot_finish),
-];
-
-fn result_is(seen: &mut Seen, result: &str) -> bool {
-    let client = seen.client().unwrap();
-    // A scenario's own commands may follow the reader's.
-    seen.is_answered() && (seen.has_timed_actions() || seen.fact(&client, "result") == result)
+fn is_true_of_log(seen: &Seen<MultiPaxos>, entry: &Entry<MultiPaxos>) -> bool {
+    let (fact, options, nodes, now) =
+        (entry.any(), &seen.now.setup().options, seen.now.setup().nodes, &seen.now);
+    let (proposers, acceptors, quorums) =
+        (options.proposers(nodes), options.acceptors(nodes), options.quorums(nodes));
+    let roles = Roles {
+        seen,
+        proposers,
+        acceptors,
+        quorums,
+        is_out: MultiPaxos::is_out,
+        ballot: |it| it.role().ballot(),
+    };
+    let (states, monitor) = (seen.states(), now.monitor());
+    let holders = |slot: Slot| {
+        let value = monitor.chosen(slot).map(|it| &it.value);
+        let holds = |it: &multi::Slots| {
+            slot <= it.trimmed() || it.chosen(slot).or(it.accepted(slot).map(|it| &it.value)) == value
+        };
+        states.iter().filter(|(_, node)| holds(node.slots())).count()
+    };
+    let last = states.iter().map(|(_, node)| node.slots().last()).max().unwrap();
+    let never_grows = || roles.never(|it| it.nodes().iter().flatten().any(|node| node.applied() > last));
+    let is_violated = seen.run.violations().next().is_some();
+    if let Some(&fact) = fact.downcast_ref::<Leadership>().as_ref() {
+        match *fact {
+            Leadership::Leads { ballot, .. } => {
+                ballot_led(now, ballot.node) == Some(ballot)
+                    && ballot_led(&seen.before, ballot.node) != Some(ballot)
+            }
+            Leadership::Deposed(id) => {
+                ballot_led(now, id).is_some()
+                    && proposers.iter().any(|it| ballot_led(now, it) > ballot_led(now, id))
+            }
+            Leadership::CaughtUp { nodes, leader } => nodes.iter().all(|id| {
+                let earlier = seen.before.node(id).cloned().or_else(|| seen.before.on_disk(id)).unwrap();
+                (earlier.applied() + 1..=now.node(id).unwrap().applied())
+                    .contains(&seen.before.node(leader).unwrap().applied())
+            }),
+            Leadership::StillLeads(reach) => {
+                ballot_led(now, reach.node).is_some() && roles.is_reach(reach, true)
+            }
+        }
+    } else if let Some(fact) = fact.downcast_ref() {
+        match *fact {
+            log::Obstacle::Lacks(lack) => {
+                never_grows()
+                    && match lack {
+                        log::Lack::Followers { leader, .. } => {
+                            ballot_led(now, leader.node).is_some() && roles.is_reach(leader, false)
+                        }
+                        log::Lack::Proposer => roles.available(now, proposers).is_empty(),
+                        log::Lack::Acceptors { available, needed, .. } => {
+                            available == roles.available(now, acceptors).len()
+                                && roles
+                                    .available(now, proposers)
+                                    .iter()
+                                    .all(|id| roles.reached(now, id).len() < needed)
+                        }
+                    }
+            }
+            log::Obstacle::MayNotVote(nodes) => roles.are_out(nodes),
+        }
+    } else if let Some(Served { command, outcome, slot, .. }) = fact.downcast_ref() {
+        let is_own = |slot| matches!(&monitor.chosen(slot).unwrap().value, multi::Value::Command(it) if it.command == *command);
+        seen.responses().contains(&(command.clone(), multi::Answer::Done(outcome.clone())))
+            && slot.is_none_or(|(slot, count)| {
+                is_own(slot) && (quorums.phase_2..=acceptors.len()).contains(&count)
+            })
+    } else if let Some(fact) = fact.downcast_ref() {
+        match *fact {
+            log::Loss::SecondValue { slot, ballot, .. } => {
+                is_violated
+                    && monitor
+                        .votes(slot)
+                        .any(|(it, _)| it.ballot == ballot && it.value != monitor.chosen(slot).unwrap().value)
+            }
+            log::Loss::Missed { slot, leader } => {
+                monitor.chosen(slot).is_some()
+                    && ballot_led(now, leader).is_some()
+                    && now.node(leader).unwrap().applied() < slot
+            }
+            log::Loss::Erased(slot) => monitor.chosen(slot).is_some() && holders(slot) == 0,
+        }
+    } else if fact.is::<NothingLost>() {
+        !is_violated && (1..=last + 8).all(|slot| monitor.chosen(slot).is_none() || holders(slot) > 0)
+    } else {
+        fact.downcast_ref().is_some_and(|fact| roles.is_setback(fact, |_| never_grows()))
+    }
 }
 
-fn leads(seen: &mut Seen, texts: &[&str]) -> bool {
-    seen.holds(&format!("{} leads", texts[0]))
+fn is_cause_in_log(
+    _: &Seen<MultiPaxos>,
+    entry: &Entry<MultiPaxos>,
+    step: &Detail<MultiPaxos>,
+    _: &multi::Reason,
+) -> bool {
+    let (fact, before, after) = (entry.any(), step.before.as_ref().unwrap(), step.after.as_ref().unwrap());
+    let leads = |node: &MultiPaxos| matches!(node.role(), Role::Leading(_));
+    let knows = |node: &MultiPaxos, slot| node.applied() >= slot || node.slots().chosen(slot).is_some();
+    match (fact.downcast_ref(), fact.downcast_ref(), fact.downcast_ref()) {
+        (Some(&Leadership::Leads { ballot, .. }), ..) => {
+            after.role().ballot() == Some(ballot) && leads(after) && !leads(before)
+        }
+        (_, Some(&Served { slot: Some((slot, _)), .. }), _) => {
+            leads(after) && knows(after, slot) && !knows(before, slot)
+        }
+        (_, Some(Served { server, .. }), _) => step.party == Some((*server).into()) && leads(before),
+        (.., Some(&log::Loss::SecondValue { slot, ballot, .. })) => {
+            after.role().ballot() == Some(ballot) && !knows(before, slot)
+        }
+        _ => fact.is::<Setback>() && after.role().ballot() != before.role().ballot(),
+    }
 }
 
-const MULTI_PAXOS: &[Claim] = &[
-    ("Your write is chosen for slot {}", |seen, texts| {
-        (result_is(seen, "done") || result_is(seen, "set"))
-            && seen.holds(&format!("any node.applied >= {}", texts[0]))
-    }),
-    ("Your write is committed", |seen, _| result_is(seen, "done") || result_is(seen, "set")),
-    ("Your read returns “{}”", |seen, texts| result_is(seen, texts[0])),
-    ("Your read returns a value", |seen, _| seen.is_answered()),
-    ("Your read finds no value", |seen, _| result_is(seen, "no value")),
-    ("Your compare-and-set changes nothing", |seen, _| result_is(seen, "not set: comparison failed")),
-    ("the key does not have the expected value", |seen, _| result_is(seen, "not set: comparison failed")),
-    ("Your {} gets no answer", |seen, _| seen.is_waiting()),
-    ("{} of {} acceptors accepted it", |seen, texts| is_quorum_of_all(seen, texts)),
-    ("a {} confirmed that {} still leads", |seen, texts| {
-        leads(seen, &texts[1..]) || seen.held(&format!("{} leads", texts[1]))
-    }),
-    ("{} now leads", |seen, texts| {
-        leads(seen, texts) && !seen.held(&format!("{} leads and 1 node leads", texts[0]))
-    }),
-    ("a {} promised its ballot", |seen, _| {
-        let ballot = seen.fact(&leader(seen).unwrap(), "ballot");
-        seen.count(&format!("{{}}.promised >= {ballot} or {{}} is down or {{}}.kept_out")) >= quorum(seen, 1)
-    }),
-    ("{} still acts as leader", |seen, texts| {
-        leads(seen, texts) && leader(seen).is_some_and(|leader| leader != texts[0])
-    }),
-    ("{} still leads", |seen, texts| leads(seen, texts) && seen.held(&format!("{} leads", texts[0]))),
-    ("{} has caught up with the leader, {}", |seen, texts| {
-        leads(seen, &texts[1..]) && !seen.held(&format!("{}.applied >= {}.applied", texts[0], texts[1]))
-    }),
-    ("it has applied every chosen slot", |seen, _| {
-        let [Action::Restart { node } | Action::Resume { node }] = seen.actions[..] else { return false };
-        seen.now.conditions().workload.is_some() || seen.holds(&format!("no node.applied > {node}.applied"))
-    }),
-    ("No slot can be chosen", |seen, _| {
-        let slots = (1..=seen.now.nodes())
-            .filter_map(|node| seen.fact(&format!("n{node}"), "last_slot").parse::<u64>().ok());
-        seen.has_timed_actions()
-            || !seen.comes_true(&format!("any node.applied > {}", slots.max().unwrap_or(0)))
-    }),
-    ("a leader needs {} of the {} acceptors, and has only {} available", |seen, texts| {
-        number(texts[0]) == quorum(seen, 1).max(quorum(seen, 2))
-            && available(seen, "acceptors").len() == number(texts[2])
-            && number(texts[2]) < number(texts[0])
-    }),
-    ("no proposer reaches {} of the {} acceptors", |seen, texts| {
-        available(seen, "proposers").iter().all(|node| reach(seen, node) < number(texts[0]))
-    }),
-    // The checker compares the clients' history with a register, so a lost write would be a violation.
-    ("Nothing is lost", |seen, _| seen.now.verdicts(seen.now.cursor(), Lang::En).is_empty()),
-    ("The chosen slot {} is lost", |seen, texts| seen.holds(&format!("no node.applied >= {}", texts[0]))),
-    ("{} proposes a second value for slot {}", |seen, _| seen.holds("violated")),
-    ("the quorums of the two phases need not overlap", |seen, _| {
-        quorum(seen, 1) + quorum(seen, 2) <= role(seen, "acceptors").len()
-    }),
-    ("That slot is chosen already", |seen, _| seen.holds("violated")),
-];
-
-fn run(protocol: &'static str, command: fn(&mut Stream) -> String, claims: &[Claim], moves: usize) {
+fn run<P: Portray>(command: fn(&mut Stream) -> String, oracle: Oracle<P>, moves: usize) {
     let tours = concat!(env!("CARGO_MANIFEST_DIR"), "/tours");
-    let claims = [claims, SHARED].concat().leak();
-    let tally = Monkey { protocols: PROTOCOLS, protocol, tours, command, claims }.run(moves);
+    let tally = Monkey { protocols: PROTOCOLS, tours, command, oracle: Some(oracle) }.run(moves);
     tally.assert_specific();
     assert!(tally.repairs > 5, "{tally:?}");
 }
 
 #[test]
-fn a_repair_follows_the_readers_command_and_not_the_last_one_of_a_workload() {
+fn every_move_in_paxos_gets_a_true_verdict_within_six_seconds() {
+    run(proposal, Oracle { is_true: is_true_of_synod, is_cause: is_cause_in_synod }, 450);
+}
+
+#[test]
+fn every_move_in_multi_paxos_gets_a_true_verdict_within_six_seconds() {
+    run(command, Oracle { is_true: is_true_of_log, is_cause: is_cause_in_log }, 250);
+}
+
+/// The verdict on the last of these moves, which follow the crashes of two acceptors.
+fn after_two_crashes(stop: usize, moves: [Action; 2]) -> String {
     let script =
         Script { protocols: PROTOCOLS, text: include_str!("../tours/multi-paxos/leader-crash.lamp") };
-    let mut player = script.player_at(2);
-    make(&mut player, crash(4));
-    make(&mut player, crash(3));
-    make(&mut player, Action::Command { client: ClientId(1), command: "get unused".to_owned() });
-    let verdict = make(&mut player, restart(3)).text();
+    let mut player = script.player_at(stop);
+    [crash(4), crash(3)]
+        .into_iter()
+        .chain(moves)
+        .map(|it| make(&mut player, it).text())
+        .fold(String::new(), |_, it| it)
+}
+
+#[test]
+fn a_repair_follows_the_readers_command_and_not_the_last_one_of_a_workload() {
+    let verdict = after_two_crashes(
+        2,
+        [Action::Command { client: ClientId(1), command: "get unused".to_owned() }, restart(3)],
+    );
     assert!(verdict.starts_with("Your read finds no value"), "{verdict}");
 }
 
 #[test]
 fn a_log_that_is_stuck_names_the_acceptor_that_runs_without_its_disk() {
-    let script =
-        Script { protocols: PROTOCOLS, text: include_str!("../tours/multi-paxos/leader-crash.lamp") };
-    let mut player = script.player_at(0);
-    make(&mut player, crash(4));
-    make(&mut player, crash(3));
-    make(&mut player, Action::LoseDisk { node: lamplight_protocol::NodeId(1) });
-    let verdict = make(&mut player, restart(2)).text();
+    let verdict = after_two_crashes(0, [Action::LoseDisk { node: NodeId(1) }, restart(2)]);
     assert!(verdict.ends_with("Quinn may not vote after losing data."), "{verdict}");
-}
-
-#[test]
-fn every_move_in_paxos_gets_a_true_verdict_within_six_seconds() {
-    run("paxos", proposal, PAXOS, 250);
-}
-
-#[test]
-fn every_move_in_multi_paxos_gets_a_true_verdict_within_six_seconds() {
-    run("multi-paxos", command, MULTI_PAXOS, 150);
 }

@@ -90,7 +90,7 @@ fn the_rivals_value_gets_a_verdict_because_the_story_needs_two() {
     let mut player = TOUR.player_at(RIVAL);
     assert_eq!(
         make(&mut player, propose(QUINN, "tea")).text(),
-        "“tea” stays chosen, because a majority (Ada, Ben and Cal) had already accepted it."
+        "“tea” stays chosen: a majority (Ada, Ben and Cal) had already accepted it."
     );
     assert!(place(&player).is_own_run);
 }
@@ -153,13 +153,42 @@ fn the_verdict_and_the_card_name_the_livelock() {
     assert_eq!(said(&player).offers[0].label, "Make Cal's disk normal");
 }
 
+/// The verdict once both proposers are stuck on their sides of a partition, and the crashed acceptor restarts.
+fn after_restart_beside(pats_side: &[u16], crashed: u16) -> Player {
+    let mut player = TOUR.player_at(TWO_VALUES + 1);
+    let (pats, quinns) = (0..7).map(NodeId).partition(|id| pats_side.contains(&id.0));
+    let partition = Action::Partition { groups: vec![pats, quinns] };
+    for action in [partition, crash(crashed), propose(PAT, "red"), propose(QUINN, "blue"), restart(crashed)] {
+        make(&mut player, action);
+    }
+    player
+}
+
 #[test]
-fn the_verdict_names_a_rival_that_has_lost_without_backing_off() {
-    let text = "scenario paxos/duel-back-off\nformat 2\nset script = []\npartition n1\nn1 proposes tea\n\
-                wait 5ms\nsay \"Go.\"";
-    let mut player = Script { text, ..TOUR }.player_at(0);
-    let verdict = make(&mut player, propose(QUINN, "cocoa")).text();
-    assert!(verdict.ends_with("A higher ballot preempted n1."), "{verdict}");
+fn the_move_that_chooses_a_value_says_so_although_the_rival_stays_stuck() {
+    let player = after_restart_beside(&[0, 2, 3, 4], 3);
+    let (verdict, label) = (said(&player).text(), format!("{:?}", place(&player).chapters.last()));
+    assert!(verdict.starts_with("“red” is chosen"), "{verdict}");
+    assert!(verdict.contains("because a majority (Ada, Ben and Cal) accepted it."), "{verdict}");
+    assert!(!label.contains("too few"), "{label}");
+}
+
+#[test]
+fn a_proposer_that_is_only_cut_off_is_stuck_and_not_preempted() {
+    let verdict = said(&after_restart_beside(&[0, 2, 3], 7)).text();
+    assert!(verdict.starts_with("“blue” is chosen") && verdict.ends_with("Pat is still stuck."), "{verdict}");
+}
+
+#[test]
+fn the_verdict_names_a_rival_that_the_acceptors_have_refused() {
+    let verdict = make(&mut TOUR.player_at(TWO_VALUES + 2), propose(QUINN, "cocoa")).text();
+    assert!(verdict.ends_with("A higher ballot preempted Pat."), "{verdict}");
+}
+
+#[test]
+fn the_bug_does_not_change_why_a_chosen_value_is_chosen() {
+    let verdict = make(&mut TOUR.player_at(TWO_VALUES - 1), propose(QUINN, "tea")).text();
+    assert_eq!(verdict, "“tea” stays chosen: a majority (Ada, Ben and Cal) had already accepted it.");
 }
 
 #[test]
@@ -306,11 +335,8 @@ fn each_verdict_on_a_stuck_proposer_says_what_the_move_changed() {
             propose(QUINN, "cocoa"),
             "but needs 3. The request timed out and went to Pat, which answered “tea”.",
         ),
-        (Action::LoseDisk { node: NodeId(4) }, "Cal stays out of every ballot, because it has lost data"),
-        (
-            restart(5),
-            "Cal is back but may not vote, because it has lost data on its disk. Quinn reaches 2 of 5",
-        ),
+        (Action::LoseDisk { node: NodeId(4) }, "but needs 3. Cal stays out of every ballot."),
+        (restart(5), "whose data is lost. Cal is back but may not vote."),
         (
             crash(3),
             "Quinn is still stuck, because it needs 3 acceptors, and reaches only 2 besides Cal, whose",
@@ -343,10 +369,9 @@ fn the_verdict_on_a_dropped_accept_tells_of_the_resend_and_names_the_counted_vot
     let mut player = TOUR.player_at(RIVAL - 2);
     let messages = player.bench().stage(Lang::En).messages;
     let event = messages.iter().find(|it| it.to == NodeId(4).into()).unwrap().id;
-    assert_eq!(
-        make(&mut player, Action::Drop { event }).text(),
-        "“tea” is chosen, because a majority (Ada, Ben and Cal) accepted it. Pat timed out and resent its Accept to Cal."
-    );
+    let verdict = make(&mut player, Action::Drop { event }).text();
+    let expected = "“tea” is chosen, because a majority (Ada, Ben and Cal) accepted it. Pat sent Cal another";
+    assert!(verdict.starts_with(expected), "{verdict}");
     let verdict = make(&mut player, propose(QUINN, "pizza")).text();
     assert!(verdict.contains("because Ada, Ben and Cal had accepted it"), "{verdict}");
     let picture = picture(&player);
@@ -361,7 +386,7 @@ fn a_value_that_was_chosen_before_a_crash_is_not_credited_to_later_votes() {
     assert_eq!(pat.unwrap().role, "phase 2");
     assert_eq!(
         make(&mut player, crash(1)).text(),
-        "“tea” stays chosen, because a majority (Ada, Ben and Cal) had already accepted it. \
+        "“tea” stays chosen: a majority (Ada, Ben and Cal) had already accepted it. \
          Pat gave no result, so the request went to Quinn automatically."
     );
     // Quinn's ballot has replaced every vote, so there is no second quorum to compare.

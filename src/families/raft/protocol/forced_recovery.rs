@@ -96,7 +96,7 @@ impl<M: StateMachine> Group<M> {
     }
 
     /// Whether it has no state of any cluster: a spare that no leader has contacted, or a node that starts quarantined.
-    pub(crate) fn is_blank(&self) -> bool {
+    pub fn is_blank(&self) -> bool {
         self.term == 0 && (self.is_out() || !self.configuration().is_voter(self.id))
     }
 

@@ -251,13 +251,13 @@ impl RaftMonitor {
     }
 
     /// The highest index that any node has committed.
-    pub(crate) fn committed_index(&self) -> Index {
+    pub fn committed_index(&self) -> Index {
         self.committed.end().saturating_sub(1)
     }
 
     /// The term of the entry that was first committed at this index, and the term in which that happened.
     #[cfg(feature = "scene")]
-    pub(crate) fn commitment(&self, index: Index) -> Option<(Term, Term)> {
+    pub fn commitment(&self, index: Index) -> Option<(Term, Term)> {
         self.committed.get(index).map(|committed| (committed.term, committed.in_term))
     }
 

@@ -3,7 +3,6 @@
 mod beats;
 mod because;
 mod broken_reasons;
-mod conclusion;
 mod facts;
 mod followers;
 pub mod headline;
@@ -16,6 +15,8 @@ mod reasons;
 mod reasons_in_step;
 mod recovery;
 mod rule_groups;
+#[allow(missing_docs, reason = "internal, and most names explain themselves")]
+pub mod situation;
 mod story;
 mod tables;
 mod trace;
@@ -27,7 +28,6 @@ use lamplight_check::replay::{RunChecker, findings};
 use lamplight_protocol::key_value::{Outcome, Store};
 use lamplight_protocol::{NodeId, RuleSet};
 use lamplight_scene::circle::Circle;
-use lamplight_scene::conclusion::{Conclusion, Move};
 use lamplight_scene::detail::Detail;
 use lamplight_scene::facts::{FactInCluster, FactOf, Verb};
 use lamplight_scene::lang::time;
@@ -42,6 +42,7 @@ use lamplight_scene::playback::{Because, Cue, Decision, Parties};
 use lamplight_scene::portray::{Face, Portrait, Portray, ViolationOf};
 use lamplight_scene::property::Property;
 use lamplight_scene::settings::SettingValue;
+use lamplight_scene::situation::{Facts, Move};
 use lamplight_scene::story::Hints;
 use lamplight_scene::telling::leading_effect;
 use lamplight_scene::{Lang, Topic, key_value};
@@ -283,8 +284,12 @@ impl Portray for Server {
         })
     }
 
-    fn conclusion(made: &Move<'_, Self>, now: &Moment<'_, Self>) -> Option<Conclusion> {
-        Some(conclusion::of(made, now))
+    fn situation(now: &Moment<'_, Self>, facts: &mut Facts<Self>) {
+        situation::of(now, facts);
+    }
+
+    fn consequences(made: &Move<'_, Self>, now: &Moment<'_, Self>, facts: &mut Facts<Self>) {
+        situation::consequences(made, now, facts);
     }
 
     fn hazard(cluster: &Cluster<Self>, lang: Lang) -> Option<String> {

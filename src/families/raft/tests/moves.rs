@@ -1,9 +1,24 @@
-//! Every move of a reader ends in a true verdict.
+//! Every move of a reader ends in a verdict whose facts are true.
 
-use lamplight_raft::PROTOCOLS;
-use lamplight_scene::{Action, Lang};
+use lamplight_protocol::key_value::Command;
+use lamplight_protocol::{NodeId, NodeSet};
+use lamplight_raft::protocol::{Answer, Index, Reason, Role, Tally};
+use lamplight_raft::scene::situation::{Leadership, Loss, Obstacle, Response};
+use lamplight_raft::{PROTOCOLS, Server};
+use lamplight_scene::detail::Detail;
+use lamplight_scene::situation::{Entry, Fault, NothingLost};
 use lamplight_sim::random::Stream;
-use lamplight_testkit::moves::{Claim, Monkey, Seen};
+use lamplight_sim::{Cluster, Intervention};
+use lamplight_testkit::moves::{Monkey, make};
+use lamplight_testkit::questions::{crash, restart, send};
+use lamplight_testkit::tours::Script;
+use lamplight_testkit::verdicts::Oracle;
+
+type Seen = lamplight_testkit::verdicts::Seen<Server>;
+
+const LED_BY_N1: &str =
+    "protocol raft\nnodes 5\nfire election timer of n1\nexpect every node.commit_index = 1\nsay \"Go.\"";
+const ORACLE: Oracle<Server> = Oracle { is_true, is_cause };
 
 fn command(stream: &mut Stream) -> String {
     let (key, value) = (["x", "y"][stream.between(0, 1) as usize], stream.between(1, 9));
@@ -15,224 +30,243 @@ fn command(stream: &mut Stream) -> String {
     }
 }
 
-fn is(count: usize, text: &str) -> bool {
-    count.to_string() == text
+fn leads(cluster: &Cluster<Server>, node: NodeId) -> bool {
+    cluster.node(node).is_some_and(Server::is_leader)
 }
 
-fn is_majority(voters: &str, needed: &str) -> bool {
-    is(voters.parse::<usize>().unwrap() / 2 + 1, needed)
+fn has_committed(seen: &Seen, node: &Server, index: Index) -> bool {
+    let term = seen.now.monitor().of_cluster(node.cluster()).and_then(|it| it.commitment(index));
+    node.log().base_index() >= index || term.is_none_or(|(term, _)| node.log().term(index) == Some(term))
 }
 
-fn result_is(seen: &mut Seen, result: &str) -> bool {
-    let client = seen.client().unwrap();
-    // A scenario's own commands may follow the reader's.
-    seen.is_answered() && (seen.has_timed_actions() || seen.fact(&client, "result") == result)
+fn is_stored(seen: &Seen, index: Index) -> bool {
+    seen.states().iter().any(|(_, node)| has_committed(seen, node, index))
 }
 
-/// The voters of a node that run with their data, and maybe only those whose links to it are open.
-fn running_voters(seen: &mut Seen, of: &str, are_reached: bool) -> usize {
-    let (stage, voters) = (seen.now.stage(Lang::En), seen.fact(of, "voters"));
-    let own = seen.now.naming().find(of).map_or(of.to_owned(), |node| node.to_string());
-    let parties =
-        stage.parties.iter().filter(|party| party.up && !party.paused).map(|party| party.address.to_string());
-    let is_cut = |other: &str| {
-        stage
-            .cuts
-            .iter()
-            .map(|cut| [cut.from.to_string(), cut.to.to_string()])
-            .any(|ends| ends == [&own, other] || ends == [other, &own])
+/// Whether a tally counts those of a server's voters that run with their data, and maybe only those that it reaches.
+fn is_tally(seen: &Seen, of: &Server, are_reached: bool, tally: Tally) -> bool {
+    let counts = |id| {
+        let is_peer =
+            |it: &Server| !it.is_out() && (it.cluster() == of.cluster() || are_reached && it.is_blank());
+        seen.runs(id)
+            && seen.now.node(id).is_some_and(is_peer)
+            && (!are_reached || seen.are_linked(of.id(), id))
     };
-    let counts = |node: &String| {
-        voters.split(|it: char| !it.is_alphanumeric()).any(|voter| voter == node)
-            && seen.fact(node, "kept_out") != "yes"
-            && seen.fact(node, "recoveries") == seen.fact(of, "recoveries")
-            && !(are_reached && is_cut(node))
-    };
-    parties.filter(counts).count()
+    let configuration = of.configuration();
+    [configuration.voters, configuration.old_voters]
+        .iter()
+        .any(|it| Tally::of(seen.those(counts), *it) == tally)
 }
 
-fn lacks_joint_majority(seen: &mut Seen, texts: &[&str]) -> bool {
-    seen.holds(&format!("{}.joint", texts[0])) && is_majority(texts[2], texts[3]) && texts[1] < texts[3]
-}
-
-fn never_commits(seen: &mut Seen, _: &[&str]) -> bool {
-    let committed = (1..=seen.now.nodes())
-        .filter_map(|node| seen.fact(&format!("n{node}"), "last_log_index").parse::<u64>().ok())
-        .max();
+fn never_commits(seen: &Seen) -> bool {
+    let last = seen.states().iter().map(|(_, node)| node.log().last_index()).max();
     seen.has_timed_actions()
-        || !seen.comes_true(&format!("any node.commit_index > {}", committed.unwrap_or(0)))
+        || !seen.comes_true(|it| it.nodes().iter().flatten().map(Server::commit_index).max() > last)
 }
 
-fn has_few_running(seen: &mut Seen, texts: &[&str]) -> bool {
-    let running =
-        Vec::from_iter((1..=seen.now.nodes()).map(|node| running_voters(seen, &format!("n{node}"), false)));
-    running.iter().any(|count| is(*count, texts[0])) && is_majority(texts[1], texts[2]) && texts[0] < texts[2]
+fn is_true(seen: &Seen, entry: &Entry<Server>) -> bool {
+    let (fact, monitor) = (entry.any(), seen.now.monitor());
+    let loses_nothing = || !monitor.has_forks() && is_stored(seen, monitor.committed_index());
+    if let Some(fact) = fact.downcast_ref() {
+        is_leadership(seen, fact, entry.is_new)
+    } else if let Some(fact) = fact.downcast_ref() {
+        is_obstacle(seen, fact)
+    } else if let Some(fact) = fact.downcast_ref() {
+        is_response(seen, fact)
+    } else {
+        match fact.downcast_ref() {
+            Some(&Loss::Missing { index, leader, .. }) => {
+                leads(&seen.now, leader) && !has_committed(seen, seen.now.node(leader).unwrap(), index)
+            }
+            Some(&Loss::Erased { first, last, .. }) => {
+                last == monitor.committed_index() && !is_stored(seen, first)
+            }
+            Some(&Loss::SplitBrain { old, new }) => {
+                leads(&seen.now, old) && leads(&seen.now, new) && monitor.has_forks()
+            }
+            Some(&Loss::Dropped { leader, index, .. }) => {
+                let earlier = seen
+                    .before
+                    .nodes()
+                    .iter()
+                    .flatten()
+                    .cloned()
+                    .chain(seen.states().into_iter().map(|(_, it)| it));
+                let own = seen.now.node(leader).unwrap().log().term(index);
+                let clusters = earlier.filter_map(|it| monitor.of_cluster(it.cluster()));
+                clusters.filter_map(|it| it.commitment(index)).any(|(term, _)| own != Some(term))
+            }
+            Some(Loss::OnlyDisk(_)) | None => {
+                (fact.is::<Loss>() || fact.is::<NothingLost>()) && (monitor.has_forks() || loses_nothing())
+            }
+        }
+    }
 }
 
-fn reaches_few_intact(seen: &mut Seen, texts: &[&str]) -> bool {
-    is(running_voters(seen, texts[0], true), texts[1])
-        && texts[1] < texts[2]
-        && seen.holds("any node.kept_out")
+fn is_leadership(seen: &Seen, fact: &Leadership, is_new: bool) -> bool {
+    let node = |id| seen.now.node(id).unwrap();
+    match *fact {
+        Leadership::Leads { node: id, term } => {
+            let had_led = seen.before.node(id).is_some_and(|it| it.is_leader() && it.term() == term);
+            leads(&seen.now, id) && node(id).term() == term && is_new != had_led
+        }
+        Leadership::Deposed(nodes) => nodes.iter().all(|id| {
+            leads(&seen.now, id)
+                && seen.states().iter().any(|(_, it)| it.is_leader() && it.term() > node(id).term())
+        }),
+        Leadership::StillLeads { node: id, tally } => {
+            leads(&seen.now, id) && tally.is_majority() && is_tally(seen, node(id), true, tally)
+        }
+        Leadership::SteppedDown { node: id, leader, .. } => {
+            leads(&seen.before, id) && !leads(&seen.now, id) && leads(&seen.now, leader)
+        }
+        Leadership::Replaced { node: id, index } => {
+            let earlier = seen.before.node(id).unwrap();
+            earlier.commit_index() < index && earlier.log().term(index) != node(id).log().term(index)
+        }
+        Leadership::Returned { node: id, leader, had_missed } => {
+            let earlier = seen.before.node(id).cloned().or_else(|| seen.before.on_disk(id)).unwrap();
+            let committed =
+                seen.before.monitor().of_cluster(node(leader).cluster()).map_or(0, |it| it.committed_index());
+            node(id).term() == node(leader).term()
+                && node(id).commit_index() >= committed
+                && had_missed != has_committed(seen, &earlier, committed)
+        }
+        Leadership::Quarantined(id) => node(id).is_out(),
+        Leadership::Members { voters, learners } => seen.states().iter().any(|(_, it)| {
+            let (_, committed) = it.committed_configuration();
+            it.is_leader() && (committed.voters, committed.learners) == (voters, learners)
+        }),
+        Leadership::Transferred { to } => leads(&seen.now, to),
+        Leadership::TransferFailed(fault) => {
+            !seen.comes_true(|it| leads(it, fault.node()) && !leads(&seen.now, fault.node()))
+        }
+    }
 }
 
-fn are_erased(seen: &mut Seen, texts: &[&str]) -> bool {
-    seen.now.json().contains("lose_disk") && !seen.holds(&format!("any node.commit_index >= {}", texts[0]))
+fn is_obstacle(seen: &Seen, fact: &Obstacle) -> bool {
+    let has_leader = !seen.those(|id| seen.runs(id) && leads(&seen.now, id)).is_empty();
+    match *fact {
+        Obstacle::NoMajority { leader: Some(id), tally, .. } => {
+            leads(&seen.now, id)
+                && is_tally(seen, seen.now.node(id).unwrap(), true, tally)
+                && never_commits(seen)
+        }
+        Obstacle::NoMajority { leader: None, tally, .. } => {
+            !has_leader
+                && seen.states().iter().any(|(_, it)| is_tally(seen, it, false, tally))
+                && never_commits(seen)
+        }
+        Obstacle::ChangeWaits { leader, .. } => {
+            let voters = seen.now.node(leader).unwrap().configuration().voters;
+            seen.has_timed_actions()
+                || !seen
+                    .comes_true(|it| it.node(leader).is_some_and(|it| it.configuration().voters != voters))
+        }
+        Obstacle::ElectionsFail { loser } => {
+            let stands =
+                seen.those(|id| seen.runs(id) && seen.now.node(id).unwrap().role() != Role::Follower);
+            !has_leader
+                && loser.is_none_or(|id| stands == NodeSet::of(id) && !seen.comes_true(|it| leads(it, id)))
+        }
+        Obstacle::ClientCutOff { client, leader } => {
+            leads(&seen.now, leader) && !seen.are_linked(client, leader)
+        }
+    }
 }
 
-/// The checker compares the clients' history with a register, so a lost write would be a violation.
-fn loses_nothing(seen: &mut Seen, _: &[&str]) -> bool {
-    let is_intact = !seen.now.json().contains("break_rules\": {\n");
-    !is_intact || seen.now.verdicts(seen.now.cursor(), Lang::En).is_empty()
+fn is_response(seen: &Seen, fact: &Response) -> bool {
+    match fact {
+        Response::Served { command, outcome, entry, .. } => {
+            let holders =
+                |index| seen.states().iter().filter(|(_, it)| has_committed(seen, it, index)).count();
+            seen.responses().contains(&(command.clone(), Answer::Done(outcome.clone())))
+                && entry.is_none_or(|(index, tally)| holders(index) >= tally.count.into())
+        }
+        Response::StaleRead { server } => {
+            let applied = seen.states().iter().map(|(_, it)| it.applied_index()).max();
+            matches!(seen.responses().last(), Some((Command::Get { .. }, _)))
+                && seen.now.node(*server).map(Server::applied_index) < applied
+        }
+        Response::Retried { first, server } => *first != Some(*server) && !seen.responses().is_empty(),
+    }
 }
 
-const CLAIMS: &[Claim] = &[
-    ("Your write is committed", |seen, _| result_is(seen, "done") || result_is(seen, "set")),
-    ("Your read returns “{}”", |seen, texts| result_is(seen, texts[0])),
-    ("Your read finds no value", |seen, _| result_is(seen, "no value")),
-    ("Your compare-and-set changes nothing", |seen, _| result_is(seen, "not set: comparison failed")),
-    ("Your read returns a value", |seen, _| seen.is_answered()),
-    ("the key does not have the expected value", |seen, _| result_is(seen, "not set: comparison failed")),
-    ("Your read returns a stale value", |seen, _| !seen.now.verdicts(seen.now.cursor(), Lang::En).is_empty()),
-    ("{} answered without the latest committed write", |seen, texts| {
-        seen.count(&format!("{{}}.last_applied > {}.last_applied", texts[0])) > 0
-    }),
-    ("Your {} gets no answer", |seen, _| seen.is_waiting()),
-    ("{} of {} servers store it, and a majority is {}", |_, texts| {
-        is_majority(texts[1], texts[2]) && texts[0] >= texts[2]
-    }),
-    ("a majority confirmed that {} still leads", |seen, texts| {
-        seen.holds(&format!("{} leads", texts[0])) || seen.held(&format!("{} leads", texts[0]))
-    }),
-    ("a majority has recently confirmed that {} leads", |seen, _| seen.now.json().contains("lease")),
-    ("{} has applied everything that the leader had committed", |seen, _| {
-        seen.now.json().contains("follower_reads\": true")
-    }),
-    ("{} now leads", |seen, texts| seen.holds(&format!("{} leads", texts[0]))),
-    ("{} had to be elected again, in term {}", |seen, texts| {
-        let (node, term) = (texts[0], texts[1]);
-        seen.held(&format!("{node} leads and {node}.term < {term}"))
-            && seen.holds(&format!("{node}.term = {term}"))
-    }),
-    ("a majority elected it in term {}", |seen, texts| seen.holds(&format!("leader.term = {}", texts[0]))),
-    ("{} told it to start an election at once", |seen, texts| {
-        matches!(seen.actions[..], [Action::Operation { .. }]) && seen.held(&format!("{} leads", texts[0]))
-    }),
-    ("{} still acts as leader, but can commit nothing", |seen, texts| {
-        seen.holds(&format!("{0} leads and {0}.term < leader.term", texts[0]))
-    }),
-    ("{} still act as leader, but can commit nothing", |seen, texts| {
-        let mut nodes = texts[0].split([',', ' ']).filter(|word| !["", "and"].contains(word));
-        nodes.all(|node| seen.holds(&format!("{node} leads and {node}.term < leader.term")))
-    }),
-    ("{} still leads", |seen, texts| {
-        seen.holds(&format!("{} leads", texts[0])) && seen.held(&format!("{} leads", texts[0]))
-    }),
-    ("it reaches {} of {} servers, and needs only {}", |seen, texts| {
-        let leader = seen.fact("cluster", "leader");
-        is(running_voters(seen, &leader, true), texts[0])
-            && is_majority(texts[1], texts[2])
-            && texts[0] >= texts[2]
-    }),
-    ("{} has caught up", |seen, texts| {
-        seen.now.conditions().workload.is_some()
-            || seen.holds(&format!("{}.commit_index = leader.commit_index", texts[0]))
-    }),
-    ("the leader, {}, sent it what it had missed", |seen, texts| seen.holds(&format!("{} leads", texts[0]))),
-    ("{} may not vote until it is readmitted", |seen, texts| seen.fact(texts[0], "kept_out") == "yes"),
-    ("it has lost data that others relied on", |seen, _| {
-        seen.now.json().contains("lose_disk") || seen.now.json().contains("corrupt_tail")
-    }),
-    ("The voters are now {}", |seen, texts| {
-        seen.fact(&seen.fact("cluster", "leader"), "voters").split(' ').count()
-            == texts[0].replace(" and ", ", ").split(", ").count()
-    }),
-    ("The members have changed (voters: {}; learners: {})", |seen, _| {
-        !seen.fact(&seen.fact("cluster", "leader"), "learners").is_empty()
-    }),
-    ("the new configuration is committed", |seen, _| {
-        seen.now.json().contains("\"operation\"") && seen.holds("not leader.joint")
-    }),
-    ("The change of voters waits, because {}", |seen, _| seen.count("{} leads") > 0),
-    ("The cluster has no leader", |seen, _| {
-        seen.count("{0} leads and not {0} is paused".replace("{0}", "{}").as_str()) == 0
-            && never_commits(seen, &[])
-    }),
-    ("{} steps down", |seen, texts| {
-        seen.held(&format!("{} leads", texts[0])) && !seen.holds(&format!("{} leads", texts[0]))
-    }),
-    ("{} leads a newer term", |seen, texts| {
-        seen.holds(&format!("{0} leads and {0}.term = leader.term", texts[0]))
-    }),
-    ("Its uncommitted entry {} is replaced", |seen, texts| {
-        seen.held(&format!("any node.last_log_index = {0} and any node.commit_index < {0}", texts[0]))
-    }),
-    ("Your client gave up on {}, and found {}", |seen, texts| {
-        let was_followed = seen.held(&format!("{0} is down or {0} leads", texts[0]));
-        seen.is_answered()
-            && was_followed
-            && texts[0] != texts[1]
-            && !seen.holds(&format!("{} is down", texts[1]))
-    }),
-    ("Your client kept retrying, and found {}", |seen, texts| {
-        seen.is_answered() && seen.held("any client waits") && !seen.holds(&format!("{} is down", texts[0]))
-    }),
-    ("Nothing can commit", never_commits),
-    ("only {} ever campaigns, and its log is too old to win", |seen, texts| {
-        seen.count("{} is a candidate or {} is a pre-candidate") == 1
-            && !seen.comes_true(&format!("{} leads", texts[0]))
-    }),
-    ("every election ends without a majority", |seen, _| seen.count("{} leads") == 0),
-    ("{} reaches only {} of {} servers, and needs {}", |seen, texts| {
-        is(running_voters(seen, texts[0], true), texts[1])
-            && is_majority(texts[2], texts[3])
-            && texts[1] < texts[3]
-    }),
-    ("{} reaches only {} servers with intact data, and needs {}", reaches_few_intact),
-    ("{} reaches only {} server with intact data, and needs {}", reaches_few_intact),
-    ("{} reaches only {} of {} old voters, and needs {}", lacks_joint_majority),
-    ("{} reaches only {} of {} new voters, and needs {}", lacks_joint_majority),
-    ("no server reaches {} of the {}, which an election needs", |seen, texts| {
-        let needed: usize = texts[0].parse().unwrap();
-        !seen.now.stage(Lang::En).cuts.is_empty() && is_majority(texts[1], texts[0]) && needed > 1
-    }),
-    ("only {} of {} servers are running, and an election needs {}", has_few_running),
-    ("only {} of {} servers is running, and an election needs {}", has_few_running),
-    ("only {} of {} servers run with intact data, and an election needs {}", has_few_running),
-    ("only {} of {} servers runs with intact data, and an election needs {}", has_few_running),
-    ("The transfer to {} has failed", |seen, texts| {
-        !seen.holds(&format!("{0} leads and {0}.term = leader.term", texts[0]))
-    }),
-    ("{} ({}) cannot take over", |seen, texts| {
-        seen.holds(&format!("{0} is down or {0}.paused or {0}.kept_out", texts[0]))
-            || !seen.now.stage(Lang::En).cuts.is_empty()
-    }),
-    ("your client cannot reach the leader, {}", |seen, _| {
-        seen.now.stage(Lang::En).cuts.iter().any(|cut| cut.from.node().and(cut.to.node()).is_none())
-    }),
-    ("Nothing is lost", loses_nothing),
-    ("{}'s disk is empty, but no committed entry is lost", |seen, texts| {
-        seen.holds(&format!("{} is down", texts[0])) && loses_nothing(seen, texts)
-    }),
-    ("The committed entry {} remains lost", |seen, texts| {
-        seen.held(&format!("any node.commit_index >= {}", texts[0]))
-            && !seen.holds(&format!("any node.commit_index >= {}", texts[0]))
-    }),
-    ("The committed entries {} to {} remain lost", are_erased),
-    ("The committed entries {} to {} are lost", are_erased),
-    ("every server that stored them has lost its disk", |seen, _| seen.now.json().contains("lose_disk")),
-    ("The committed entry {} is lost", |seen, _| {
-        seen.holds("violated") || seen.now.json().contains("lose_disk")
-    }),
-    ("{} was elected without it", |seen, texts| seen.holds(&format!("{} leads", texts[0]))),
-    ("every server that stored it has lost its disk", |seen, _| seen.now.json().contains("lose_disk")),
-    ("Split brain: {}", |seen, _| seen.count("{} leads") > 1),
-    ("{} serves again, but the forced recovery lost {}", |seen, _| seen.holds("cluster.hazard")),
-];
+/// Compares the node before and after the step.
+fn is_cause(_: &Seen, entry: &Entry<Server>, step: &Detail<Server>, reason: &Reason) -> bool {
+    let (before, after) = (step.before.as_ref(), step.after.as_ref().unwrap());
+    let (id, had_led) = (after.id(), before.is_some_and(Server::is_leader));
+    let has_reached =
+        |index| after.commit_index() >= index && before.is_none_or(|it| it.commit_index() < index);
+    match (entry.any().downcast_ref(), entry.any().downcast_ref()) {
+        (Some(&Leadership::Leads { node, term }), _) => {
+            (id, after.term()) == (node, term) && after.is_leader() && !had_led
+        }
+        (Some(&Leadership::SteppedDown { node, term, .. }), _) => {
+            (id, after.term()) == (node, term) && had_led
+        }
+        (Some(&Leadership::Returned { node, .. }), _) => {
+            id == node && before.map(Server::log) != Some(after.log())
+        }
+        (Some(&Leadership::Quarantined(node)), _) => id == node && after.is_out(),
+        (Some(&Leadership::Transferred { to }), _) => id == to && after.role() != Role::Follower,
+        (Some(Leadership::Members { .. }), _) => has_reached(after.committed_configuration().0),
+        (_, Some(&Response::Served { entry: Some((index, _)), .. })) => match reason {
+            Reason::AnsweredFromSession { .. } => before.is_some_and(|it| it.applied_index() >= index),
+            _ => has_reached(index),
+        },
+        (_, Some(&Response::Served { server, .. })) => {
+            id == server && (had_led || matches!(reason, Reason::FollowerRead { .. }))
+        }
+        _ if entry.any().is::<Loss>() => after.is_leader() && !had_led,
+        _ => entry.any().is::<Obstacle>() && after.role() == Role::Follower,
+    }
+}
 
 #[test]
 fn every_move_gets_a_true_verdict_within_six_seconds() {
     let tours = concat!(env!("CARGO_MANIFEST_DIR"), "/tours");
-    let tally = Monkey { protocols: PROTOCOLS, protocol: "raft", tours, command, claims: CLAIMS }.run(250);
+    let tally = Monkey { protocols: PROTOCOLS, tours, command, oracle: Some(ORACLE) }.run(450);
     tally.assert_specific();
     assert!(tally.repairs > 20, "{tally:?}");
+}
+
+#[test]
+fn the_check_refuses_a_false_cause() {
+    let mut player = Script { protocols: PROTOCOLS, text: LED_BY_N1 }.player_at(0);
+    for node in 2..=5 {
+        make(&mut player, crash(node));
+    }
+    let from = player.bench().cursor();
+    make(&mut player, send("put x 1"));
+    let (seen, mut judgment) = Seen::of(player.bench(), from);
+    assert_eq!(seen.check(&judgment, Some(&ORACLE)), Ok(()));
+    // One restart is too few, and n1 is not down.
+    for planted in [Fault::Down(NodeId(4)), Fault::Down(NodeId(0))] {
+        judgment.obstacle.as_mut().unwrap().blames = vec![planted];
+        assert!(seen.check(&judgment, Some(&ORACLE)).is_err(), "{planted:?}");
+    }
+}
+
+#[test]
+fn a_follower_that_missed_nothing_does_not_catch_up() {
+    let mut player = Script { protocols: PROTOCOLS, text: LED_BY_N1 }.player_at(0);
+    make(&mut player, crash(2));
+    let verdict = make(&mut player, restart(2)).text();
+    assert!(
+        verdict.starts_with("n2 is back, and follows n1: it had missed no committed entry."),
+        "{verdict}"
+    );
+}
+
+#[test]
+fn after_three_wipes_the_verdict_says_that_no_restart_can_help() {
+    let mut player = Script { protocols: PROTOCOLS, text: LED_BY_N1 }.player_at(0);
+    let verdicts =
+        [1, 2, 3].map(|node| make(&mut player, Intervention::LoseDisk { node: NodeId(node) }).text());
+    assert_eq!(
+        verdicts.each_ref().map(|it| it.contains("No restart can help.")),
+        [false, false, true],
+        "{verdicts:#?}"
+    );
 }

@@ -190,7 +190,7 @@ fn a_change_that_waits_says_why() {
     let early = format!("{start}\nwhen n1 leads: n1 add n4\nwait 2s");
     assert!(narration(&early).contains("waits until n1 has committed an entry of term 1"));
     let picture = picture_when(PROTOCOLS, &early, "time > 1s");
-    assert!(picture.contains("n4 (crashed) must catch up first"), "{picture}");
+    assert!(picture.contains("n4 must catch up first, and is down"), "{picture}");
 }
 
 #[test]

@@ -55,7 +55,7 @@ fn task_of(text: &str) -> Option<Task> {
             (None, vec![(vec![restart(1)], "n1 now leads", "every node.last_log_index >= 2")])
         }
         "At the last stop, crash n3 and restart it. The leader's next heartbeat restores its commitIndex and x=1." => {
-            (None, vec![(vec![crash(3), restart(3)], "n3 has caught up", "n3.last_applied = 3")])
+            (None, vec![(vec![crash(3), restart(3)], "n3 is back, and follows", "n3.last_applied = 3")])
         }
         "At the third stop, select n1 and restart it. All three servers are then up, but there is still no leader, because n3 resets n1's timer too." => {
             (

@@ -1,124 +1,208 @@
-//! Finds a move's verdict, and the first step at which it holds.
+//! Finds what came of a move, and the first step at which that holds.
 
-use std::cell::Cell;
-
+use super::evidence;
+use super::generic::Generic;
+use super::judgment::{Evidence, Judgment, Worded};
 use super::look_ahead::{Awaited, LookAhead, QUIET_US};
-use crate::commentary::{Span, State};
-use crate::conclusion::{Conclusion, Move};
+use super::message::Moved;
+use crate::commentary::State;
 use crate::detail::Detail;
-use crate::lang::time;
 use crate::moment::Moment;
-use crate::names::{Names, RunNames, WithArticles, as_name, phrase, sentence};
+use crate::names::{RunNames, WithArticles};
 use crate::recovered::RecoveryCache;
 use crate::referee::Verdict;
 use crate::refusal::named_refusal;
 use crate::sim::{Cluster, Doer, Happening, Intervention, InterventionOf, Recording};
-use crate::{Lang, Portray, narration, say, telling, word};
+use crate::situation::{Entry, Facts, Fault, Kind, Move};
+use crate::{Portray, telling};
 
-/// How much further the engine looks each time that a family is still undecided.
+/// How much further the engine looks each time that a family leaves the outcome open.
 const STRIDE_STEPS: u32 = 500;
 
-struct Judge<'a, P: Portray> {
+/// A copy of a run that goes on beyond a move.
+pub struct Judge<'a, P: Portray> {
     ahead: LookAhead<P>,
     before: Cluster<P>,
+    /// The facts that held then.
+    earlier: Facts<P>,
     actions: Vec<InterventionOf<P>>,
-    recovered: RecoveryCache<P>,
+    /// The disks before the move, and after it.
+    recovered: [RecoveryCache<P>; 2],
     names: &'a RunNames,
 }
 
 /// `trial` ends with the move, whose first step is `from`.
 pub(super) fn verdict<P: Portray>(trial: Recording<P>, from: u32, names: &RunNames) -> Verdict {
-    let before = trial.at(from);
-    let actions = Vec::from_iter(trial.interventions().range(from..).map(|(_, action)| action.clone()));
-    let awaited = Awaited::of(&before, &trial, &actions);
-    let ahead = LookAhead::new(trial, from, awaited);
-    Judge { ahead, before, actions, recovered: RecoveryCache::default(), names }.verdict()
+    Judge::of_move(trial, from, names).verdict()
 }
 
 /// The verdict on a run that ends with its first violation.
 pub(super) fn harm<P: Portray>(trial: Recording<P>, from: u32, names: &RunNames) -> Verdict {
-    let before = trial.at(from);
-    let ahead = LookAhead::new(trial, from, None);
-    Judge { ahead, before, actions: Vec::new(), recovered: RecoveryCache::default(), names }.verdict()
+    Judge::new(trial.at(from), LookAhead::new(trial, from, None), Vec::new(), names).verdict()
 }
 
-impl<P: Portray> Judge<'_, P> {
-    fn verdict(mut self) -> Verdict {
-        if let Some(refusal) = self.refusal() {
+/// Whether a run that ends with some repairs, from the step `from` on, gets going again.
+pub(super) fn recovers<P: Portray>(trial: Recording<P>, from: u32, names: &RunNames) -> bool {
+    let mut judge = Judge::of_move(trial, from, names);
+    let (step, judgment) = judge.outcome();
+    let waits = judge.ahead.awaited.as_ref().is_some_and(|awaited| awaited.at(step).is_waiting);
+    matches!(judgment.lead.state(), State::Done | State::Refused) && !judgment.is_blocked() && !waits
+}
+
+impl<'a, P: Portray> Judge<'a, P> {
+    /// `trial` ends with the move, whose first step is `from`.
+    pub fn of_move(trial: Recording<P>, from: u32, names: &'a RunNames) -> Self {
+        let before = trial.at(from);
+        let actions = Vec::from_iter(trial.interventions().range(from..).map(|(_, action)| action.clone()));
+        let awaited = Awaited::of(&before, &trial, &actions);
+        Judge::new(before, LookAhead::new(trial, from, awaited), actions, names)
+    }
+
+    fn new(
+        before: Cluster<P>,
+        ahead: LookAhead<P>,
+        actions: Vec<InterventionOf<P>>,
+        names: &'a RunNames,
+    ) -> Self {
+        let (recovered, previews) = <([RecoveryCache<P>; 2], _)>::default();
+        let earlier = Facts::at(&Moment::new(&before, Some(&ahead.trial), &recovered[0], &previews, names));
+        Judge { ahead, before, earlier, actions, recovered, names }
+    }
+
+    /// The first cursor position at which the outcome is known, and the facts there with their evidence.
+    pub fn judgment(&mut self) -> (u32, Judgment<P>) {
+        let (step, mut judgment) = self.outcome();
+        let (trial, subject) = (&self.ahead.trial, judgment.subject());
+        let response = self.ahead.awaited.as_ref().and_then(|awaited| awaited.response_step(step));
+        let evidence = match subject.blames.is_empty() {
+            true => evidence::recorded(trial, &*subject.fact, response, self.before.steps(), step),
+            false => self.confirmed(subject, step),
+        };
+        if evidence == Some(Evidence::LostDisks) && subject.kind == Kind::Blocked {
+            judgment.others.insert(0, Entry::new(Kind::Noted, Generic::Irreparable));
+        }
+        (step, Judgment { evidence, ..judgment })
+    }
+
+    /// Repairs the faults that a fact blames on a fork, and looks whether the fact is still there.
+    fn confirmed(&self, subject: &Entry<P>, step: u32) -> Option<Evidence<P>> {
+        let repairs = Fault::repairs::<P>(&subject.blames);
+        if repairs.is_empty() {
+            return Some(Evidence::LostDisks);
+        }
+        let mut trial = self.ahead.trial.fork(step);
+        repairs.into_iter().try_for_each(|repair| trial.intervene(repair)).ok()?;
+        let (_, repaired) = Judge::of_move(trial, step, self.names).outcome();
+        let mut left = repaired.facts().filter(|it| it.fact.is_like(subject.any())).peekable();
+        match left.peek() {
+            None => Some(Evidence::Repaired),
+            Some(_) => left
+                .all(|it| Fault::repairs::<P>(&it.blames).is_empty() && !it.blames.is_empty())
+                .then_some(Evidence::LostDisks),
+        }
+    }
+
+    fn outcome(&mut self) -> (u32, Judgment<P>) {
+        let last =
+            self.actions.last().and_then(|_| Detail::of(&self.ahead.trial, self.ahead.start.checked_sub(1)?));
+        if let Some(step) = last.filter(|step| named_refusal(step, self.names).is_some()) {
             self.ahead.run(1);
-            let label = word!(self.names.lang(), "refused", "被拒绝");
-            let step = self.ahead.trial.steps().min(self.ahead.start + 1);
-            return self.worded(step, Conclusion::new(State::Refused, label, refusal));
+            let refused = Entry::new(Kind::Outcome(State::Refused), Generic::Refused(Box::new(step)));
+            return (self.ahead.trial.steps().min(self.ahead.start + 1), Judgment::only(refused));
         }
         self.ahead.run(0);
-        let is_open = |judge: &Self| {
-            judge.conclusion(judge.ahead.trial.steps()).is_some_and(|it| it.state == State::Undecided)
-        };
-        while !self.ahead.is_over() && is_open(&self) {
+        while !self.ahead.is_over() && self.facts(self.ahead.trial.head()).is_open {
             self.ahead.run(STRIDE_STEPS);
         }
         // What follows the scenario's next action is no longer the result of the reader's.
-        let is_decided = |it: &Conclusion| it.state != State::Undecided;
-        let decided = |end: u32| Some((end, self.conclusion(end).filter(is_decided)?));
-        let timed = self.ahead.timed.iter().copied().filter(|end| *end > self.ahead.start);
-        let end = self.ahead.trial.steps();
-        let (step, conclusion) = match (timed.into_iter().find_map(decided), self.ahead.violation) {
-            (None, Some(step)) => match self.conclusion(step).filter(|it| it.state == State::Harmed) {
-                Some(own) if own.may_worsen => self.worse_harm().unwrap_or((step, own)),
-                Some(own) => (step, own),
-                None => (step, self.violation()),
-            },
-            (early, _) => match early.or_else(|| decided(end)) {
-                Some((end, own)) => (
-                    self.first_step(end, own.state, &|now| self.conclusion_of(now).as_ref() == Some(&own)),
-                    own,
-                ),
-                None => self.generic(end),
-            },
+        let decided = |end: u32| Some((end, self.decided(&self.ahead.trial.at(end))?));
+        let mut timed = self.ahead.timed.iter().copied().filter(|end| *end > self.ahead.start);
+        let (end, own) = match (timed.find_map(decided), self.ahead.violation) {
+            // Without a step after a move that is itself the violation, the reader's next move would join it.
+            (None, Some(step)) if step == self.ahead.start && !self.actions.is_empty() => {
+                self.ahead.run_beyond_violation(1);
+                return self.harm(self.ahead.trial.steps());
+            }
+            (None, Some(step)) => return self.harm(step),
+            (Some((end, own)), _) => (end, Some(own)),
+            (None, None) => (self.ahead.trial.steps(), self.decided(self.ahead.trial.head())),
         };
-        self.worded(step, conclusion)
+        let moved = Moved::of(&self.ahead.trial, &self.before, &self.actions, end, &self.names.for_picture());
+        let least = moved.as_ref().and_then(Moved::step).unwrap_or(0);
+        let (step, own) = match own {
+            Some(own) => {
+                let holds =
+                    |now: &Cluster<P>| now.steps() >= least && self.decided(now).as_ref() == Some(&own);
+                (self.first_step(end, own.lead.state(), &holds), own)
+            }
+            None => self.generic(end),
+        };
+        let step = step.max(least);
+        let earlier = self.ahead.awaited.iter().flat_map(|awaited| awaited.earlier_responses(step));
+        let earlier = Vec::from_iter(earlier.map(|(command, response)| (command.clone(), response.clone())));
+        // The client's card keeps only the last response, so those before it rank with the request.
+        let earlier =
+            (!earlier.is_empty()).then(|| Entry::new(Kind::Noted, Generic::AnsweredBefore(earlier)));
+        let mut facts = Vec::from_iter(own.facts().cloned());
+        facts.extend(moved.map(|moved| Entry::new(Kind::Message, moved)));
+        // A family's reassurance assumes that its invariants hold.
+        if self.ahead.was_violated && !facts.iter().any(|it| it.state() == State::Harmed) {
+            facts.extend(self.violation().map(|it| Entry { is_new: false, ..it }));
+        }
+        let mut judgment = Judgment::of(facts).unwrap_or(own);
+        judgment.others.splice(0..0, earlier);
+        (step, judgment)
     }
 
-    /// The harm that a violation soon leads to, with its step.
-    fn worse_harm(&mut self) -> Option<(u32, Conclusion)> {
-        let end = self.ahead.run_beyond_violation(STRIDE_STEPS);
-        let own = self.conclusion(end).filter(|it| it.state == State::Harmed && !it.may_worsen)?;
-        let step = self.first_step(end, own.state, &|now| self.conclusion_of(now).as_ref() == Some(&own));
-        Some((step, own))
-    }
-
-    /// The node's reason, if the move ends with an operation that it has refused.
-    fn refusal(&self) -> Option<String> {
-        self.actions.last()?;
-        let step = Detail::of(&self.ahead.trial, self.ahead.start.checked_sub(1)?)?;
-        named_refusal(&step, &WithArticles(&self.names.for_picture()))
-    }
-
-    /// What the family says at a cursor position. Its names still have their delimiters.
-    fn conclusion(&self, step: u32) -> Option<Conclusion> {
-        self.conclusion_of(&self.ahead.trial.at(step))
-    }
-
-    fn conclusion_of(&self, cluster: &Cluster<P>) -> Option<Conclusion> {
-        let (step, found) = (cluster.steps(), Cell::new(None));
-        let previews = Default::default();
-        let now = Moment::new(cluster, Some(&self.ahead.trial), &self.recovered, &previews, self.names);
-        phrase(&WithArticles(&self.names.for_picture()), &|names| {
-            let awaited = self.ahead.awaited.as_ref();
-            found.set(P::conclusion(
-                &Move {
-                    before: &self.before,
-                    actions: &self.actions,
-                    request: awaited.map(|awaited| awaited.at(step)),
-                    earlier: awaited.map(|awaited| awaited.earlier_responses(step)).unwrap_or_default(),
-                    follows_violation: self.ahead.was_violated,
-                    names,
-                },
-                &now,
-            ));
-            String::new()
+    /// What a family finds in a cluster.
+    fn facts(&self, cluster: &Cluster<P>) -> Facts<P> {
+        let (trial, previews) = (Some(&self.ahead.trial), Default::default());
+        let before = &Moment::new(&self.before, trial, &self.recovered[0], &previews, self.names);
+        let now = Moment::new(cluster, trial, &self.recovered[1], &previews, self.names);
+        let request = self.ahead.awaited.as_ref().map(|awaited| awaited.at(cluster.steps()));
+        let mut facts = Facts::none();
+        P::consequences(&Move { before, actions: &self.actions, request }, &now, &mut facts);
+        // A consequence can restate an obstacle in terms of the move or its request.
+        let mut holding = Facts::at(&now).entries;
+        holding.retain(|it| {
+            it.kind != Kind::Blocked || !facts.entries.iter().any(|own| it.fact.repeats(own.any()))
         });
-        found.take()
+        facts.entries.extend(holding.into_iter().map(|entry| Entry {
+            is_new: !self.earlier.entries.iter().any(|earlier| entry.fact.repeats(earlier.any())),
+            ..entry
+        }));
+        facts.is_open &= !facts.entries.iter().any(Entry::is_new_harm);
+        facts
+    }
+
+    fn decided(&self, cluster: &Cluster<P>) -> Option<Judgment<P>> {
+        let facts = self.facts(cluster);
+        Judgment::of(facts.entries).filter(|_| !facts.is_open)
+    }
+
+    /// What the family makes of a violation, or of the loss that soon follows it.
+    fn harm(&mut self, step: u32) -> (u32, Judgment<P>) {
+        let harm_in = |judge: &Self, cluster: &Cluster<P>| {
+            let harms = judge.facts(cluster).entries.into_iter().filter(Entry::is_new_harm);
+            harms.min_by_key(Entry::rank)
+        };
+        let first = harm_in(self, &self.ahead.trial.at(step));
+        if first.as_ref().is_some_and(|it| it.kind == Kind::Endangered) {
+            let end = self.ahead.run_beyond_violation(STRIDE_STEPS);
+            if let Some(loss) = harm_in(self, &self.ahead.trial.at(end)).filter(|it| it.kind == Kind::Lost) {
+                let step =
+                    self.first_step(end, State::Harmed, &|now| harm_in(self, now).as_ref() == Some(&loss));
+                return (step, Judgment::only(loss));
+            }
+        }
+        first
+            .or_else(|| self.violation())
+            .map_or_else(|| self.generic(step), |harm| (step, Judgment::only(harm)))
+    }
+
+    fn violation(&self) -> Option<Entry<P>> {
+        let (_, violation) = self.ahead.trial.violations().next()?;
+        Some(Entry::new(Kind::Lost, Generic::Violated(violation.clone())))
     }
 
     /// A cursor position after the last news, and as early as possible, at which something holds that holds at `end`.
@@ -147,64 +231,33 @@ impl<P: Portray> Judge<'_, P> {
         high
     }
 
-    fn violation(&self) -> Conclusion {
-        let names = self.names.for_picture();
-        let first = self.ahead.trial.violations().next();
-        let text =
-            first.map(|(_, violation)| telling::named_violation::<P>(violation, &WithArticles(&names)));
-        Conclusion::new(State::Harmed, word!(names.lang(), "violation", "违反性质"), text.unwrap_or_default())
-    }
-
     /// What can be said of any protocol.
-    fn generic(&self, end: u32) -> (u32, Conclusion) {
-        let (lang, ahead, names) = (self.names.lang(), &self.ahead, self.names.for_picture());
+    fn generic(&self, end: u32) -> (u32, Judgment<P>) {
+        let ahead = &self.ahead;
+        let only = |state, fact| Judgment::only(Entry::new(Kind::Outcome(state), fact));
         let request = ahead.awaited.as_ref().map(|awaited| awaited.at(end));
-        let elapsed = ahead.trial.time_at(end) - ahead.trial.time_at(ahead.start);
+        let elapsed_us = ahead.trial.time_at(end) - ahead.trial.time_at(ahead.start);
         if let Some(response) = request.as_ref().and_then(|request| request.response) {
-            let text = phrase(&names, &|names| narration::answer::<P>(response, names));
             let state = if P::is_success(response) { State::Done } else { State::Refused };
-            let outcome = say!(lang, "You got your response: {text}", "你收到了响应：{text}");
-            return (
-                ahead.last_news(end, false),
-                Conclusion::new(state, word!(lang, "answered", "已响应"), outcome),
-            );
+            return (ahead.last_news(end, false), only(state, Generic::Answered(response.clone())));
         }
-        if !ahead.is_quiet() || self.conclusion(end).is_some() {
-            let outcome =
-                say!(lang, "The outcome is still open after {}", "{} 之后仍没有结果", time(elapsed, lang));
-            return (end, Conclusion::new(State::Undecided, word!(lang, "undecided", "未有结果"), outcome));
+        if !ahead.is_quiet() || self.facts(&ahead.trial.at(end)).is_open {
+            return (end, only(State::Undecided, Generic::Open { elapsed_us }));
         }
-        let headline = |cluster: &Cluster<P>| {
-            sentence(&names, &|names| narration::headline::<P>(&P::headline(cluster), names))
+        let waited_us = if ahead.is_at_rest { QUIET_US } else { elapsed_us.min(QUIET_US) };
+        let mut judgment = match &request {
+            Some(request) if request.is_waiting => only(State::Stuck, Generic::Unanswered { waited_us }),
+            Some(_) => only(State::Refused, Generic::GaveUp),
+            None if self.goes_on(end) => only(State::Done, Generic::GoesOn),
+            None => only(State::Done, Generic::Settled),
         };
-        let (state, label, outcome) = match request {
-            Some(request) if request.is_waiting => {
-                let waited = time(if ahead.is_at_rest { QUIET_US } else { elapsed.min(QUIET_US) }, lang);
-                let outcome = say!(lang, "You get no response within {waited}", "你在 {waited} 内收不到响应");
-                (State::Stuck, word!(lang, "no response", "无响应"), outcome)
-            }
-            Some(_) => {
-                let outcome =
-                    say!(lang, "Your client gave up without a response", "你的客户端没有收到响应，已放弃");
-                (State::Refused, word!(lang, "no response", "无响应"), outcome)
-            }
-            None if self.goes_on(end) => {
-                let step = ahead.last_news(end, true);
-                let outcome = say!(lang, "The run goes on", "运行仍在继续");
-                let conclusion = Conclusion::new(State::Done, word!(lang, "goes on", "继续运行"), outcome);
-                return (step, conclusion.note(headline(&ahead.trial.at(step))));
-            }
-            None => (
-                State::Done,
-                word!(lang, "settled", "已稳定"),
-                say!(lang, "The cluster has settled", "集群已稳定"),
-            ),
+        let last = P::headline(&ahead.trial.at(end));
+        let step = match request.is_none() && self.goes_on(end) {
+            true => ahead.last_news(end, true),
+            false => self.first_step(end, judgment.lead.state(), &|now| P::headline(now) == last),
         };
-        let last = headline(&ahead.trial.at(end));
-        (
-            self.first_step(end, state, &|now| headline(now) == last),
-            Conclusion::new(state, label, outcome).note(last),
-        )
+        judgment.others.push(Entry::new(Kind::Noted, Generic::Stands(P::headline(&ahead.trial.at(step)))));
+        (step, judgment)
     }
 
     fn goes_on(&self, step: u32) -> bool {
@@ -215,33 +268,22 @@ impl<P: Portray> Judge<'_, P> {
             || head.setup().script.iter().any(|action| action.at_us > now_us)
     }
 
-    fn worded(&self, step: u32, conclusion: Conclusion) -> Verdict {
-        let Conclusion { state, label, outcome, cause, mut note, explanation, parties, .. } = conclusion;
-        let (names, lang) = (self.names, self.names.lang());
-        // A family's reassurance assumes that its invariants hold.
-        if let Some((_, violation)) = self.ahead.trial.violations().next().filter(|_| self.ahead.was_violated)
-            && state != State::Harmed
-        {
-            let (invariant, _) = P::violation_text(violation, &names.for_picture());
-            note = say!(
-                lang,
-                "An earlier violation of “{invariant}” remains.",
-                "此前对“{invariant}”的违反依然存在。"
-            );
-        }
-        let whole = |text: &str| sentence(names, &|_| text.to_owned());
+    fn verdict(mut self) -> Verdict {
+        let (step, judgment) = self.judgment();
+        let Worded { label, outcome, caption, explanation, parties } = judgment.worded(self.names);
         let request = self.ahead.awaited.as_ref().map(|awaited| awaited.at(step));
         Verdict {
             step,
-            state,
-            label: phrase(names, &|_| label.clone()),
-            caption: caption(
-                whole(&outcome),
-                &|words| phrase(names, &|_| as_name(words) + &cause),
-                whole(&note),
-                lang,
-            ),
-            explanation: whole(&explanation),
+            state: judgment.lead.state(),
+            is_blocked: judgment.is_blocked(),
+            label,
+            outcome,
+            caption,
+            explanation,
+            decisive: match judgment.evidence {
+                Some(Evidence::Reason { step, .. }) => Some(step + 1),
+                _ => judgment.lead.any().downcast_ref().and_then(Moved::<P>::step),
+            },
             parties,
             waiting: request.filter(|request| request.is_waiting).map(|request| request.client),
             goes_on: self.goes_on(step),
@@ -270,21 +312,4 @@ impl<P: Portray> Judge<'_, P> {
                 .then(|| telling::named_act::<P>(&act, &WithArticles(&self.names.for_picture())))
         })
     }
-}
-
-/// `cause` puts some words before the cause.
-fn caption(outcome: String, cause: &dyn Fn(&str) -> String, note: String, lang: Lang) -> Vec<Span> {
-    let ended = |text: String| match text.ends_with(['.', '。']) {
-        true => text,
-        false => text + word!(lang, ".", "。"),
-    };
-    let mut spans = match cause("").is_empty() {
-        true => vec![Span::strong(ended(outcome))],
-        false => vec![
-            Span::plain(outcome + word!(lang, ", ", "，")),
-            Span::strong(ended(cause(word!(lang, "because ", "因为")))),
-        ],
-    };
-    spans.extend((!note.is_empty()).then(|| Span::plain(word!(lang, " ", "").to_owned() + &ended(note))));
-    spans
 }

@@ -1,11 +1,11 @@
 //! Runs a copy of the run beyond a move, and notes when something new happens.
 
 use crate::Portray;
-use crate::conclusion::Request;
 use crate::protocol::ClientId;
 use crate::reader;
 use crate::sim::cluster::kind_code;
 use crate::sim::{Address, Cluster, Intervention, InterventionOf, Recording};
+use crate::situation::Request;
 use crate::sorted::SortedSet;
 
 /// The most steps after a move. One plan of playback must cover them, or the leg would take twice its time.
@@ -83,6 +83,11 @@ impl<P: Portray> Awaited<P> {
     /// The earlier commands that have a response at a cursor position.
     pub(super) fn earlier_responses(&self, cursor: u32) -> Vec<(&P::Command, &P::Answer)> {
         self.earlier.iter().filter_map(|it| Some((&it.command, it.at(cursor).response?))).collect()
+    }
+
+    /// The index of the step that brought its response, if that lies before a cursor position.
+    pub(super) fn response_step(&self, cursor: u32) -> Option<u32> {
+        self.at(cursor).response.and(self.done.as_ref()).map(|(step, _)| step - 1)
     }
 
     /// How it stands at a cursor position.

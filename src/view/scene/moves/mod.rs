@@ -1,13 +1,20 @@
 //! Judges a reader's moves by running a copy of the run ahead. See `docs/internals/PLAYBACK.md`.
 
+mod evidence;
+mod generic;
 mod judge;
+mod judgment;
 mod labels;
 mod look_ahead;
+mod message;
 mod why;
 
 use std::ops::Range;
 
-use crate::commentary::State;
+pub use self::generic::Generic;
+pub use self::judge::Judge;
+pub use self::judgment::{Evidence, Judgment};
+pub use self::message::{Fate, Moved};
 use crate::open_run::OpenRun;
 use crate::referee::{Demonstration, JudgedMove, Referee, Repair, Subject};
 use crate::sim::{Address, Intervention, Recording};
@@ -98,14 +105,7 @@ impl<P: Portray> Referee for OpenRun<P> {
                 return false;
             }
         }
-        // Another repair can lead to good news of its own, while the machine that the verdict blames stays down.
-        if let [Address::Node(blamed)] = judged.verdict.parties[..]
-            && trial.head().node(blamed).is_none()
-        {
-            return false;
-        }
-        let verdict = judge::verdict(trial, from, &self.names(Lang::En));
-        matches!(verdict.state, State::Done | State::Refused) && verdict.waiting.is_none()
+        judge::recovers(trial, from, &self.names(Lang::En))
     }
 
     fn subject(&self, steps: Range<u32>, parties: &[Address], lang: Lang) -> Option<Subject> {

@@ -242,7 +242,10 @@ impl Player {
         let verdict = Verdict {
             step,
             state: State::Done,
+            is_blocked: false,
+            decisive: None,
             label: String::new(),
+            outcome: String::new(),
             caption: Vec::from_iter(bench.caption(step, lang).map(|sentence| Span::plain(sentence.text))),
             explanation: String::new(),
             parties: Vec::new(),

@@ -6,7 +6,7 @@ use serde::{Deserialize, Serialize};
 
 use super::repairs::RepairSearch;
 use super::{Change, Player};
-use crate::commentary::{Span, State};
+use crate::commentary::Span;
 use crate::playback::Tour;
 use crate::referee::{JudgedMove, Repair};
 use crate::{Lang, Workbench};
@@ -152,7 +152,7 @@ impl OwnRun {
     /// Tries one more repair for the current stop, or all that are left.
     pub(super) fn search_repairs(&mut self, bench: &dyn Workbench, finishes: bool) {
         let stop = self.tour.index().checked_sub(1).and_then(|index| self.stops.get_mut(index));
-        let stop = stop.filter(|stop| stop.judged.verdict.state == State::Stuck && !stop.is_interrupted());
+        let stop = stop.filter(|stop| stop.judged.verdict.is_blocked && !stop.is_interrupted());
         let (Some(stop), Some(referee), Some(lang)) = (stop, bench.referee(), self.lang) else { return };
         let search = stop.search.get_or_insert_with(|| RepairSearch::new(referee, &stop.judged, lang));
         while search.found().is_none() {

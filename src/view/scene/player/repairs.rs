@@ -1,9 +1,9 @@
 //! Finds the repairs that end a wait, by trying each on a fork. One trial at a time, so that no frame takes long.
 
 use crate::Lang;
-use crate::conclusion::joined;
 use crate::names::phrase;
 use crate::referee::{JudgedMove, Referee, Repair};
+use crate::situation::joined;
 
 /// The most faults whose repair is tried alone, and the most buttons.
 const TRIED_MAX: usize = 12;

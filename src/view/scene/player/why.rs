@@ -95,13 +95,7 @@ impl Player {
                 word!(lang, "Show it without this rule", "看看没有这条规则会怎样"),
                 Press::WithoutRule,
             );
-            let outcome = it
-                .harm
-                .verdict
-                .caption
-                .first()
-                .map_or("", |span| span.text.trim_end_matches([',', '，', ' ', '.', '。']));
-            (button, outcome.to_owned() + word!(lang, ".", "。"))
+            (button, it.harm.verdict.outcome.clone())
         });
     }
 

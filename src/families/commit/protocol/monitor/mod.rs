@@ -116,6 +116,15 @@ impl CommitMonitor {
         &self.decisions.accounts
     }
 
+    /// The request that a recent transaction executes, unless it only reads.
+    #[cfg(feature = "scene")]
+    pub(crate) fn request_of(
+        &self,
+        transaction: TransactionId,
+    ) -> Option<(lamplight_protocol::ClientId, lamplight_protocol::RequestId)> {
+        self.requests.of.get(&transaction).copied()
+    }
+
     /// The heuristic decisions, each with the real one if there is one yet.
     #[cfg(feature = "check")]
     pub(crate) fn guesses(&self) -> impl Iterator<Item = (Guess, Option<Outcome>)> {

@@ -18,7 +18,7 @@ const REQUESTS_KEPT: usize = 64;
 /// What is known about requests.
 #[derive(Clone, PartialEq, Debug, Default, Serialize)]
 pub(super) struct Requests {
-    of: SortedMap<TransactionId, (ClientId, RequestId)>,
+    pub(super) of: SortedMap<TransactionId, (ClientId, RequestId)>,
     outcomes: SortedMap<ClientId, SortedMap<RequestId, (TransactionId, Outcome)>>,
 }
 

@@ -1,6 +1,6 @@
 //! The coordinator's card: its phases, with the votes that it has and the decision in its log.
 
-use lamplight_protocol::{NodeId, NodeSet};
+use lamplight_protocol::NodeId;
 use lamplight_scene::model::Tone;
 use lamplight_scene::moment::Moment;
 use lamplight_scene::picture::{Block, Card, CardStyle, Content, Fill, Label, Slots, Subject, Tile};
@@ -10,7 +10,9 @@ use lamplight_sim::Address;
 use super::evidence::Evidence;
 use super::focus::Focus;
 use super::{log, parts};
-use crate::protocol::{AbortCause, COORDINATOR, Duty, Ended, Node, Outcome, Phase, TransactionId, Vote};
+use crate::protocol::{
+    AbortCause, COORDINATOR, CommitViolation, Duty, Ended, Node, Outcome, Phase, TransactionId, Vote,
+};
 use crate::scene::Drawn;
 use crate::scene::beats::{number, transaction_tag};
 use crate::scene::phase_text;
@@ -58,15 +60,12 @@ pub(super) fn card<V: Drawn>(moment: &Moment<'_, Node<V>>, focus: Option<&Focus<
         .with(phases(moment, focus, is_wide))
 }
 
-/// Whether a crash has erased a commit that the coordinator had announced too early, so that a bank has aborted.
-/// An operator's abort does not show that.
+/// Whether the monitor has seen the coordinator restart without a commit that it had announced.
 fn has_forgotten_commit<V: Drawn>(moment: &Moment<'_, Node<V>>, focus: &Focus<'_>) -> bool {
-    let node = moment.cluster.node(COORDINATOR);
-    let guessed: NodeSet = focus.guesses.iter().map(|guess| guess.site).collect();
-    node.is_some_and(|node| node.incarnation() != focus.t.incarnation)
-        && focus.committed.contains(COORDINATOR)
-        && !focus.aborted.without(guessed).is_empty()
-        && V::settings(moment.options()).break_rules.tell_commit_before_durable
+    let lost =
+        CommitViolation::LostDecision { transaction: focus.t, node: COORDINATOR, decided: Outcome::Commit };
+    let violations = moment.recording.into_iter().flat_map(|recording| recording.violations());
+    violations.take_while(|(step, _)| *step < moment.cluster.steps()).any(|(_, violation)| *violation == lost)
 }
 
 /// Explains a number such as 201 at the node that chose it, where there is room.

@@ -2,7 +2,7 @@
 
 use lamplight_protocol::{NodeId, NodeSet};
 use lamplight_scene::moment::Moment;
-use lamplight_sim::Cluster;
+use lamplight_sim::{Cluster, Intervention};
 
 use super::evidence::Evidence;
 use crate::protocol::monitor::{Account, Guess};
@@ -10,6 +10,7 @@ use crate::protocol::{
     AbortCause, Branch, COORDINATOR, Coordination, Node, Outcome, Phase, Site, TransactionId,
 };
 use crate::scene::Drawn;
+use crate::scene::situation::{Loss, losses, obstacles, progress};
 
 pub(crate) struct Focus<'a> {
     pub t: TransactionId,
@@ -31,10 +32,6 @@ fn deciders(account: &Account, outcome: Outcome) -> NodeSet {
     account.decided.iter().filter(|(_, other)| *other == outcome).map(|(node, _)| *node).collect()
 }
 
-pub(crate) fn is_split(account: &Account) -> bool {
-    !deciders(account, Outcome::Commit).is_empty() && !deciders(account, Outcome::Abort).is_empty()
-}
-
 pub(super) fn latest_aborts<V: Drawn>(cluster: &Cluster<Node<V>>) -> Vec<(TransactionId, AbortCause)> {
     cluster.node(COORDINATOR).and_then(Node::coordinator).map(|node| node.latest_aborts()).unwrap_or_default()
 }
@@ -50,9 +47,7 @@ fn sites<V: Drawn>(cluster: &Cluster<Node<V>>) -> impl Iterator<Item = (NodeId, 
     cluster.nodes().iter().flatten().filter_map(|node| Some((node.id(), node.site()?)))
 }
 
-pub(crate) fn branches<V: Drawn>(
-    cluster: &Cluster<Node<V>>,
-) -> impl Iterator<Item = (TransactionId, &Branch)> {
+fn branches<V: Drawn>(cluster: &Cluster<Node<V>>) -> impl Iterator<Item = (TransactionId, &Branch)> {
     cluster.nodes().iter().flatten().filter_map(Node::site).flat_map(Site::branches)
 }
 
@@ -75,62 +70,43 @@ pub(crate) fn is_open<V: Drawn>(cluster: &Cluster<Node<V>>, t: TransactionId) ->
         || Focus::about(cluster, t).is_some_and(is_owed)
 }
 
-/// Whether a transaction that the running coordinator has decided waits for a bank that is stopped or cut off.
-fn is_stalled<V: Drawn>(cluster: &Cluster<Node<V>>, t: TransactionId) -> bool {
-    let is_absent = |bank: &NodeId| {
-        let (here, there, network) = (COORDINATOR.into(), (*bank).into(), cluster.network());
-        cluster.node(*bank).is_none()
-            || cluster.host(*bank).is_some_and(|host| host.paused)
-            || !(network.is_open(here, there) && network.is_open(there, here))
-    };
-    cluster.node(COORDINATOR).is_some()
-        && !is_deciding(cluster, t)
-        && cluster.monitor().accounts().get(&t).is_some_and(|it| it.participants.iter().any(is_absent))
-}
-
 fn is_deciding<V: Drawn>(cluster: &Cluster<Node<V>>, t: TransactionId) -> bool {
     books(cluster).any(|(other, book)| other == t && is_undecided(book))
 }
 
-/// The cluster before the latest intervention, if there is a choice of transactions and no workload.
-fn before_last_move<V: Drawn>(moment: &Moment<'_, Node<V>>) -> Option<Cluster<Node<V>>> {
-    let cluster = moment.cluster;
-    let has_choice = cluster.monitor().accounts().len() > 1 && cluster.workload().is_none();
-    let recording = moment.recording.filter(|_| has_choice)?;
-    let (step, _) = recording.interventions().range(..cluster.steps()).next_back()?;
-    Some(recording.at(*step))
+/// The transaction of the verdict on the latest intervention, if there is a choice of transactions and no workload: one that
+/// the nodes are ending, the one that answered the reader or ended last, or one that is held up.
+fn of_last_move<V: Drawn>(moment: &Moment<'_, Node<V>>) -> Option<TransactionId> {
+    let (cluster, accounts) = (moment.cluster, moment.cluster.monitor().accounts());
+    let recording = moment.recording.filter(|_| accounts.len() > 1 && cluster.workload().is_none())?;
+    let mut actions = recording.interventions().range(..cluster.steps()).rev().peekable();
+    let step = *actions.peek()?.0;
+    if let Some(t) = progress::settling(moment).into_iter().min() {
+        return Some(t);
+    }
+    let before = recording.at(step);
+    let answered = actions.find_map(|(_, action)| {
+        let Intervention::Command { client, .. } = action else { return None };
+        let done = |cluster: &Cluster<Node<V>>| cluster.clients().get(client.index()).map(|it| it.done);
+        progress::transaction_of(cluster.result(*client).filter(|_| done(cluster) > done(&before))?)
+    });
+    answered
+        .or_else(|| progress::ended(&before, cluster).map(|focus| focus.t))
+        .or_else(|| obstacles::all(moment).iter().find_map(|(obstacle, _)| obstacle.transaction()))
+        .or_else(|| accounts.keys().next_back().copied())
 }
 
 impl<'a> Focus<'a> {
-    /// A recent transaction with conflicting decisions or a wrong guess, or else the oldest open one, or else the newest.
-    ///
-    /// After a move, it is the one that the verdict is about. A transaction that the move started or met undecided displaces
-    /// stalled ones. If there is none, the one that the move finished stays.
+    /// A recent transaction with a loss or a guess, or else that of the last move, the oldest open one, or the newest.
     pub(super) fn of<V: Drawn>(moment: &Moment<'a, Node<V>>) -> Option<Focus<'a>> {
-        let (cluster, before) = (moment.cluster, before_last_move(moment));
-        let accounts = cluster.monitor().accounts();
-        let newest = *accounts.keys().next_back()?;
-        let was_known = |before: &Cluster<Node<V>>, t| before.monitor().accounts().contains_key(&t);
-        let is_fresh = |before: &Cluster<Node<V>>| !was_known(before, newest) || is_deciding(before, newest);
-        let is_current = |t: &TransactionId| {
-            before.as_ref().is_none_or(|before| {
-                // The coordinator also keeps a finished transaction until every acknowledgment has arrived.
-                let was_over = was_known(before, *t) && !is_open(before, *t) && !is_open(cluster, *t);
-                !(was_over || (is_fresh(before) && is_stalled(cluster, *t)))
-            })
-        };
-        let finished = before.as_ref().filter(|before| !is_fresh(before)).and_then(|before| {
-            accounts.keys().copied().find(|t| is_open(before, *t) && !is_open(cluster, *t))
-        });
-        let is_wrong = |(guess, real): &(Guess, Option<Outcome>)| *real == Some(guess.guessed.opposite());
+        let cluster = moment.cluster;
         let candidates = [
-            accounts.iter().rev().find(|(_, account)| is_split(account)).map(|(t, _)| *t),
-            cluster.monitor().guesses().filter(is_wrong).map(|(guess, _)| guess.transaction).max(),
+            losses::all(moment).find_map(Loss::transaction),
             sites(cluster).filter_map(|(_, site)| site.heuristics.keys().next().copied()).min(),
-            books(cluster).map(|(t, _)| t).find(is_current),
-            sites(cluster).filter_map(|(_, site)| site.in_doubt().map(|(t, _)| t).find(is_current)).min(),
-            finished,
-            Some(newest),
+            of_last_move(moment),
+            books(cluster).map(|(t, _)| t).next(),
+            sites(cluster).filter_map(|(_, site)| site.in_doubt().map(|(t, _)| t).next()).min(),
+            cluster.monitor().accounts().keys().next_back().copied(),
         ];
         candidates.into_iter().flatten().find_map(|t| Focus::about(cluster, t))
     }
@@ -180,13 +156,13 @@ impl<'a> Focus<'a> {
         };
     }
 
-    pub(super) fn decision_of(&self, node: NodeId) -> Option<Outcome> {
+    pub(crate) fn decision_of(&self, node: NodeId) -> Option<Outcome> {
         let aborted = self.aborted.contains(node).then_some(Outcome::Abort);
         self.committed.contains(node).then_some(Outcome::Commit).or(aborted)
     }
 
     /// Whether a node has reached the opposite decision.
-    pub(super) fn is_wrong(&self, guess: &Guess) -> bool {
+    pub(crate) fn is_wrong(&self, guess: &Guess) -> bool {
         match guess.guessed {
             Outcome::Commit => !self.aborted.is_empty(),
             Outcome::Abort => !self.committed.is_empty(),

@@ -1,4 +1,4 @@
-//! The headline of a transaction on which an operator has guessed.
+//! The headline of a transaction on which an operator has made a guess that is right or unchecked.
 
 use lamplight_scene::model::Tone;
 use lamplight_scene::names::Names;
@@ -7,45 +7,15 @@ use lamplight_scene::say;
 use super::focus::Focus;
 use super::verdict::Verdict;
 use crate::protocol::Outcome;
-use crate::scenario::ACCOUNT;
 use crate::scene::beats::transaction_name;
 use crate::scene::roles;
 
 pub(super) fn verdict(focus: &Focus<'_>, names: &dyn Names) -> Option<Verdict> {
-    let wrong = focus.guesses.iter().find(|guess| focus.is_wrong(guess));
-    let guess = wrong.or(focus.guesses.first()).filter(|_| !focus.is_split())?;
+    let guess = focus.guesses.first().filter(|guess| !focus.is_wrong(guess))?;
     let lang = names.lang();
     let t = transaction_name(focus.t, lang);
     let bank = names.of(guess.site);
     let coordinator = roles::coordinator(names);
-    if wrong.is_some() {
-        let text = match guess.guessed {
-            Outcome::Commit => say!(
-                lang,
-                "{t} aborted, but {bank} committed it by hand.",
-                "{t} 已中止，{bank} 却手动提交了它。"
-            ),
-            Outcome::Abort => say!(
-                lang,
-                "{t} committed, but {bank} rolled it back by hand.",
-                "{t} 已提交，{bank} 却手动回滚了它。"
-            ),
-        };
-        let detail = match guess.is_reported {
-            true => say!(
-                lang,
-                "{coordinator} has received the report. Only an operator can repair the {}.",
-                "{coordinator}已收到报告。只有运维人员才能修复{}。",
-                ACCOUNT.many(names)
-            ),
-            false => say!(
-                lang,
-                "{coordinator} does not know about the damage.",
-                "{coordinator}并不知道数据已不一致。"
-            ),
-        };
-        return Some(Verdict { text, tone: Tone::Bad, detail });
-    }
     if focus.committed.is_empty() && focus.aborted.is_empty() {
         let text = match guess.guessed {
             Outcome::Commit => {

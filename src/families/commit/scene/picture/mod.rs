@@ -21,7 +21,6 @@ use lamplight_scene::picture::{Block, Fill, Part, Picture, Symbol};
 use lamplight_scene::word;
 
 use self::focus::Focus;
-use self::verdict::Verdict;
 use crate::protocol::{COORDINATOR, Node};
 use crate::scene::Drawn;
 
@@ -39,10 +38,7 @@ pub(super) fn picture<V: Drawn>(moment: &Moment<'_, Node<V>>) -> Picture {
     let lang = moment.lang;
     let focus = Focus::of(moment).map(|focus| Focus { evidence: evidence::of(moment), ..focus });
     let focus = focus.as_ref();
-    let verdict = Verdict::written(moment.names(), &|names| {
-        let Some(focus) = focus else { return Verdict::idle(lang) };
-        heuristic::verdict(focus, names).unwrap_or_else(|| verdict::of(moment.cluster, focus, names))
-    });
+    let verdict = verdict::of(moment, focus);
     let money = total::count(moment, focus);
     let changed =
         money.as_ref().filter(|_| verdict.tone != Tone::Bad).and_then(|it| total::verdict(moment, it));
@@ -115,8 +111,12 @@ pub(super) fn picture<V: Drawn>(moment: &Moment<'_, Node<V>>) -> Picture {
     if let Some(reader) = reader::card(moment) {
         let second = reader::second_card(moment);
         let others = if second.is_some() { Vec::new() } else { moment.other_client_cards(1) };
-        let beside = Block::column([reader.clone()].into_iter().chain(others).collect());
-        let total = bar(total::NARROW_SHARE_MIN).map(|total| total.width(NARROW_TOTAL_WIDTH));
+        let beside = Block::column([reader.clone()].into_iter().chain(others.clone()).collect());
+        // Room is short, so another client takes the total's place only once the reader has used it.
+        let mut clients = moment.cluster.clients().iter().filter(|it| Some(it.id) != moment.reader());
+        let used =
+            others.into_iter().next().filter(|_| clients.any(|it| moment.last_command(it.id).is_some()));
+        let total = used.or_else(|| bar(total::NARROW_SHARE_MIN)).map(|it| it.width(NARROW_TOTAL_WIDTH));
         let first = Block::row([reader].into_iter().chain(second.clone().or(total)).collect()).gaps(8, 0);
         let mut middle = coordinator::card(moment, focus, false);
         // Two boxes side by side need the room of the phases.

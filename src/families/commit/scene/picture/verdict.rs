@@ -4,17 +4,22 @@ use std::cell::Cell;
 
 use lamplight_protocol::NodeId;
 use lamplight_scene::model::Tone;
+use lamplight_scene::moment::Moment;
 use lamplight_scene::names::{Names, sentence};
+use lamplight_scene::situation::{Fact, stated};
 use lamplight_scene::{Lang, say, word};
 use lamplight_sim::Cluster;
-use lamplight_sim::step::{Body, Envelope, Event};
 
-use super::focus::{Focus, is_open, latest_aborts};
+use super::focus::{Focus, latest_aborts};
+use super::heuristic;
 use crate::protocol::deadlock::WaitForGraph;
-use crate::protocol::{AbortCause, COORDINATOR, Duty, Message, Node, Phase, TransactionId};
+use crate::protocol::{AbortCause, COORDINATOR, Duty, Node, Phase, TransactionId};
 use crate::scenario::{ACCOUNT, BANK, MONEY};
 use crate::scene::Drawn;
 use crate::scene::beats::transaction_name;
+use crate::scene::situation::progress::settling;
+use crate::scene::situation::requests::attempts;
+use crate::scene::situation::{Loss, Obstacle, losses, obstacles};
 use crate::scene::{causes, roles};
 
 /// How many waiters of each bank are searched for a deadlock.
@@ -77,23 +82,49 @@ impl Verdict {
     }
 }
 
-pub(super) fn of<V: Drawn>(cluster: &Cluster<Node<V>>, focus: &Focus<'_>, names: &dyn Names) -> Verdict {
+/// A loss, an obstacle, or else how far the transaction is.
+pub(super) fn of<V: Drawn>(moment: &Moment<'_, Node<V>>, focus: Option<&Focus<'_>>) -> Verdict {
+    let (cluster, lang) = (moment.cluster, moment.lang);
+    let of_fact = |fact: &dyn Fact<Node<V>>, detail: &dyn Fn(&dyn Names) -> String| {
+        let (text, tone) = stated(fact, moment);
+        Verdict { text, tone, detail: sentence(moment.names(), detail) }
+    };
+    let t = focus.map(|focus| focus.t);
+    // A lost disk stays, so it gives way to a transaction in progress.
+    let is_shown =
+        |loss: &Loss| loss.transaction().map_or_else(|| settling(moment).is_empty(), |own| Some(own) == t);
+    if let Some(loss) = losses::all(moment).find(is_shown) {
+        return of_fact(&loss, &|names| {
+            focus.map(|it| loss_detail(cluster, it, loss, names)).unwrap_or_default()
+        });
+    }
+    let Some(focus) = focus else { return Verdict::idle(lang) };
+    let blocked = obstacles::in_doubt(moment, |t| t == focus.t);
+    let obstacle = match blocked {
+        // An abort is the news, although a bank has yet to learn it.
+        Some(_) => blocked.filter(|_| focus.aborted.is_empty() && focus.guesses.is_empty()),
+        None => obstacles::no_coordinator(moment).filter(|_| is_another_awaited(moment, focus.t)),
+    };
+    match obstacle {
+        Some((obstacle, _)) => of_fact(&obstacle, &|names| match obstacle {
+            Obstacle::InDoubt { is_total: true, have_crashed: false, .. } => say!(
+                lang,
+                "Every {} voted yes, so none may decide alone.",
+                "所有{}都投了赞成票，不能自行决定。",
+                BANK.one(names)
+            ),
+            _ => String::new(),
+        }),
+        None => Verdict::written(moment.names(), &|names| {
+            heuristic::verdict(focus, names).unwrap_or_else(|| ordinary(cluster, focus, names))
+        }),
+    }
+}
+
+fn ordinary<V: Drawn>(cluster: &Cluster<Node<V>>, focus: &Focus<'_>, names: &dyn Names) -> Verdict {
     let (lang, t) = (names.lang(), focus.t);
     match (focus.committed.is_empty(), focus.aborted.is_empty()) {
-        (true, false) | (false, true) if holds_up_next_request(cluster, t) => {
-            let coordinator = roles::coordinator(names);
-            let text = say!(
-                lang,
-                "{coordinator} is down, so no transaction can start.",
-                "{coordinator}不可用，任何事务都无法开始。"
-            );
-            Verdict::new(text, Tone::Plain)
-        }
-        (false, false) => {
-            let detail =
-                focus.aborting_backup(cluster).map(|backup| termination(cluster, focus, backup, names));
-            Verdict { detail: detail.unwrap_or_default(), ..Verdict::split(t, lang) }
-        }
+        (false, false) => Verdict::split(t, lang),
         (false, true)
             if !is_coordinating(cluster)
                 && focus.account.participants.iter().all(|site| focus.committed.contains(*site)) =>
@@ -108,17 +139,13 @@ pub(super) fn of<V: Drawn>(cluster: &Cluster<Node<V>>, focus: &Focus<'_>, names:
             Verdict::new(text, Tone::Good)
         }
         (false, true) => {
-            // A decision that only the crashed coordinator's disk has helps no bank.
-            if let Some(blocked) = blocked(cluster, focus, names) {
-                return blocked;
-            }
             let mut unaware =
                 focus.account.participants.iter().filter(|site| !focus.committed.contains(**site));
             let is_one_down = unaware.any(|site| cluster.node(*site).is_none());
             Verdict::committed(t, is_one_down || !focus.in_doubt.is_empty(), names)
         }
         (true, false) => aborted(cluster, focus, names),
-        (true, true) => stuck(cluster, focus, names)
+        (true, true) => deadlocked(cluster, t, lang)
             .unwrap_or_else(|| Verdict::new(progress(cluster, focus, names), Tone::Plain)),
     }
 }
@@ -127,14 +154,40 @@ fn is_coordinating<V: Drawn>(cluster: &Cluster<Node<V>>) -> bool {
     cluster.node(COORDINATOR).is_some_and(|node| node.duty() == Duty::TakesPart)
 }
 
-/// Whether a request waits for the crashed coordinator, after each earlier one has been answered and `t` is over.
-fn holds_up_next_request<V: Drawn>(cluster: &Cluster<Node<V>>, t: TransactionId) -> bool {
-    let clients = cluster.clients().iter();
-    let started = cluster.monitor().accounts().len() as u64;
-    cluster.node(COORDINATOR).is_none()
-        && !is_open(cluster, t)
-        && clients.clone().any(|client| client.outstanding.is_some())
-        && clients.map(|client| client.done).sum::<u64>() >= started
+/// Whether no node is at work, and a client waits for a request that `t` has not executed.
+fn is_another_awaited<V: Drawn>(moment: &Moment<'_, Node<V>>, t: TransactionId) -> bool {
+    let mut waiting =
+        moment.cluster.clients().iter().filter(|client| client.outstanding.is_some()).peekable();
+    waiting.peek().is_some()
+        && waiting.all(|client| attempts(moment.cluster, client.id).all(|own| own != t))
+        && settling(moment).is_empty()
+}
+
+fn loss_detail<V: Drawn>(
+    cluster: &Cluster<Node<V>>,
+    focus: &Focus<'_>,
+    loss: Loss,
+    names: &dyn Names,
+) -> String {
+    let (lang, coordinator) = (names.lang(), roles::coordinator(names));
+    match loss {
+        Loss::Split { .. } => focus
+            .aborting_backup(cluster)
+            .map(|backup| termination(cluster, focus, backup, names))
+            .unwrap_or_default(),
+        Loss::WrongGuess { bank, .. } if focus.guesses.iter().any(|it| it.site == bank && it.is_reported) => {
+            say!(
+                lang,
+                "{coordinator} has received the report. Only an operator can repair the {}.",
+                "{coordinator}已收到报告。只有运维人员才能修复{}。",
+                ACCOUNT.many(names)
+            )
+        }
+        Loss::WrongGuess { .. } => {
+            say!(lang, "{coordinator} does not know about the damage.", "{coordinator}并不知道数据已不一致。")
+        }
+        _ => String::new(),
+    }
 }
 
 /// Why the backup coordinator of 3PC aborted a transaction that others committed.
@@ -199,57 +252,16 @@ fn aborted<V: Drawn>(cluster: &Cluster<Node<V>>, focus: &Focus<'_>, names: &dyn 
     Verdict::new(text, Tone::Plain)
 }
 
-fn stuck<V: Drawn>(cluster: &Cluster<Node<V>>, focus: &Focus<'_>, names: &dyn Names) -> Option<Verdict> {
-    let (lang, t) = (names.lang(), focus.t);
-    if let Some(cycle) = deadlock(cluster, t) {
-        let text = say!(
-            lang,
-            "{} transactions are deadlocked, waiting for each other's locks.",
-            "{} 个事务互相等锁，陷入死锁。",
-            cycle.len()
-        );
-        let cycle: Vec<String> = cycle.iter().chain([&t]).map(|t| transaction_name(*t, lang)).collect();
-        return Some(Verdict {
-            text,
-            tone: Tone::Bad,
-            detail: cycle.join(word!(lang, " waits for ", " 等待 ")),
-        });
-    }
-    blocked(cluster, focus, names)
-}
-
-fn blocked<V: Drawn>(cluster: &Cluster<Node<V>>, focus: &Focus<'_>, names: &dyn Names) -> Option<Verdict> {
-    let (lang, t) = (names.lang(), focus.t);
-    // A bank that has crashed after its yes vote is in doubt again when it restarts.
-    let crashed_in_doubt = |site: NodeId| {
-        cluster.node(site).is_none() && focus.agreed(site) == Some(true) && !focus.committed.contains(site)
-    };
-    let all_in_doubt = !focus.in_doubt.is_empty()
-        && focus
-            .account
-            .participants
-            .iter()
-            .all(|site| focus.in_doubt.contains(*site) || crashed_in_doubt(*site));
-    let has_backup = V::settings(&cluster.setup().options).asks_outcomes;
-    let (t, coordinator) = (transaction_name(t, lang), roles::coordinator(names));
-    let is_announced = cluster.queue().iter().any(|entry| {
-        let Event::Message(Envelope { body: Body::Peer(message), .. }) = &entry.event else { return false };
-        matches!(message, Message::Decision { .. }) && message.transaction() == focus.t
-    });
-    (all_in_doubt && !is_announced && !has_backup && !is_coordinating(cluster)).then(|| Verdict {
-        text: say!(
-            lang,
-            "{t} is blocked until {coordinator} replies.",
-            "{t} 被阻塞，只能等{coordinator}答复。"
-        ),
-        tone: Tone::Bad,
-        detail: say!(
-            lang,
-            "Every {} voted yes, so none may decide alone.",
-            "所有{}都投了赞成票，不能自行决定。",
-            BANK.one(names)
-        ),
-    })
+fn deadlocked<V: Drawn>(cluster: &Cluster<Node<V>>, t: TransactionId, lang: Lang) -> Option<Verdict> {
+    let cycle = deadlock(cluster, t)?;
+    let text = say!(
+        lang,
+        "{} transactions are deadlocked, waiting for each other's locks.",
+        "{} 个事务互相等锁，陷入死锁。",
+        cycle.len()
+    );
+    let cycle: Vec<String> = cycle.iter().chain([&t]).map(|t| transaction_name(*t, lang)).collect();
+    Some(Verdict { text, tone: Tone::Bad, detail: cycle.join(word!(lang, " waits for ", " 等待 ")) })
 }
 
 fn progress<V: Drawn>(cluster: &Cluster<Node<V>>, focus: &Focus<'_>, names: &dyn Names) -> String {

@@ -115,7 +115,7 @@ pub(super) fn table(moment: &Moment<'_, Server>, ring: &Ring, keys: &[Place], no
         columns: nodes.iter().map(|id| moment.brief_name(*id, HEADER_CHARS_MAX, id.to_string())).collect(),
         focus: Some(0),
         rows: keys.iter().map(row).collect(),
-        name_width: 52,
+        name_width: 62,
         tile_width: 42,
         ..Lanes::default()
     }

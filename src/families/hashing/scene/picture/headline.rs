@@ -7,14 +7,16 @@ use lamplight_scene::lang::plural;
 use lamplight_scene::model::Tone;
 use lamplight_scene::moment::Moment;
 use lamplight_scene::say;
+use lamplight_scene::situation::stated;
 use lamplight_scene::telling::listed;
 
 use super::assignment::{Assignment, Replicas, virtual_nodes};
 use super::spread::{Focus, Spread};
 use super::walk::Walk;
 use super::{bars, requests, shares};
-use crate::protocol::store::{LeaveObstacle, Server};
-use crate::scene::{headline, losses};
+use crate::protocol::store::Server;
+use crate::scene::headline;
+use crate::scene::situation::Situation;
 
 const MANY_VIRTUAL_NODES: u32 = 50;
 const FEW_KEYS_PER_SERVER: u32 = 100;
@@ -34,45 +36,34 @@ pub(super) fn not_running(moment: &Moment<'_, Server>) -> Option<(String, Tone)>
 /// `other` is the assignment of the algorithm that the picture compares with.
 pub(super) fn of_spread(spread: &Spread<'_>, other: Option<&Assignment>) -> (String, Tone) {
     let is_typed = matches!(spread.focus, Focus::Key { is_sent: false, .. });
-    not_running(spread.moment)
-        .or_else(|| Some((missing_keys(spread).filter(|_| !is_typed)?, Tone::Bad)))
-        .or_else(|| {
-            Some((lost_keys(spread).filter(|_| !is_typed && spread.focus != Focus::Change)?, Tone::Bad))
-        })
-        .or_else(|| Some((crashed_member(spread)?, Tone::Plain)))
+    let (moment, now) = (spread.moment, spread.situation.as_ref().filter(|_| !is_typed));
+    not_running(moment)
+        .or_else(|| Some(stated(&now?.outage.as_ref()?.0, moment)))
+        .or_else(|| Some(stated(&now?.stalled.as_ref()?.0, moment)))
+        .or_else(|| Some((now.and_then(|_| missing_keys(spread))?, Tone::Bad)))
+        // The store lives with a loss, so a later join or leave gets the line.
+        .or_else(|| loss(now.filter(|_| spread.focus != Focus::Change)?, moment))
+        .or_else(|| Some(stated(&now?.stranded.as_ref()?.0, moment)))
+        .or_else(|| Some((crashed_member(spread, now?)?, Tone::Plain)))
         .or_else(|| moves(spread, other))
         .unwrap_or_else(|| match spread.focus {
             Focus::Key { name, .. } => (replicas(spread, name), Tone::Plain),
-            _ if spread.is_split => (
-                say!(spread.moment.lang, "A partition separates the servers.", "网络分区隔开了服务器。"),
+            _ if now.is_some_and(|now| now.reach.is_split()) => (
+                say!(moment.lang, "A partition separates the servers.", "网络分区隔开了服务器。"),
                 Tone::Plain,
             ),
             _ => (balance(spread), Tone::Plain),
         })
 }
 
+fn loss(now: &Situation<'_>, moment: &Moment<'_, Server>) -> Option<(String, Tone)> {
+    Some(stated(now.loss.as_ref().filter(|loss| !loss.disks.is_empty())?, moment))
+}
+
 fn missing_keys(spread: &Spread<'_>) -> Option<String> {
     let (moment, own, lang) = (spread.moment, &spread.own, spread.moment.lang);
-    let running = || moment.cluster.nodes().iter().flatten();
-    let keys = own.keys.len();
-    let lost = (0..keys).filter(|key| spread.is_unavailable(*key)).count();
-    let is_all_down = lost == (0..keys).filter(|key| spread.has_no_live_copy(*key)).count();
-    if lost > 0 && is_all_down {
-        return Some(say!(
-            lang,
-            "Every copy is down for {lost} of the {keys} keys.",
-            "{keys} 个键中有 {lost} 个没有可用副本。"
-        ));
-    }
-    if lost > 0 {
-        return Some(say!(
-            lang,
-            "Reads fail for {lost} of the {keys} keys.",
-            "{keys} 个键中有 {lost} 个无法读取。"
-        ));
-    }
-    if let Some(id) = running().find(|node| node.entry().refilling).map(Server::id) {
-        let id = moment.names().of(id);
+    if let Some(node) = moment.cluster.nodes().iter().flatten().find(|node| node.entry().refilling) {
+        let id = moment.names().of(node.id());
         return Some(say!(
             lang,
             "{id} lost its disk, and must fetch its keys again.",
@@ -91,42 +82,22 @@ fn missing_keys(spread: &Spread<'_>) -> Option<String> {
     })
 }
 
-fn lost_keys(spread: &Spread<'_>) -> Option<String> {
-    let lang = spread.moment.lang;
-    match losses::lost_keys(spread.moment) {
-        0 => None,
-        1 => Some(say!(lang, "1 key was lost with a disk.", "1 个键已随磁盘丢失。")),
-        lost => Some(say!(lang, "{lost} keys were lost with a disk.", "{lost} 个键已随磁盘丢失。")),
-    }
-}
-
-fn crashed_member(spread: &Spread<'_>) -> Option<String> {
+/// A crash that blocks nothing.
+fn crashed_member(spread: &Spread<'_>, now: &Situation<'_>) -> Option<String> {
     let (members, lang) = (&spread.placed.members, spread.moment.lang);
     let id = members.now.iter().chain(&members.then).find(|id| !spread.running.contains(**id))?;
-    let is_blocked = |node: &&Server| matches!(node.leave_obstacle(), Some(LeaveObstacle::Handoff(awaited)) if awaited.contains(id));
-    let blocked = spread.moment.cluster.nodes().iter().flatten().find(is_blocked);
     let id = spread.moment.names().of(*id);
-    match (members.now == members.then, blocked) {
-        _ if matches!(spread.focus, Focus::Key { is_sent: false, .. }) => None,
-        (_, Some(node)) => {
-            let node = spread.moment.names().of(node.id());
-            Some(say!(
-                lang,
-                "{node} cannot leave until {id} is back or removed.",
-                "{id} 恢复或被移除后，{node} 才能离开。"
-            ))
-        }
-        // A live copy across a partition may be of no use.
-        (true, None) if spread.is_split => None,
-        (true, None) => Some(say!(
+    if members.now != members.then {
+        return Some(say!(
             lang,
-            "{id} is down, but its keys have live copies.",
-            "{id} 已宕机，但它的键都有可用副本。"
-        )),
-        (false, None) => {
-            Some(say!(lang, "{id} is down during a membership change.", "成员变更尚未完成，{id} 已宕机。"))
-        }
+            "{id} is down during a membership change.",
+            "成员变更尚未完成，{id} 已宕机。"
+        ));
     }
+    // A live copy across a partition may be of no use.
+    (now.loss.is_none() && !now.reach.is_split()).then(|| {
+        say!(lang, "{id} is down, but its keys have live copies.", "{id} 已宕机，但它的键都有可用副本。")
+    })
 }
 
 fn moves(spread: &Spread<'_>, other: Option<&Assignment>) -> Option<(String, Tone)> {
@@ -226,7 +197,14 @@ pub(super) fn of_walk(walk: &Walk<'_>) -> (String, Tone) {
     let lang = walk.moment.lang;
     let key = &walk.place.key;
     let urgent = not_running(walk.moment).or_else(|| Some((requests::harm(walk)?, Tone::Bad)));
-    urgent.or_else(|| load(walk)).unwrap_or_else(|| {
+    let alarm = || {
+        let now = Situation::of(walk.moment);
+        let outage = now.outage.as_ref().filter(|_| now.is_unavailable(walk.place.position));
+        // The line is about the followed key, and a loss is beside the point while that has a value.
+        let loss = || loss(&now, walk.moment).filter(|_| walk.copies.latest.is_empty());
+        outage.map(|(outage, _)| stated(outage, walk.moment)).or_else(loss)
+    };
+    urgent.or_else(alarm).or_else(|| load(walk)).unwrap_or_else(|| {
         let text = match (walk.copies.hints().next(), walk.copies.latest.len()) {
             (Some((fallback, replica)), _) => say!(
                 lang,

@@ -13,16 +13,13 @@ use lamplight_sim::Intervention;
 
 use super::assignment::{Assignment, Change, Replicas};
 use super::{bars, buckets, groups, halves, headline, inputs, ring};
-use crate::protocol::store::{Operation, Options, Place, Server};
+use crate::protocol::store::{Operation, Options, Server};
 use crate::scene::adjusting::{self, COMPARISON, KEY, VIRTUAL_NODES};
-use crate::scene::conclusion::health::Health;
+use crate::scene::situation::Situation;
 
 /// A ring with more nodes than this, and with more idle spares, draws only the next spare.
 const NODES_MAX: u16 = 5;
 const SPARES_MAX: u16 = 2;
-/// In a larger store, trying a read of each key at each step would be slow.
-const TRIED_KEYS_MAX: usize = 1_000;
-const TRIED_NODES_MAX: u16 = 24;
 
 /// What the picture answers.
 #[derive(Clone, Copy, PartialEq)]
@@ -48,10 +45,8 @@ pub(super) struct Spread<'a> {
     /// For each key, the nodes that have it on disk. In a preview, these are its replicas.
     pub holders: Vec<NodeSet>,
     pub running: NodeSet,
-    /// For each key, whether a fault keeps its only replica from answering a read. It is empty if no key was tried.
-    unreadable: Vec<bool>,
-    /// Whether the network separates two members.
-    pub is_split: bool,
+    /// `None` in a preview, whose placement the store does not have.
+    pub situation: Option<Situation<'a>>,
     /// All nodes but the idle spares that the run never mentions.
     pub involved: NodeSet,
     /// Whether *Why?* is open.
@@ -138,19 +133,6 @@ impl<'a> Spread<'a> {
             false => holders(moment, placed),
             true => own.keys.iter().map(|key| key.after).collect(),
         };
-        let health = (moment.cluster.setup().nodes <= TRIED_NODES_MAX && !is_preview)
-            .then(|| Health::of(moment, moment.reader()))
-            .filter(|health| !health.is_whole());
-        let is_split = health.as_ref().is_some_and(|health| health.is_split(members));
-        let unreadable = match health.filter(|_| options.replicas == 1 && placed.keys.len() <= TRIED_KEYS_MAX)
-        {
-            Some(health) => {
-                let places =
-                    placed.keys.iter().map(|key| Place { position: key.position, key: key.name.clone() });
-                places.map(|place| !health.is_readable(&place)).collect()
-            }
-            None => Vec::new(),
-        };
         let running: NodeSet =
             moment.node_ids().filter(|node| moment.cluster.node(*node).is_some()).collect();
         let mentioned = moment.actions().filter_map(|action| match action {
@@ -170,8 +152,7 @@ impl<'a> Spread<'a> {
             own,
             holders,
             running,
-            unreadable,
-            is_split,
+            situation: (!is_preview).then(|| Situation::of(moment)),
             involved,
             is_explained,
         })
@@ -223,17 +204,11 @@ impl<'a> Spread<'a> {
             && self.own.keys.iter().zip(&self.holders).all(is_there)
     }
 
-    /// A copy that an old server has yet to delete does not make a key available.
     pub(super) fn is_unavailable(&self, key: usize) -> bool {
-        self.unreadable.get(key) == Some(&true) || self.has_no_live_copy(key)
-    }
-
-    /// Whether only crashed nodes have a key.
-    pub(super) fn has_no_live_copy(&self, key: usize) -> bool {
-        let owners = self.own.keys.get(key).map(|key| key.before.union(key.after)).unwrap_or_default();
-        let has_none_running = |nodes: NodeSet| nodes.without(self.running) == nodes;
-        !owners.without(self.running).is_empty()
-            && self.holders.get(key).is_some_and(|it| has_none_running(*it))
+        self.situation
+            .as_ref()
+            .zip(self.placed.keys.get(key))
+            .is_some_and(|(now, key)| now.is_unavailable(key.position))
     }
 }
 

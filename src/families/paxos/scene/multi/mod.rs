@@ -3,19 +3,19 @@
 mod beats;
 mod because;
 mod broken_reasons;
-mod conclusion;
 mod facts;
 pub mod headline;
 mod messages;
 mod option_labels;
 mod picture;
 mod reasons;
+#[allow(missing_docs, reason = "internal, and most names explain themselves")]
+pub mod situation;
 mod slots;
 mod story;
 
 use lamplight_check::replay::{RunChecker, findings};
 use lamplight_protocol::{NodeId, NodeSet, Participant, RuleSet};
-use lamplight_scene::conclusion::{Conclusion, Move};
 use lamplight_scene::detail::Detail;
 use lamplight_scene::facts::{FactOf, Verb};
 use lamplight_scene::model::Prompt;
@@ -26,6 +26,7 @@ use lamplight_scene::picture::Picture;
 use lamplight_scene::playback::{Because, Cue, Decision, Parties};
 use lamplight_scene::portray::{Face, Portrait, Portray, ViolationOf};
 use lamplight_scene::property::Property;
+use lamplight_scene::situation::{Facts, Move};
 use lamplight_scene::story::Hints;
 use lamplight_scene::{Lang, Topic, key_value, trace};
 use lamplight_scene::{meaning, say, word};
@@ -116,8 +117,12 @@ impl Portray for MultiPaxos {
         Some(picture::picture(moment))
     }
 
-    fn conclusion(made: &Move<'_, Self>, now: &Moment<'_, Self>) -> Option<Conclusion> {
-        Some(conclusion::of(made, now))
+    fn situation(now: &Moment<'_, Self>, facts: &mut Facts<Self>) {
+        situation::of(now, facts);
+    }
+
+    fn consequences(made: &Move<'_, Self>, now: &Moment<'_, Self>, facts: &mut Facts<Self>) {
+        situation::consequences(made, now, facts);
     }
 
     fn cue(message: &Message, from: &Parties, to: &Parties, lang: Lang) -> Option<Cue> {

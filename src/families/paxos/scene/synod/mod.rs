@@ -3,7 +3,6 @@
 mod beats;
 mod because;
 mod broken_reasons;
-mod conclusion;
 mod facts;
 pub mod headline;
 mod messages;
@@ -11,6 +10,8 @@ mod option_labels;
 mod own;
 mod picture;
 mod reasons;
+#[allow(missing_docs, reason = "internal, and most names explain themselves")]
+pub mod situation;
 mod story;
 mod tables;
 
@@ -18,7 +19,6 @@ use lamplight_check::replay::{RunChecker, findings};
 use lamplight_protocol::key_value::TEXT_BYTES_MAX;
 use lamplight_protocol::{NodeId, NodeSet, Participant, RuleSet};
 use lamplight_scene::Lang;
-use lamplight_scene::conclusion::{Conclusion, Move};
 use lamplight_scene::detail::Detail;
 use lamplight_scene::facts::{ClusterFactOf, FactOf, Verb};
 use lamplight_scene::model::Prompt;
@@ -29,6 +29,7 @@ use lamplight_scene::picture::Picture;
 use lamplight_scene::playback::{Because, Cue, Decision, Parties};
 use lamplight_scene::portray::{Face, Portrait, Portray, ViolationOf};
 use lamplight_scene::property::Property;
+use lamplight_scene::situation::{Facts, Move};
 use lamplight_scene::story::Hints;
 use lamplight_scene::trace;
 use lamplight_scene::{Topic, meaning, say, word};
@@ -158,8 +159,12 @@ impl Portray for Synod {
         Some(say!(names.lang(), "propose {value}", "提议 {value}"))
     }
 
-    fn conclusion(made: &Move<'_, Self>, now: &Moment<'_, Self>) -> Option<Conclusion> {
-        Some(conclusion::of(made, now))
+    fn situation(now: &Moment<'_, Self>, facts: &mut Facts<Self>) {
+        situation::of(now, facts);
+    }
+
+    fn consequences(made: &Move<'_, Self>, now: &Moment<'_, Self>, facts: &mut Facts<Self>) {
+        situation::consequences(made, now, facts);
     }
 
     fn cue(message: &Message, from: &Parties, to: &Parties, lang: Lang) -> Option<Cue> {

@@ -81,7 +81,7 @@ impl RaftMonitor {
     }
 
     /// The monitor of one cluster, from that of the original one.
-    pub(crate) fn of_cluster(&self, cluster: ClusterId) -> Option<&Self> {
+    pub fn of_cluster(&self, cluster: ClusterId) -> Option<&Self> {
         if cluster == ClusterId::ORIGINAL {
             return Some(self);
         }
@@ -96,8 +96,9 @@ impl RaftMonitor {
         all.iter_mut().find(|fork| fork.recovery.cluster == cluster).map(|fork| &mut fork.monitor)
     }
 
+    /// Whether a forced recovery has started another cluster.
     #[cfg(feature = "scene")]
-    pub(crate) fn has_forks(&self) -> bool {
+    pub fn has_forks(&self) -> bool {
         self.forks.is_some()
     }
 

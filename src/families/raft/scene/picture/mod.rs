@@ -6,7 +6,6 @@ mod gist;
 mod logs;
 pub(super) mod own;
 mod peers;
-pub(super) mod recovery;
 pub(super) mod situation;
 mod tally;
 pub(super) mod verdict;

@@ -1,21 +1,22 @@
-//! The headline, which says what is going right or wrong. The first rule that applies decides.
+//! The headline: a loss or an obstacle if there is one, and otherwise what the cluster is doing. The first rule that applies
+//! decides.
 
 use lamplight_protocol::key_value::{Command, Outcome};
 use lamplight_protocol::{ClientId, NodeId, NodeSet, RequestId};
 use lamplight_scene::model::Tone;
 use lamplight_scene::picture::Label;
-use lamplight_scene::{say, word};
+use lamplight_scene::{say, situation, word};
 use lamplight_sim::Address;
 use lamplight_sim::step::{Body, Event};
 
-use super::recovery;
-use super::situation::{Situation, holders, needs_snapshot};
+use super::situation::{Situation, holders, is_foreign, needs_snapshot};
 use crate::Server;
 use crate::protocol::majority;
-use crate::protocol::{Answer, Index, Role, Tally};
+use crate::protocol::{Answer, Index, Role};
 use crate::scene::membership::listed;
+use crate::scene::situation::Loss;
 
-pub(in crate::scene) type Verdict = (String, Tone);
+type Verdict = (String, Tone);
 
 /// How many of the latest entries are searched for a command.
 const ENTRIES_SEARCHED: u64 = 12;
@@ -34,12 +35,12 @@ fn shorten(text: &str, columns: usize) -> String {
 
 pub(super) fn of(now: &Situation<'_>) -> (Label, Tone) {
     let labeled = |(text, tone): Verdict| (Label::from(text), tone);
+    if let Some(alarm) = situation::headline(now.moment) {
+        return labeled(alarm);
+    }
     let Some(leader) = now.leader() else { return labeled(election(now)) };
-    let harm = lost_entry(now, leader)
-        .or_else(|| stale_read(now, leader))
-        .or_else(|| recovery::split_brain(now, leader))
-        .or_else(|| held_change(now, leader))
-        .or_else(|| no_quorum(now, leader));
+    let harm =
+        stale_read(now, leader).or_else(|| held_change(now, leader)).or_else(|| no_quorum(now, leader));
     let (label, tone) = harm
         .map(labeled)
         .or_else(|| blocked_change(now, leader))
@@ -51,13 +52,12 @@ pub(super) fn of(now: &Situation<'_>) -> (Label, Tone) {
 fn progress(now: &Situation<'_>, leader: &Server) -> Verdict {
     rival(now, leader)
         .or_else(|| earlier_term(now, leader))
-        .or_else(|| recovery::foreign_learner(now, leader))
-        .or_else(|| stalled_change(now, leader))
+        .or_else(|| foreign_learner(now, leader))
         .or_else(|| membership(now, leader))
         .or_else(|| lagging(now, leader))
         .or_else(|| retry(now, leader))
         .or_else(|| own_write(now, leader))
-        .or_else(|| recovery::lost_write(now, leader))
+        .or_else(|| Some(situation::stated(&Loss::by_recovery(now)?, now.moment)))
         .unwrap_or_else(|| replication(now, leader))
 }
 
@@ -105,30 +105,16 @@ fn held_change(now: &Situation<'_>, leader: &Server) -> Option<Verdict> {
     Some((text, Tone::Contender))
 }
 
-/// A change of voters begins only once every newcomer and a majority of the new voters respond (thesis §4.2.1).
-pub(in crate::scene) fn stalled_change(now: &Situation<'_>, leader: &Server) -> Option<Verdict> {
-    let voters = leader.configuration().voters;
-    let target = leader.requested_configuration().filter(|target| target.voters != voters)?;
-    let reached = reachable(now, leader);
-    let id = now.name(leader.id());
-    let text = if let Some(newcomer) = target.voters.without(voters).without(reached).first() {
-        let obstacle = now.obstacle(leader.id(), newcomer)?;
-        let newcomer = now.name(newcomer);
-        say!(
-            now.lang,
-            "The change of voters waits, because {newcomer} ({obstacle}) must catch up first.",
-            "成员变更等待中：{newcomer}（{obstacle}）必须先追上日志。"
-        )
-    } else if !target.is_quorum(reached) {
-        let Tally { count, voters, .. } = target.tally(reached);
-        say!(
-            now.lang,
-            "The change of voters waits, because {id} reaches only {count} of the {voters} new voters.",
-            "成员变更等待中：新配置的 {voters} 个投票成员中，{id} 只能联系到 {count} 个。"
-        )
-    } else {
-        return None;
-    };
+/// An old member was added without being wiped.
+fn foreign_learner(now: &Situation<'_>, leader: &Server) -> Option<Verdict> {
+    let mut learners = leader.configuration().learners.iter().filter_map(|id| now.moment.cluster.node(id));
+    let node = now.name(learners.find(|node| is_foreign(leader, node))?.id());
+    let text = say!(
+        now.lang,
+        "{node} still has another cluster's data, so it ignores {}. Wipe its disk first.",
+        "{node} 仍保存着另一个集群的数据，因此不理会 {}。请先清空它的磁盘。",
+        now.name(leader.id())
+    );
     Some((text, Tone::Contender))
 }
 
@@ -207,16 +193,6 @@ fn hopeless_term(now: &Situation<'_>, candidate: &Server) -> Option<u64> {
     let cannot_win = !candidate.configuration().is_quorum(could_grant.collect())
         && !now.moment.options().break_rules.skip_log_check_on_vote;
     (cannot_win && candidate.role() == Role::Candidate).then_some(candidate.term())
-}
-
-fn lost_entry(now: &Situation<'_>, leader: &Server) -> Option<Verdict> {
-    let ((index, term), leader) = (now.lost_entry()?, now.name(leader.id()));
-    let text = say!(
-        now.lang,
-        "Entry {index} of term {term} was committed, but the leader {leader} does not have it.",
-        "任期 {term} 的条目 {index} 已提交，但领导者 {leader} 没有它。"
-    );
-    Some((text, Tone::Bad))
 }
 
 /// A replaced leader's reply is in flight with a value that its successor has overwritten.

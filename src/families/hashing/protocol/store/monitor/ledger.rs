@@ -72,6 +72,33 @@ struct Known {
     is_gone: bool,
 }
 
+/// What the scene may know of a version.
+#[cfg(feature = "scene")]
+pub(crate) struct Whereabouts {
+    pub dot: Dot,
+    pub is_acknowledged: bool,
+    /// The disks that hold it.
+    pub holders: lamplight_protocol::NodeSet,
+    /// The lost disks that held it.
+    pub lost: lamplight_protocol::NodeSet,
+}
+
+#[cfg(feature = "scene")]
+impl Whereabouts {
+    fn of(known: &Known) -> Whereabouts {
+        let set = |Nodes(mut bits)| {
+            let mut set = lamplight_protocol::NodeSet::EMPTY;
+            while bits != 0 {
+                set.insert(NodeId(bits.trailing_zeros() as u16));
+                bits &= bits - 1;
+            }
+            set
+        };
+        let Known { dot, is_acknowledged, holders, lost, .. } = *known;
+        Whereabouts { dot, is_acknowledged, holders: set(holders), lost: set(lost) }
+    }
+}
+
 /// All versions that no acknowledged one has replaced.
 #[derive(Clone, PartialEq, Debug, Default)]
 pub(super) struct Ledger {
@@ -301,11 +328,19 @@ impl Ledger {
 
     /// The values that clients were told are written, and that these versions neither are nor replace.
     #[cfg(feature = "scene")]
-    pub(super) fn missed(&self, place: &Place, siblings: &Siblings) -> impl Iterator<Item = Dot> {
+    pub(super) fn missed(&self, place: &Place, siblings: &Siblings) -> impl Iterator<Item = Whereabouts> {
         let all = self.keys.get(place).map(Vec::as_slice).unwrap_or_default();
         // A read that finds nothing has the same result as one that finds the tombstone.
         let matters = |known: &&Known| known.is_acknowledged && !(known.is_tombstone && siblings.is_empty());
-        all.iter().filter(matters).map(|known| known.dot).filter(move |dot| !include(siblings, dot, all))
+        all.iter()
+            .filter(matters)
+            .filter(move |known| !include(siblings, &known.dot, all))
+            .map(Whereabouts::of)
+    }
+
+    #[cfg(feature = "scene")]
+    pub(super) fn whereabouts(&self) -> impl Iterator<Item = (&Place, impl Iterator<Item = Whereabouts>)> {
+        self.keys.iter().map(|(place, all)| (place, all.iter().map(Whereabouts::of)))
     }
 
     /// All keys.

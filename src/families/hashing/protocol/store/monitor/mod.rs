@@ -252,15 +252,10 @@ impl DynamoMonitor {
         self.ledger.acknowledged_versions().filter(|(_, _, holders)| holders.is_empty()).count()
     }
 
-    /// How many keys have an acknowledged write that is on no disk, or only on these.
+    /// Every key by position, with its versions that no acknowledged one has replaced.
     #[cfg(feature = "scene")]
-    pub(crate) fn lost_keys(&self, wiped: lamplight_protocol::NodeSet) -> usize {
-        let mut gone = Nodes::default();
-        wiped.iter().for_each(|node| gone.insert(node));
-        let lost = self.ledger.acknowledged_versions().filter(|(_, _, holders)| gone.includes(*holders));
-        let mut places = Vec::from_iter(lost.map(|(place, ..)| place));
-        places.dedup();
-        places.len()
+    pub(crate) fn keys(&self) -> impl Iterator<Item = (&Place, impl Iterator<Item = ledger::Whereabouts>)> {
+        self.ledger.whereabouts()
     }
 
     /// The acknowledged writes of a key that a read with this result has not seen.
@@ -269,7 +264,7 @@ impl DynamoMonitor {
         &self,
         place: &Place,
         siblings: &super::Siblings,
-    ) -> impl Iterator<Item = Dot> {
+    ) -> impl Iterator<Item = ledger::Whereabouts> {
         self.ledger.missed(place, siblings)
     }
 

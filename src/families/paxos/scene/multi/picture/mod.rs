@@ -52,7 +52,7 @@ impl<'a> Log<'a> {
     fn of(moment: &'a Moment<'a, MultiPaxos>) -> Log<'a> {
         let nodes = moment.cluster.setup().nodes;
         let up = || moment.cluster.nodes().iter().flatten();
-        let leader = up().filter_map(leading).max_by_key(|leading| leading.ballot);
+        let leader = latest_leader(moment.cluster);
         Log {
             moment,
             lang: moment.lang,
@@ -80,22 +80,29 @@ impl<'a> Log<'a> {
         self.moment.cluster.monitor().chosen(slot).map(|chosen| &chosen.value)
     }
 
-    /// The first slot that the leader believes to be free, if a lower ballot has chosen a value for it.
     fn missed(&self) -> Option<Slot> {
-        let leader = self.leader?;
-        let chosen = self.moment.cluster.monitor().chosen(leader.next)?;
-        (chosen.ballot < leader.ballot).then_some(leader.next)
+        missed(self.moment.cluster, self.leader?)
     }
+}
 
-    /// A second value that a quorum has accepted, which violates agreement.
-    fn also_chosen(&self, slot: Slot) -> Option<&'a Value> {
-        let chosen = self.chosen(slot)?;
-        let votes = self.moment.cluster.monitor().votes(slot);
-        votes
-            .filter(|(_, by)| by.len() >= self.quorums.phase_2)
-            .map(|(it, _)| &it.value)
-            .find(|it| *it != chosen)
-    }
+/// The first slot that a leader believes to be free, if a lower ballot has chosen a value for it.
+pub(super) fn missed(cluster: &Cluster<MultiPaxos>, leader: &Leading) -> Option<Slot> {
+    (cluster.monitor().chosen(leader.next)?.ballot < leader.ballot).then_some(leader.next)
+}
+
+/// A second value that a quorum has accepted, which violates agreement.
+pub(super) fn also_chosen(cluster: &Cluster<MultiPaxos>, slot: Slot) -> Option<&Value> {
+    let (chosen, setup) = (cluster.monitor().chosen(slot)?, cluster.setup());
+    let votes = cluster
+        .monitor()
+        .votes(slot)
+        .filter(|(_, by)| by.len() >= setup.options.quorums(setup.nodes).phase_2);
+    votes.map(|(it, _)| &it.value).find(|it| **it != chosen.value)
+}
+
+/// The leader with the highest ballot, whether it reaches a quorum or not.
+pub(super) fn latest_leader(cluster: &Cluster<MultiPaxos>) -> Option<&Leading> {
+    cluster.nodes().iter().flatten().filter_map(leading).max_by_key(|it| it.ballot)
 }
 
 pub(super) fn leading(node: &MultiPaxos) -> Option<&Leading> {

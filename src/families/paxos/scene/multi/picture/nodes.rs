@@ -169,7 +169,8 @@ fn tile(log: &Log, id: NodeId, slot: Slot, shown: NodeSet) -> Option<Tile> {
     // The node's own ballot says nothing about the chosen value if it accepted another one.
     let ballot = accepted.filter(|accepted| accepted.value == *value).map(|accepted| accepted.ballot);
     let is_known = state.chosen.is_some();
-    let is_wrong = log.also_chosen(slot).is_some() || (is_known && log.chosen(slot) != Some(value));
+    let is_wrong = super::also_chosen(log.moment.cluster, slot).is_some()
+        || (is_known && log.chosen(slot) != Some(value));
     let votes = || shown.iter().filter_map(|other| log.moment.state(other)?.slots().accepted(slot));
     // Competing ballots often share their round, so the color follows the proposer.
     let tone =
@@ -204,7 +205,7 @@ fn is_saving(log: &Log, id: NodeId, slot: Slot, ballot: Ballot) -> bool {
 
 fn chosen_tile(log: &Log, slot: Slot) -> Option<Tile> {
     let lang = log.lang;
-    Some(match log.also_chosen(slot) {
+    Some(match super::also_chosen(log.moment.cluster, slot) {
         Some(_) => Tile::new(Label::or(word!(lang, "2 values", "两个值"), "2!"), Fill::Solid, Tone::Bad),
         None => Tile::new(tile_text(log.chosen(slot)?, log), Fill::Solid, Tone::Good),
     })

@@ -2,17 +2,18 @@
 
 use lamplight_protocol::{NodeId, NodeSet};
 use lamplight_scene::model::Tone;
-use lamplight_scene::{say, word};
+use lamplight_scene::{say, situation, word};
 use lamplight_sim::Address;
 
-use super::{Log, leading, overwriting, short_text};
+use super::{Log, leading, short_text};
 use crate::protocol::multi::{Leading, Slot, Value};
-use crate::scene::conclusion::{self, running};
+use crate::scene::multi::situation::Obstacle;
 use crate::scene::picture::{duel_note, few, quorum_note};
+use crate::scene::situation::Now;
 
 pub(super) fn headline(log: &Log) -> (String, Tone) {
-    if let Some(harm) = log.window().find_map(|slot| conflict(log, slot)).or_else(|| missed(log)) {
-        return (harm, Tone::Bad);
+    if let Some(alarm) = situation::headline(log.moment) {
+        return alarm;
     }
     if let Some(rivalry) = rivalry(log) {
         return (rivalry, Tone::Plain);
@@ -26,30 +27,6 @@ pub(super) fn detail(log: &Log) -> String {
     let inherited = log.window().filter_map(|slot| inheritance(log, slot));
     let quorums = quorum_note(log.quorums, log.acceptors.len(), lang);
     duel.into_iter().chain(inherited).chain([quorums]).collect::<Vec<_>>().join(word!(lang, " ", ""))
-}
-
-fn conflict(log: &Log, slot: Slot) -> Option<String> {
-    let lang = log.lang;
-    if log.also_chosen(slot).is_some() {
-        return Some(say!(lang, "Slot {slot} has two chosen values.", "槽位 {slot} 选定了两个值。"));
-    }
-    let ballot = overwriting(log.moment.cluster, slot)?;
-    Some(say!(
-        lang,
-        "{} proposed replacing slot {slot}'s chosen value.",
-        "{} 提议覆盖槽位 {slot} 已选定的值。",
-        log.moment.names().of(ballot.node)
-    ))
-}
-
-fn missed(log: &Log) -> Option<String> {
-    let id = log.moment.names().of(log.leader?.ballot.node);
-    let slot = log.missed()?;
-    Some(say!(
-        log.lang,
-        "{id} leads, unaware that slot {slot} is chosen.",
-        "领导者 {id} 不知道槽位 {slot} 已选定。"
-    ))
 }
 
 fn rivals(log: &Log) -> NodeSet {
@@ -80,26 +57,8 @@ fn is_paused(log: &Log, id: NodeId) -> bool {
     log.moment.cluster.host(id).is_some_and(|host| host.paused)
 }
 
-/// How many acceptors can receive this node's requests and respond.
-fn reached(log: &Log, from: NodeId) -> usize {
-    let cluster = log.moment.cluster;
-    let able = running(cluster).filter(|(id, node)| log.acceptors.contains(*id) && !node.is_out());
-    conclusion::reached(cluster, from, able.map(|(id, _)| id).collect()).len().into()
-}
-
 fn without_leader(log: &Log) -> (String, Tone) {
     let lang = log.lang;
-    let is_stuck = log.up().all(|(id, _)| reached(log, id) < log.quorums.phase_1.into());
-    if is_stuck && log.moment.cluster.now_us() > 0 {
-        return (
-            say!(
-                lang,
-                "No node can reach a quorum to become leader.",
-                "没有节点能凑齐法定人数，选不出领导者。"
-            ),
-            Tone::Bad,
-        );
-    }
     let is_known =
         |slot| log.up().any(|(_, node)| node.applied() >= slot || node.slots().chosen(slot).is_some());
     let text = if let Some(slot) = log.window().find(|slot| log.chosen(*slot).is_some() && !is_known(*slot)) {
@@ -124,23 +83,9 @@ fn with_leader(log: &Log, leader: &Leading) -> (String, Tone) {
     if is_paused(log, id) {
         return (say!(lang, "The leader {name} is paused.", "领导者 {name} 已暂停。"), Tone::Bad);
     }
-    let reached = reached(log, id);
-    if reached < log.quorums.phase_2.into() {
-        let text = match log.up().all(|(other, _)| is_open(log, id, other)) {
-            true => say!(
-                lang,
-                "{name} leads, but cannot hear from a quorum.",
-                "{name} 是领导者，但收不到足够的响应。"
-            ),
-            false => {
-                say!(
-                    lang,
-                    "{name} leads, but cannot reach a quorum.",
-                    "{name} 是领导者，但连不上足够的接受者。"
-                )
-            }
-        };
-        return (text, Tone::Bad);
+    let reached = Now::of(log.moment).reached(id).len();
+    if reached < log.quorums.phase_2 {
+        return situation::stated(&Obstacle::of_leader(log.moment, id), log.moment);
     }
     let deaf: NodeSet = log.up().map(|(other, _)| other).filter(|other| !is_open(log, id, *other)).collect();
     let trimmed = log.moment.cluster.node(id).map_or(0, |node| node.slots().trimmed());
@@ -178,7 +123,7 @@ fn with_leader(log: &Log, leader: &Leading) -> (String, Tone) {
             "{other} lacks compacted slots, so it needs a snapshot.",
             "{other} 缺少的槽位已被压缩，需要快照。"
         )
-    } else if reached < log.acceptors.len().into() {
+    } else if reached < log.acceptors.len() {
         say!(
             lang,
             "{name} leads, with {reached} of {} acceptors available.",

@@ -3,15 +3,22 @@
 use lamplight_protocol::{NodeId, NodeSet};
 use lamplight_scene::model::Tone;
 use lamplight_scene::names::sentence;
-use lamplight_scene::say;
+use lamplight_scene::{say, situation};
 
 use super::Decree;
 use crate::protocol::synod::{Phase, Proposal};
 use crate::scene::picture::{cited, duel_note, quorum_note, quoted};
+use crate::scene::synod::situation::Obstacle;
 
 pub(super) fn headline(decree: &Decree) -> (String, Tone) {
     let lang = decree.lang;
+    if let Some(loss) = situation::headline(decree.moment) {
+        return loss;
+    }
     let Some(chosen) = decree.chosen else {
+        if let Some(obstacle) = Obstacle::of_all(decree.moment) {
+            return situation::stated(&obstacle, decree.moment);
+        }
         let holders = |proposal| {
             let states = decree.acceptors.iter().filter_map(|id| decree.moment.state(id));
             states.filter(|node| node.acceptor().accepted.as_ref() == Some(proposal)).count()
@@ -27,12 +34,6 @@ pub(super) fn headline(decree: &Decree) -> (String, Tone) {
         return (text, Tone::Plain);
     };
     let value = cited(&chosen.value);
-    if let Some(other) = decree.also_chosen.map(|other| cited(&other.value)) {
-        return (
-            say!(lang, "Both {value} and {other} are chosen.", "{value}和{other}都被选定了。"),
-            Tone::Bad,
-        );
-    }
     let adopter = decree.moment.node_ids().find_map(|id| {
         let proposer = decree.moment.cluster.node(id)?.proposer();
         let Phase::Proposing { proposal, .. } = &proposer.phase else { return None };
