@@ -9,8 +9,6 @@ pub(super) struct Drawn {
     /// The eras that have a settled tile, in order. The key calls them committed.
     eras: Vec<u64>,
     pub latest_era: Option<u64>,
-    /// A ballot such as `2.n1` has the color of its proposer.
-    pub are_eras_proposers: bool,
     /// Set by a part that draws marks without recording them.
     pub is_incomplete: bool,
 }
@@ -32,7 +30,6 @@ impl Drawn {
         {
             self.eras.insert(at, era);
         }
-        self.are_eras_proposers |= tile.corner.contains(".n");
     }
 
     /// The latest eras, oldest first.

@@ -12,8 +12,6 @@ use crate::list::{Anchor, Item, Shape};
 use crate::model::Tone;
 use crate::palette::Paint;
 use crate::path::{Path, Point};
-use crate::protocol::NodeId;
-use crate::sim::Address;
 use crate::stage::glyphs::ORIGIN;
 use crate::stage::marks::bar;
 
@@ -213,13 +211,7 @@ fn entry(sheet: &Sheet<'_>, symbol: &Symbol, meaning: &Label) -> Entry {
 
 /// A tile for each of the latest eras in the picture, with its name. Together they are always equally wide.
 fn eras(sheet: &Sheet<'_>, places: u8) -> Item {
-    let name = |era: u64| match u16::try_from(era).ok().filter(|_| sheet.marks.are_eras_proposers) {
-        Some(node) => {
-            let proposer = Address::Node(NodeId(node));
-            sheet.given_name(&[proposer]).cloned().unwrap_or_else(|| proposer.to_string().into())
-        }
-        None => Label::from(era.to_string()),
-    };
+    let name = |era: u64| Label::from(era.to_string());
     let mut latest = Vec::from_iter(sheet.marks.eras(places.into()).iter().map(|era| (*era, name(*era))));
     let total = ERA_WIDTH * f64::from(places);
     if latest.is_empty() {
