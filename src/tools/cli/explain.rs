@@ -4,6 +4,8 @@ use std::io::Write;
 use std::path::PathBuf;
 
 use clap::{Args, ValueEnum};
+use lamplight_scenario::attachment::Attachment;
+use lamplight_scenario::script::Guide;
 
 use super::files::{self, Content, Output, file_of, write_file};
 use super::input::Input;
@@ -55,6 +57,11 @@ pub(super) fn run(args: &ExplainArgs, output: &mut dyn Write) -> Result<Ending, 
     files::check_outputs(&[&args.input.scenario], &[Output::new("--output", &args.output, content)])?;
     let lang = language_of(&args.lang);
     let (mut bench, _) = args.input.open(lang)?;
+    let mut guide = Guide::default();
+    guide.names = Attachment::names_in(&args.input.scenario, &bench.naming());
+    if !guide.names.is_empty() {
+        bench.name_after(&guide);
+    }
     if let Some(step) = args.step {
         seek(bench.as_mut(), step)?;
     }

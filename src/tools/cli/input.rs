@@ -131,8 +131,20 @@ impl Input {
         if let Some(step) = step {
             seek(bench.as_mut(), step)?;
         }
+        Ok(self.link_with(bench.as_ref(), script))
+    }
+
+    /// Opens it, with its [link](Input::link) and whether it is a script.
+    pub(super) fn open_linked(&self) -> Result<(Box<dyn Workbench>, String, bool), CliError> {
+        let (bench, script) = self.read(Lang::En)?;
+        let is_script = script.is_some();
+        let link = self.link_with(bench.as_ref(), script);
+        Ok((bench, link, is_script))
+    }
+
+    fn link_with(&self, bench: &dyn Workbench, script: Option<Script>) -> String {
         let Some(Script { text, report }) = script.filter(|it| it.report.guide.changes_picture()) else {
-            return Ok(bench.link());
+            return bench.link();
         };
         let stop = report.guide.stops.iter().rposition(|stop| stop.step <= bench.cursor());
         let place = stop.map(|stop| Place { stop, fork: None });
@@ -144,7 +156,7 @@ impl Input {
             place,
             edition: Edition::default(),
         };
-        Ok(attachment.appended_to(bench.link()))
+        attachment.appended_to(bench.link())
     }
 
     fn read(&self, lang: Lang) -> Result<(Box<dyn Workbench>, Option<Script>), CliError> {

@@ -57,11 +57,11 @@ pub(super) fn run(args: &SearchArgs, output: &mut dyn Write) -> Result<Ending, C
         Some((name, _)) if args.set.is_empty() => (*name, None),
         Some((name, _)) => (*name, Some(changes.default_cluster(name)?.link())),
         None => {
-            let (run, script) = Input { changes, ..Input::plain(&args.subject) }.open(Lang::En)?;
-            if script.is_some() {
+            let (run, link, is_script) = Input { changes, ..Input::plain(&args.subject) }.open_linked()?;
+            if is_script {
                 condition = condition.map(|text| with_addresses(&text, run.as_ref(), lang)).transpose()?;
             }
-            (run.protocol(), Some(run.link()))
+            (run.protocol(), Some(link))
         }
     };
     let Some((_, start)) = PROTOCOLS.iter().find(|(name, _)| *name == protocol) else {

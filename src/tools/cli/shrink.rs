@@ -63,9 +63,9 @@ pub(super) fn finish(mut job: Job, budget: u64, lang: Lang) -> JobProgress {
 }
 
 pub(super) fn run(args: &ShrinkArgs, output: &mut dyn Write) -> Result<Ending, CliError> {
-    let (scenario, _) = args.input.open(Lang::En)?;
+    let (scenario, link, _) = args.input.open_linked()?;
     let lang = language_of(&args.lang);
-    let done = shrink(scenario.protocol(), &scenario.link(), args.budget, lang)?;
+    let done = shrink(scenario.protocol(), &link, args.budget, lang)?;
     print(done, args.json, lang, output)
 }
 

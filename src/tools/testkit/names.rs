@@ -134,9 +134,12 @@ impl Reader {
     }
 }
 
-/// A ballot such as `1.n2` and a workload's value such as `c1.7` are not addresses.
+/// The ballot `1.n2` has an address, and a workload's value such as `c1.7` does not.
 fn has_address(text: &str) -> bool {
     let words = text.split(|letter: char| !letter.is_ascii_alphanumeric() && letter != '.');
-    let mut numbers = words.filter_map(|word| word.trim_end_matches('.').strip_prefix(['n', 'c']));
+    let mut numbers = words.map(|word| word.trim_end_matches('.')).filter_map(|word| {
+        let in_ballot = word.split_once(".n").filter(|(round, _)| round.parse::<u32>().is_ok());
+        in_ballot.map(|(_, node)| node).or(word.strip_prefix(['n', 'c']))
+    });
     numbers.any(|number| number.parse::<u16>().is_ok())
 }

@@ -9,6 +9,7 @@ use serde::{Deserialize, Serialize};
 
 use crate::json::text_of;
 use crate::link::LinkError;
+use crate::naming::{MachineName, Naming};
 use crate::overrides::Override;
 use crate::plan::Edition;
 
@@ -48,6 +49,12 @@ impl Attachment {
     /// The link with this attachment, or without it if both together would be too long to open.
     pub fn appended_to(&self, link: String) -> String {
         appended(link, MARKER, &text_of(self))
+    }
+
+    /// The names that a link's script gives, in a cluster with these roles.
+    pub fn names_in(link: &str, roles: &Naming) -> Vec<MachineName> {
+        let attachment = Attachment::of(link).ok().flatten();
+        attachment.map(|it| crate::script::given_names(&it.script, &it.slots, roles)).unwrap_or_default()
     }
 
     /// The attachment of a link, if it has one.

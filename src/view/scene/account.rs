@@ -65,7 +65,7 @@ pub(crate) fn with_names<P: Portray>(
         before_us = Some(detail.time_us);
         let info = recording.info(detail.index);
         Account {
-            sentence: telling::named_sentence(&detail, names),
+            sentence: telling::whole_sentence(&detail, names),
             cause: detail.cause.map(|index| index + 1),
             arrived: arrived(recording, &detail, names),
             lost,

@@ -95,7 +95,7 @@ pub(crate) fn with_names<P: Portray>(
 /// What a branch does first after these steps.
 fn first<P: Portray>(recording: &Recording<P>, steps: u32, names: &dyn Names) -> Option<Sentence> {
     let detail = Detail::of(recording, steps)?;
-    Some(telling::named_sentence(&detail, names))
+    Some(telling::whole_sentence(&detail, names))
 }
 
 fn differences<P: Portray>(here: &Cluster<P>, there: &Cluster<P>, names: &dyn Names) -> Vec<Difference> {

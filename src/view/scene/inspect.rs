@@ -86,7 +86,7 @@ fn node_inspection<P: Portray>(
     let names = run.names(lang);
     let fields_of = |process: &P| match audience {
         Audience::Program => process.fields(options, &lang),
-        Audience::Reader => process.fields(options, &names),
+        Audience::Reader => with_ballots(process.fields(options, &names), &names),
     };
     let mut fields = Vec::new();
     let role = match cluster.node(node) {
@@ -165,6 +165,11 @@ fn timer_fields<P: Portray>(
     fields
 }
 
+fn with_ballots(mut fields: Vec<Field>, names: &dyn Names) -> Vec<Field> {
+    fields.iter_mut().for_each(|field| narration::name_ballots(&mut field.value, names));
+    fields
+}
+
 /// Marks the fields that had another value before.
 fn mark_changes(fields: &mut [Field], before: &[Field]) {
     for field in fields {
@@ -190,7 +195,7 @@ fn message_inspection<P: Portray>(
         Field::shown(word!(lang, "sent in step", "发送步骤"), (envelope.cause + 1).to_string()),
     ];
     match &envelope.body {
-        Body::Peer(message) => fields.extend(P::message_fields(message, lang)),
+        Body::Peer(message) => fields.extend(with_ballots(P::message_fields(message, lang), names)),
         body => fields.push(Field::shown(
             word!(lang, "content", "内容"),
             phrase(names, &|names| body_text(body, names)),

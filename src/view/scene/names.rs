@@ -8,6 +8,7 @@ pub use lamplight_scenario::naming::{MachineName, Naming, Noun, RunNames};
 
 use super::model::{SpaceTime, Stage, Table};
 use super::{Lang, Portray};
+use crate::narration::name_ballots;
 use crate::protocol::{NodeId, RuleSet};
 use crate::sim::{Address, ClusterSetup};
 
@@ -72,7 +73,13 @@ pub fn naming<P: Portray>(nodes: u16, options: &P::Options) -> Naming {
 
 /// The names of a run without a script.
 pub fn run_names<P: Portray>(setup: &ClusterSetup<P>, lang: Lang) -> RunNames {
-    naming::<P>(setup.nodes, &setup.options).names(lang).with_broken_rules(P::broken_rules(&setup.options))
+    given_run_names(setup, &[], lang)
+}
+
+/// The names of a run whose script gives these.
+pub fn given_run_names<P: Portray>(setup: &ClusterSetup<P>, given: &[MachineName], lang: Lang) -> RunNames {
+    let naming = naming::<P>(setup.nodes, &setup.options).with_given(given);
+    naming.names(lang).with_broken_rules(P::broken_rules(&setup.options))
 }
 
 /// The script's name for a node, with its article, or else a sentence's own words for it.
@@ -99,8 +106,10 @@ pub fn named_stage(mut stage: Stage, roles: &Naming, lang: Lang) -> Stage {
 
 /// The tables with role names for the rows and columns that are named after a node, for a reader. Programs look rows up by address.
 pub fn named_tables(mut tables: Vec<Table>, roles: &Naming, lang: Lang) -> Vec<Table> {
-    let usual = roles.with_given(&[]);
+    let (usual, names) = (roles.with_given(&[]), roles.names(lang));
     for row in tables.iter_mut().flat_map(|table| &mut table.rows) {
+        let cells = row.cells.iter_mut().flatten().flat_map(|cell| [&mut cell.text, &mut cell.hint]);
+        cells.chain([&mut row.name]).for_each(|text| name_ballots(text, &names));
         let address = row.address.filter(|address| {
             row.name == address.to_string() || name(*address, &usual, lang) == Some(&row.name)
         });

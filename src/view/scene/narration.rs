@@ -73,6 +73,11 @@ pub(crate) fn named(text: String, names: &dyn Names) -> String {
     with_given(text, names, |_| true)
 }
 
+/// Writes each ballot in a field or a cell as sentences and pictures do: `3.2`, if a script has named n2.
+pub(crate) fn name_ballots(text: &mut String, names: &dyn Names) {
+    *text = with_given(std::mem::take(text), names, |mention| mention.is_in_ballot);
+}
+
 /// Keys and values stay text, so a node counts only after `@`, as it does when a command is read.
 pub(crate) fn command<P: Portray>(command: &P::Command, names: &dyn Names) -> String {
     let own = in_authors_words(names, |deployment| deployment.command(&P::command_text(command)));
@@ -127,12 +132,13 @@ pub(crate) fn step<P: Portray>(detail: &Detail<P>, names: &dyn Names) -> Option<
     Some(named(P::step_text(detail, names)?, names))
 }
 
-pub(crate) fn message<P: Portray>(message: &P::Message, names: &dyn Names) -> String {
+/// A message's kind and fields.
+pub fn message<P: Portray>(message: &P::Message, names: &dyn Names) -> String {
     named(P::message_text(message, names), names)
 }
 
 /// A final response may be a user's value, so it is treated like a command.
-pub(crate) fn answer<P: Portray>(answer: &P::Answer, names: &dyn Names) -> String {
+pub fn answer<P: Portray>(answer: &P::Answer, names: &dyn Names) -> String {
     let text = P::answer_text(answer, names);
     match P::disposition(answer) {
         crate::protocol::Disposition::Done => with_given(text, names, |mention| mention.is_place),
@@ -144,7 +150,8 @@ pub(crate) fn headline<P: Portray>(headline: &P::Headline, names: &dyn Names) ->
     named(P::headline_text(headline, names), names)
 }
 
-pub(crate) fn violation<P: Portray>(violation: &ViolationOf<P>, names: &dyn Names) -> (String, String) {
+/// The invariant's name, and the facts that contradict each other.
+pub fn violation<P: Portray>(violation: &ViolationOf<P>, names: &dyn Names) -> (String, String) {
     let (invariant, facts) = P::violation_text(violation, names);
     (invariant, named(facts, names))
 }

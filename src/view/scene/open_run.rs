@@ -228,7 +228,7 @@ impl<P: Portray> OpenRun<P> {
                 playback::words::caption(recording, detail, &self.names(lang))
             }
             (_, Some(recording)) => playback::words::narrated(recording, detail, &self.names(lang)),
-            (_, None) => telling::named_sentence(detail, &self.names(lang)),
+            (_, None) => telling::whole_sentence(detail, &self.names(lang)),
         }
     }
 

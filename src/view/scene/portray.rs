@@ -33,6 +33,10 @@ use crate::sim::{Address, Cluster};
 
 /// See [`Portray::replica_group`].
 pub(crate) const STATE_CHANGE_WEIGHT: u8 = 9;
+/// From this [weight](Portray::reason_weight) on, a reason is a decision, such as a milestone or a refusal.
+pub(crate) const DECISION_WEIGHT: u8 = 8;
+/// A lighter reason is bookkeeping.
+pub(crate) const USUAL_WEIGHT: u8 = 5;
 
 /// How a kind of message looks.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
@@ -335,13 +339,20 @@ pub trait Portray: Presets {
         ""
     }
 
-    /// How much a reader wants to hear this reason, of all the reasons of a step; the highest is told. A
+    /// How much a reader wants to hear this reason, of all the reasons of a step; the highest leads. A
     /// milestone should outrank what is merely routine.
     fn reason_weight(why: &Self::Reason) -> u8 {
-        if Self::is_milestone(why) { 8 } else { 5 }
+        if Self::is_milestone(why) { DECISION_WEIGHT } else { USUAL_WEIGHT }
     }
 
-    /// The sentence of a whole step, in place of that of its leading reason.
+    /// Whether a step's narration tells this reason, where its weight would give the wrong answer. By default, it tells the
+    /// leading reason, any that weighs at least 8, and the repetitions of a leading reason that weighs at least 5.
+    /// Reasons with the same sentence are told once, so [`Portray::reason_in_step`] can word a batch.
+    fn tells_reason(_why: &Self::Reason, _step: &super::detail::Detail<Self>) -> Option<bool> {
+        None
+    }
+
+    /// The sentence of a whole step, in place of those of its reasons.
     fn step_text(_detail: &super::detail::Detail<Self>, _names: &dyn Names) -> Option<String> {
         None
     }

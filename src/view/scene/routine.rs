@@ -6,12 +6,10 @@
 use std::mem::{Discriminant, discriminant};
 use std::panic::Location;
 
-use super::portray::Portray;
+use super::portray::{Portray, USUAL_WEIGHT};
 use super::telling::leading_effect;
 use crate::sim::{Address, Cluster, Happening, InputKind, Recording, Step, Watcher};
 
-/// Reasons below the default of [`Portray::reason_weight`] are bookkeeping.
-const WEIGHT_MIN: u8 = 5;
 /// From this weight on, an action is notable once for each party, as a vote is. A lighter one is notable once for all.
 const WEIGHT_PER_PARTY: u8 = 7;
 /// For how many steps an action counts as a repetition.
@@ -72,7 +70,7 @@ fn activity<P: Portray>(step: &Step<'_, P>) -> Option<Activity<P::Reason>> {
     }
     let effect = leading_effect(step.effects)?;
     let weight = P::reason_weight(&effect.why);
-    (weight >= WEIGHT_MIN).then(|| Activity::Effect {
+    (weight >= USUAL_WEIGHT).then(|| Activity::Effect {
         reason: discriminant(&effect.why),
         weight,
         at: *effect.at,

@@ -197,6 +197,9 @@ fn node_party<P: Portray>(cluster: &Cluster<P>, node: NodeId, names: &RunNames) 
         party.figure = portrait.figure;
         party.tail = portrait.tail;
         party.badge = process.badge(lang);
+        let cells = party.tail.iter_mut().chain(&mut party.badge);
+        let texts = cells.flat_map(|cell| [&mut cell.text, &mut cell.hint]).chain([&mut party.figure]);
+        texts.for_each(|text| narration::name_ballots(text, names));
         party.is_locked = process.is_locked();
         let timers = host.map(|host| host.timers.as_slice()).unwrap_or_default();
         let drawn = timers

@@ -1,5 +1,7 @@
 //! What happened, in sentences: the part that is the same for every protocol.
 
+use std::mem::discriminant;
+
 use lamplight_scenario::problems::refusal::hindrance_text;
 pub use lamplight_scenario::problems::refusal::problem_text;
 
@@ -7,15 +9,19 @@ use super::Lang;
 use super::detail::Detail;
 use super::model::{Sentence, SourceSpot};
 use super::names::{self, Form, Names, Roles, as_name};
-use super::portray::{Portray, ViolationOf};
+use super::portray::{DECISION_WEIGHT, Portray, USUAL_WEIGHT, ViolationOf};
 use crate::lang::{plural, time};
 use crate::narration;
+pub use crate::narration::{answer as named_answer, message as named_message, violation as violation_parts};
 use crate::protocol::{Effect, EffectBody, Input, NodeId};
 use crate::sim::step::Event;
 use crate::sim::{
     Address, Doer, Happening, InputKind, Intervention, InterventionOf, Jitter, LinkOptions, Problem, Unsynced,
 };
 use crate::{say, word};
+
+/// The most reasons of one step that are told. The rest are counted.
+const REASONS_MAX: usize = 4;
 
 /// What a party is called.
 pub fn address_name<P: Portray>(address: Address, options: &P::Options, lang: Lang) -> String {
@@ -28,19 +34,58 @@ pub fn leading_effect<P: Portray>(effects: &[Effect<P>]) -> Option<&Effect<P>> {
     effects.iter().rev().max_by_key(|effect| P::reason_weight(&effect.why))
 }
 
-/// A step in one sentence.
+/// A step's narration, with each reason that [matters](Portray::tells_reason), in the order of its effects.
 pub fn sentence<P: Portray>(detail: &Detail<P>, options: &P::Options, lang: Lang) -> Sentence {
-    named_sentence(detail, &Roles::<P>::new(options, lang))
+    whole_sentence(detail, &Roles::<P>::new(options, lang))
 }
 
 /// [`sentence`] with these names for nodes.
+pub(crate) fn whole_sentence<P: Portray>(detail: &Detail<P>, names: &dyn Names) -> Sentence {
+    let Some(leading) = leading_effect(&detail.effects) else { return with_reasons(detail, &[], names) };
+    let kind = |effect: &Effect<P>| (discriminant(&effect.why), P::reason_weight(&effect.why), effect.at);
+    let matters = |effect: &&Effect<P>| {
+        let weight_min = if kind(effect) == kind(leading) { USUAL_WEIGHT } else { DECISION_WEIGHT };
+        P::tells_reason(&effect.why, detail)
+            .unwrap_or(std::ptr::eq(*effect, leading) || P::reason_weight(&effect.why) >= weight_min)
+    };
+    with_reasons(detail, &Vec::from_iter(detail.effects.iter().filter(matters)), names)
+}
+
+/// A step with only its leading reason, for a caption or a story.
 pub(crate) fn named_sentence<P: Portray>(detail: &Detail<P>, names: &dyn Names) -> Sentence {
-    let leading = leading_effect(&detail.effects);
+    with_reasons(detail, leading_effect(&detail.effects).as_slice(), names)
+}
+
+/// The distinct sentences of these reasons. If there are too many, the weightiest stay.
+fn joined(reasons: &mut dyn Iterator<Item = (u8, String)>, lang: Lang) -> Option<String> {
+    let mut told: Vec<(u8, String)> = Vec::new();
+    for reason in reasons {
+        if told.iter().all(|(_, known)| *known != reason.1) {
+            told.push(reason);
+        }
+    }
+    let more = told.len().saturating_sub(REASONS_MAX);
+    for _ in 0..more {
+        let (lightest, _) = told.iter().enumerate().rev().min_by_key(|(_, (weight, _))| *weight)?;
+        told.remove(lightest);
+    }
+    let mut sentences = Vec::from_iter(told.into_iter().map(|(_, text)| text));
+    if more > 0 {
+        let s = plural(more);
+        sentences.push(say!(lang, "This step has {more} more action{s}.", "这一步还有 {more} 个动作。"));
+    }
+    (!sentences.is_empty()).then(|| sentences.join(word!(lang, " ", "")))
+}
+
+fn with_reasons<P: Portray>(detail: &Detail<P>, told: &[&Effect<P>], names: &dyn Names) -> Sentence {
+    let weight = |effect: &Effect<P>| P::reason_weight(&effect.why);
+    let leading = told.iter().rev().max_by_key(|effect| weight(effect));
     let text = names::sentence(names, &|names| {
         let gap = word!(names.lang(), " ", "");
-        let node = detail.party.and_then(Address::node);
-        let reason =
-            leading.zip(node).map(|(effect, node)| narration::reason(&effect.why, node, detail, names));
+        let reason = detail.party.and_then(Address::node).and_then(|node| {
+            let worded = |it: &&Effect<P>| (weight(it), narration::reason(&it.why, node, detail, names));
+            joined(&mut told.iter().map(worded), names.lang())
+        });
         let text = narration::step::<P>(detail, names).unwrap_or_else(|| match (&detail.happening, reason) {
             (Happening::Input { .. } | Happening::Boot, Some(reason)) => reason,
             (Happening::Answered { command, .. }, _) if detail.cause.is_none() => {
@@ -306,8 +351,8 @@ fn plain_act<P: Portray>(act: &InterventionOf<P>, names: &dyn Names) -> String {
         }
         I::Partition { groups } => {
             let list = |group: &Vec<NodeId>| listed(&group.iter().map(name).collect::<Vec<_>>(), lang);
-            let groups = groups.iter().map(list).collect::<Vec<_>>().join(" | ");
-            if groups.contains('|') {
+            let (count, groups) = (groups.len(), groups.iter().map(list).collect::<Vec<_>>().join(" | "));
+            if count > 1 {
                 say!(lang, "The network is partitioned: {groups}.", "网络分区：{groups}。")
             } else {
                 say!(
@@ -586,7 +631,8 @@ fn plain_effect<P: Portray>(effect: &Effect<P>, names: &dyn Names) -> String {
             say!(lang, "cancels the {timer} timer", "取消{timer}定时器")
         }
         EffectBody::Append { record } => {
-            let record = P::record_text(record, lang);
+            let mut record = P::record_text(record, lang);
+            narration::name_ballots(&mut record, names);
             say!(lang, "writes {record}", "写入 {record}")
         }
         EffectBody::Rewrite { records } => {

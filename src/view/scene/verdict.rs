@@ -78,7 +78,8 @@ pub fn review<P: Portray>(recording: &Recording<P>, steps: u32, lang: Lang) -> R
     named_review(recording, steps, &Roles::in_cluster(recording.head().setup(), lang))
 }
 
-pub(crate) fn named_review<P: Portray>(recording: &Recording<P>, steps: u32, names: &dyn Names) -> Review {
+/// [`review`] with these names for machines.
+pub fn named_review<P: Portray>(recording: &Recording<P>, steps: u32, names: &dyn Names) -> Review {
     let (setup, lang) = (recording.head().setup(), names.lang());
     let properties = P::properties(setup, lang);
     let mut verdicts: Vec<Verdict> = Vec::new();

@@ -6,6 +6,8 @@ use std::cell::Cell;
 use std::rc::Rc;
 use std::task::{Context, Poll, Waker};
 
+use lamplight_scenario::attachment::Attachment;
+
 use crate::adapter::subject;
 use crate::check::Checkable;
 use crate::examine::{examine, examine_deadlines, examine_harm};
@@ -57,6 +59,8 @@ struct Status {
 struct Shared {
     subject: &'static dyn Subject,
     space: Space,
+    /// The script of the source. The result keeps its names.
+    script: Option<Attachment>,
     meter: Meter,
     status: Cell<Status>,
 }
@@ -98,7 +102,8 @@ impl Job {
     }
 
     fn search_in(subject: &'static dyn Subject, request: &SearchRequest, lang: Lang) -> Result<Job, String> {
-        let shared = Shared::new(subject, request.space(subject, lang)?, Phase::Searching);
+        let shared =
+            Shared::new(subject, request.space(subject, lang)?, request.source.as_deref(), Phase::Searching);
         let (own, seed, steps_max) = (shared.clone(), request.seed, request.steps_max);
         Ok(Job { shared, state: Err(Box::pin(async move { own.search(seed, steps_max).await })) })
     }
@@ -120,7 +125,7 @@ impl Job {
             may_vary: false,
             is_for_story: false,
         };
-        let shared = Shared::new(subject, space, Phase::Shrinking);
+        let shared = Shared::new(subject, space, Some(source), Phase::Shrinking);
         let own = shared.clone();
         Ok(Job { shared, state: Err(Box::pin(async move { own.shrink_run(run, steps_max).await })) })
     }
@@ -148,7 +153,7 @@ impl Job {
                 "此协议没有可穷举的模型 {model}。"
             ));
         };
-        let shared = Shared::new(subject, space, Phase::Exploring);
+        let shared = Shared::new(subject, space, None, Phase::Exploring);
         let own = shared.clone();
         Ok(Job { shared, state: Err(Box::pin(async move { own.explore(model, &bounds).await })) })
     }
@@ -280,9 +285,11 @@ fn permille(part: u64, whole: u64) -> u64 {
 }
 
 impl Shared {
-    fn new(subject: &'static dyn Subject, space: Space, phase: Phase) -> Rc<Shared> {
+    fn new(subject: &'static dyn Subject, space: Space, source: Option<&str>, phase: Phase) -> Rc<Shared> {
         let status = Cell::new(Status { phase, runs: 0, steps: 0, states: 0, permille: 0, best: None });
-        Rc::new(Shared { subject, space, meter: Meter::default(), status })
+        let script = source.and_then(|source| Attachment::of(source).ok()?);
+        let script = script.map(|script| Attachment { place: None, ..script });
+        Rc::new(Shared { subject, space, script, meter: Meter::default(), status })
     }
 
     async fn search(&self, seed: u64, steps_max: u64) -> Ending {
@@ -393,8 +400,14 @@ impl Shared {
 
     /// The run as read back from its link, with the link and the script, if it still has the original's finding.
     async fn confirm(&self, space: &Space, run: &Run, original: &Found) -> Option<(Found, String, String)> {
-        let (link, script) = self.subject.publish(run)?;
-        let linked = self.subject.load(&link, Lang::En).ok()?;
+        let (mut link, script) = self.subject.publish(run)?;
+        let mut linked = self.subject.load(&link, Lang::En).ok()?;
+        if let Some(named) = self.script.as_ref().map(|script| script.appended_to(link.clone())) {
+            linked.setup.given = Attachment::names_in(&named, &self.subject.naming(&linked.setup));
+            if !linked.setup.given.is_empty() {
+                link = named;
+            }
+        }
         let found = match space.watching(&original.finding) {
             Watching::Harm => examine_harm(self.subject, &self.meter, &linked).await,
             Watching::Deadlines => examine_deadlines(self.subject, &self.meter, &linked).await,

@@ -24,8 +24,7 @@ fn shortened(text: String) -> String {
 /// An intervention that is about to be applied. Unlike the workbench's sentence, this says what its `event` is.
 pub(crate) fn intervention(sim: &dyn Simulation, act: &Act, event: Option<&Pending>, lang: Lang) -> String {
     let Some(event) = event else { return shortened(sim.act_text(act, lang)) };
-    let roles = sim.naming();
-    let names = roles.names(lang);
+    let names = sim.names(lang);
     let text = shortened(phrase(&names, &|names| sim.event_text(event.id, names).unwrap_or_default()));
     let text = sim.event_text(event.id, &lang).map(|_| text.as_str());
     if event.label.from.is_some() && text.is_none() {

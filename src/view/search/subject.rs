@@ -13,7 +13,7 @@ use crate::lang::{Lang, Language};
 use crate::meter::Meter;
 use crate::protocol::{ClientId, NodeId, RuleName, RuleSet};
 use crate::scene::condition::Vocabulary;
-use crate::scene::names::{Names, Naming};
+use crate::scene::names::{MachineName, Names, Naming, RunNames};
 use crate::scene::{Condition, Prompt};
 use crate::sim::network::Network;
 use crate::sim::random::Stream;
@@ -58,6 +58,8 @@ pub(crate) struct Setup {
     pub workload: Option<Workload>,
     pub chaos: Option<Chaos>,
     pub script: Vec<Scripted<Act>>,
+    /// The reader's names for the machines. Only the run that is reported has any.
+    pub given: Vec<MachineName>,
 }
 
 impl Setup {
@@ -240,7 +242,7 @@ pub(crate) trait Simulation {
     fn act_text(&self, act: &Act, lang: Lang) -> String;
     /// A pending message's contents, or a timer's name.
     fn event_text(&self, event: EventId, names: &dyn Names) -> Option<String>;
-    fn naming(&self) -> Naming;
+    fn names(&self, lang: Lang) -> RunNames;
 }
 
 /// The limits of an exhaustive exploration.

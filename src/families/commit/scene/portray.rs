@@ -316,6 +316,15 @@ impl<V: Drawn> Portray for Node<V> {
         broken_reasons::text(why, node, &names).unwrap_or_else(|| reasons::text(why, node, &names))
     }
 
+    fn reason_in_step(why: &Reason, step: &Detail<Self>, names: &dyn Names) -> Option<String> {
+        reasons::of_recovering_coordinator(why, step, &WithArticles(names))
+    }
+
+    fn tells_reason(why: &Reason, step: &Detail<Self>) -> Option<bool> {
+        let resumes = matches!(why, Reason::TellsDecisionAgain { .. } | Reason::AsksForDecision { .. });
+        (resumes && reasons::is_recovery(step)).then_some(true)
+    }
+
     fn step_text(detail: &Detail<Self>, names: &dyn Names) -> Option<String> {
         let names = &WithArticles(names);
         reasons::released_no_vote(detail, names)

@@ -703,6 +703,40 @@ pub(super) fn text(why: &Reason, id: NodeId, names: &dyn Names) -> String {
     }
 }
 
+/// Whether a node resumes its work after a restart.
+pub(super) fn is_recovery<V: Drawn>(step: &Detail<Node<V>>) -> bool {
+    step.effects.iter().any(|effect| matches!(effect.why, Reason::TakesPart { incarnation: 2.., .. }))
+}
+
+/// What a restarted coordinator finds in its log.
+pub(super) fn of_recovering_coordinator<V: Drawn>(
+    why: &Reason,
+    step: &Detail<Node<V>>,
+    names: &dyn Names,
+) -> Option<String> {
+    let coordinator = step.before.as_ref()?.coordinator().filter(|_| is_recovery(step))?;
+    let (lang, node) = (names.lang(), names.of(COORDINATOR));
+    let t = transaction_text(why.transaction().unwrap_or_default(), names);
+    Some(match why {
+        Reason::TakesPart { .. } if coordinator.transactions().next().is_none() => say!(
+            lang,
+            "{node} has recovered from its log and finds no unfinished transaction there.",
+            "{node} 已从日志恢复，其中没有未完成的事务。"
+        ),
+        Reason::TellsDecisionAgain { outcome: Outcome::Commit, .. } => say!(
+            lang,
+            "{node} finds a commit record for {t} and resends that decision.",
+            "{node} 找到 {t} 的提交记录，重发该决定。"
+        ),
+        Reason::TellsDecisionAgain { outcome: Outcome::Abort, .. } => say!(
+            lang,
+            "{node} finds {t} without a commit record and sends the decision: abort.",
+            "{node} 发现 {t} 没有提交记录，于是发送决定：中止。"
+        ),
+        _ => return None,
+    })
+}
+
 /// The sentence of a no vote that has waited for fsync. The participant aborted in an earlier step.
 pub(super) fn released_no_vote<V: Drawn>(detail: &Detail<Node<V>>, names: &dyn Names) -> Option<String> {
     let is_synced = matches!(detail.happening, Happening::Input { kind: InputKind::Synced, .. });

@@ -42,3 +42,22 @@ fn a_finished_message_is_said_to_wait_only_if_it_does() {
         .break_rules
         .finish_before_durable = true)));
 }
+
+#[test]
+fn a_restarted_coordinator_says_what_it_finds_and_what_it_does() {
+    let recovery = |script: &str| {
+        let report =
+            lamplight_scene::registry::run_script(lamplight_commit::PROTOCOLS, script, None, Lang::En);
+        let run = report.run.unwrap();
+        let mut texts = run.sentences(1, run.cursor(), Lang::En).into_iter().map(|sentence| sentence.text);
+        texts.find(|text| text.contains("has recovered")).unwrap()
+    };
+    let told = recovery(include_str!("field/coordinator-recovery.lamp"));
+    assert_eq!(
+        told.matches("The coordinator finds a commit record for t1.1 and resends").count(),
+        1,
+        "{told}"
+    );
+    let told = recovery("protocol two-phase-commit\nwait 100ms\ncrash n1\nrestart n1\nwait 100ms");
+    assert!(told.ends_with("finds no unfinished transaction there."), "{told}");
+}

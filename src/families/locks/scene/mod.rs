@@ -285,6 +285,11 @@ impl Portray for Locks {
         reasons::weight(why, Self::is_milestone(why))
     }
 
+    fn tells_reason(why: &Reason, step: &lamplight_scene::detail::Detail<Self>) -> Option<bool> {
+        let releases = step.effects.iter().any(|effect| matches!(effect.why, Reason::ReleasesEarly));
+        (releases && matches!(why, Reason::Acquires { .. })).then_some(false)
+    }
+
     fn fields(&self, _: &Options, names: &dyn Names) -> Vec<Field> {
         facts::fields(self, names.lang())
     }

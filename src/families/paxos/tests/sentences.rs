@@ -83,3 +83,25 @@ fn a_finding_is_in_the_language_of_the_reader() {
     assert!(english.contains("promise") && !english.contains("Some("), "{english}");
     assert!(chinese.contains("承诺") && !chinese.contains("promise"), "{chinese}");
 }
+
+#[test]
+fn inspect_writes_the_ballot_of_a_named_proposer_as_the_narration_does() {
+    use lamplight_scene::names::named_tables;
+    use lamplight_scene::workbench::Selection;
+
+    let script = "protocol paxos\nname n2 \"Quinn\"\nQuinn proposes tea\nexpect sends accepted";
+    let report = lamplight_scene::registry::run_script(lamplight_paxos::PROTOCOLS, script, None, Lang::En);
+    let mut run = report.run.unwrap();
+    run.name_after(&report.guide);
+    let stage = run.frame(Lang::En).stage;
+    let messages = stage.messages.iter().map(|message| Selection::Message(message.id));
+    let selections = messages.chain([Selection::Party(N3.into()), Selection::Step(run.cursor())]);
+    let mut shown = Vec::from_iter(selections.map(|it| format!("{:?}", run.inspect_folded(it, Lang::En))));
+    shown.push(format!("{stage:?}"));
+    for table in 0..run.tables(0, Lang::En).len() {
+        shown.push(format!("{:?}", named_tables(run.tables(table, Lang::En), &run.naming(), Lang::En)));
+    }
+    assert!(shown.iter().any(|text| text.contains("1.2")));
+    shown.retain(|text| text.contains("1.n2"));
+    assert!(shown.is_empty(), "{shown:#?}");
+}

@@ -334,6 +334,10 @@ impl Portray for Server {
         reasons_in_step::text(why, step, names)
     }
 
+    fn tells_reason(why: &Reason, step: &Detail<Self>) -> Option<bool> {
+        reasons_in_step::is_told(why, step)
+    }
+
     fn step_text(detail: &Detail<Self>, names: &dyn Names) -> Option<String> {
         if let Some(text) = reasons_in_step::repeated_operation(detail, names.lang()) {
             return Some(text);

@@ -52,7 +52,43 @@ pub(super) fn text(why: &Reason, step: &Detail<Server>, names: &dyn Names) -> Op
                 "{node} 将 {client} 的命令追加到日志索引 {index}。"
             )
         }
+        Reason::Appended { leader, .. } => {
+            let mut indexes = step.effects.iter().filter_map(|effect| match effect.why {
+                Reason::Appended { index, .. } => Some(index),
+                _ => None,
+            });
+            let first = indexes.next()?;
+            let last = indexes.next_back().filter(|last| *last > first)?;
+            say!(
+                lang,
+                "{node} appends entries {first} to {last} from {leader}'s AppendEntries and waits for fsync.",
+                "{node} 追加 {leader} 通过 AppendEntries 发来的条目 {first} 到 {last}，等待 fsync。"
+            )
+        }
+        Reason::HigherTerm { from, term, old_term }
+            if step.effects.iter().any(|effect| matches!(effect.why, Reason::SteppedDown { .. })) =>
+        {
+            say!(
+                lang,
+                "{node} sees a higher term from {from} and moves from term {old_term} to {term}.",
+                "{node} 发现 {from} 的任期更高，将任期从 {old_term} 更新为 {term}。"
+            )
+        }
         _ => return None,
+    })
+}
+
+/// The cause of a step-down is always told. A reason that another one's sentence already has is not.
+pub(super) fn is_told(why: &Reason, step: &Detail<Server>) -> Option<bool> {
+    use Reason as R;
+    step.effects.iter().find_map(|other| match (why, other.why) {
+        (R::HeardFromLeader { .. } | R::NonVoterHeardFromLeader { .. }, R::SteppedDown { .. }) => Some(true),
+        (
+            R::SteppedDown { .. },
+            R::LostQuorum { .. } | R::JointQuorumChecked { .. } | R::RemovedLeaderStepsDown { .. },
+        )
+        | (R::ConfigurationAppended { .. }, R::ChangedBeforeOwnCommit { .. }) => Some(false),
+        _ => None,
     })
 }
 

@@ -101,3 +101,28 @@ fn a_contested_election_of_nine_counts_only_the_nodes_that_refuse() {
     }
     assert!(captions.contains("vote") && !captions.contains("9 nodes already voted"), "{captions}");
 }
+
+/// The narration of the steps of a script that mention something.
+fn steps_with(script: &str, part: &str) -> Vec<String> {
+    let run =
+        lamplight_scene::registry::run_script(lamplight_raft::PROTOCOLS, script, None, Lang::En).run.unwrap();
+    let texts = run.sentences(1, run.cursor(), Lang::En).into_iter().map(|sentence| sentence.text);
+    texts.filter(|text| text.contains(part)).collect()
+}
+
+#[test]
+fn a_step_tells_every_entry_that_it_appends() {
+    assert_eq!(
+        steps_with(include_str!("field/batch-sentence.lamp"), "n2 appends"),
+        ["n2 appends entries 2 to 6 from n1's AppendEntries and waits for fsync."]
+    );
+}
+
+#[test]
+fn a_leader_that_steps_down_says_why() {
+    let isolated = include_str!("field/step-down-reason.lamp");
+    assert_eq!(
+        steps_with(isolated, "steps down"),
+        ["n1 steps down in term 1: CheckQuorum finds 1 active node, and a quorum needs 2."]
+    );
+}

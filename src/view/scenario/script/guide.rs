@@ -19,8 +19,9 @@ use crate::condition::Claim;
 use crate::lang::{Lang, Language};
 use crate::naming::{Deployment, MachineName, NAME_CHARS_MAX, Naming};
 use crate::plan::{Observation, Party, Pattern, Statement, Treatment};
-use crate::protocol::NodeId;
+use crate::protocol::{ClientId, NodeId};
 use crate::sim::Address;
+use crate::sim::limits::{CLIENTS_MAX, NODES_MAX};
 use crate::spelling::same_name;
 use crate::{say, word};
 
@@ -600,6 +601,34 @@ pub(super) fn addressed_names(lines: &[Words<'_>]) -> Naming {
         }
     }
     naming
+}
+
+/// The names that a script gives to machines that it calls by address or by one of these `roles`, without running it.
+pub fn given_names(script: &str, slots: &[Slot], roles: &Naming) -> Vec<MachineName> {
+    let read = |line: &Line<'_>| {
+        let mut words = line.words(Lang::En);
+        words.takes("name").then_some(())?;
+        let (first, mut ahead) = (words.peek(), words);
+        let index = |letter| u16::try_from(index_of(first, letter)?).ok();
+        let address = index('n').map(|it| NodeId(it).into()).or(index('c').map(|it| ClientId(it).into()));
+        let (address, length) = address.map(|address| (address, 1)).or_else(|| {
+            let (node, length) = roles.longest(&mut std::iter::repeat_with(|| ahead.take()))?;
+            Some((Address::Node(node), length))
+        })?;
+        for _ in 0..length {
+            words.take();
+        }
+        let (name, short) = full_and_short(&mut words).ok()?;
+        Some(MachineName { address, name, short })
+    };
+    let lines = super::slots::read(script, slots, Lang::En).map(|script| script.lines).unwrap_or_default();
+    let mut given: Vec<MachineName> = Vec::new();
+    for name in lines.iter().filter_map(read).take(usize::from(NODES_MAX + CLIENTS_MAX)) {
+        if given.iter().all(|other| other.address != name.address) {
+            given.push(name);
+        }
+    }
+    given
 }
 
 /// Whether one of these `name` lines gives this name.

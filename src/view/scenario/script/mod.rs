@@ -26,7 +26,7 @@ mod words;
 
 pub use controls::{Control, ControlKind, ControlValue};
 pub use goals::ReaderGoal;
-pub use guide::{Chapter, Guide, HEADLINE, KEY, Stop, StopParts};
+pub use guide::{Chapter, Guide, HEADLINE, KEY, Stop, StopParts, given_names};
 pub use header::{Source, Start, protocol_of};
 pub use markup::{Caption, Piece, Style};
 pub use print::{lines, print};

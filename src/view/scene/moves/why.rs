@@ -52,7 +52,12 @@ pub(super) fn subject<P: Portray>(
     let decisive =
         decisive.as_ref().filter(|it| is_meant(it) && (steps.len() == 1 || weight(it) >= Some(WEIGHT_USUAL)));
     let detail = decisive.or_else(|| details.iter().filter(is_meant).max_by_key(|detail| weight(detail)))?;
-    let sentence = words::caption(recording, detail, names);
+    let sentence = match detail.happening {
+        crate::sim::Happening::Input { .. } => {
+            telling::whole_sentence(detail, &crate::names::WithArticles(&names.for_picture()))
+        }
+        _ => words::caption(recording, detail, names),
+    };
     Some(Subject {
         step: detail.index + 1,
         narration: sentence.text,

@@ -217,7 +217,7 @@ impl<P: Portray> Narrator for Words<P> {
     }
 }
 
-/// The whole narration of a step, in the words of the picture.
+/// A step with its leading reason, in the words of the picture.
 pub(crate) fn caption<P: Portray>(
     recording: &Recording<P>,
     detail: &Detail<P>,
@@ -238,7 +238,7 @@ pub(crate) fn narrated<P: Portray>(
     detail: &Detail<P>,
     names: &RunNames,
 ) -> Sentence {
-    let sentence = telling::named_sentence(detail, names);
+    let sentence = telling::whole_sentence(detail, names);
     let on_event = match &detail.happening {
         Happening::Intervention { act, .. } if act.event().is_some() && detail.violation.is_none() => {
             event_intervention(recording, act, detail.index, names)

@@ -50,8 +50,9 @@ impl Account {
                 outputs.push(telling::named_effect(effect, names));
             }
         }
-        let fields =
+        let mut fields =
             detail.after.as_ref().map(|node| node.fields(options, &names.lang())).unwrap_or_default();
+        fields.iter_mut().for_each(|field| narration::name_ballots(&mut field.value, names));
         Some(Account {
             node,
             reasons: by_weight(reasons),

@@ -226,7 +226,8 @@ impl<'a, P: Portray> Narrator<'a, P> {
             return Vec::new();
         };
         let lang = self.names.lang();
-        let portrait = process.portrait(node, &self.recording.head().setup().options, lang);
+        let mut portrait = process.portrait(node, &self.recording.head().setup().options, lang);
+        narration::name_ballots(&mut portrait.figure, &self.names);
         let mut cells: Vec<Cell> = portrait.tail;
         cells.drain(..cells.len().saturating_sub(CELLS_MAX));
         // Only the workbench's tables have a key to the marks of forced and non-forced writes.

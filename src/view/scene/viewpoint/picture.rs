@@ -29,7 +29,8 @@ pub(super) struct Own {
 
 impl Own {
     pub(super) fn of<P: Portray>(process: &P, node: NodeId, options: &P::Options, names: &RunNames) -> Own {
-        let portrait = process.portrait(node, options, names.lang());
+        let mut portrait = process.portrait(node, options, names.lang());
+        narration::name_ballots(&mut portrait.figure, names);
         let mut parts = (P::VIEWPOINT.state)(process, node, options, names);
         if parts.is_empty() {
             let cells = process.badge(names.lang()).into_iter().chain(portrait.tail);

@@ -32,7 +32,7 @@ pub(super) fn erase_setup<P: Participant>(setup: &ClusterSetup<P>) -> Setup {
     let ClusterSetup { nodes, clients, network, disk, client, workload, chaos, .. } = *setup;
     let script = setup.script.iter().map(erase_scripted::<P>).collect();
     let options = Rc::new(value_of(&setup.options));
-    Setup { nodes, clients, options, network, disk, client, workload, chaos, script }
+    Setup { nodes, clients, options, network, disk, client, workload, chaos, script, given: Vec::new() }
 }
 
 pub(super) fn typed_setup<P: Participant>(setup: &Setup) -> Option<ClusterSetup<P>> {

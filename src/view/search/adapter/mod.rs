@@ -8,6 +8,7 @@ use std::marker::PhantomData;
 use std::rc::Rc;
 use std::sync::Arc;
 
+use lamplight_scenario::attachment::Attachment;
 use lamplight_scenario::saved::timed_interventions;
 use serde_json::Value;
 
@@ -21,10 +22,10 @@ use crate::protocol::{RuleName, RuleSet};
 use crate::scene::condition::Vocabulary;
 use crate::scene::load::link_of;
 use crate::scene::load::load;
-use crate::scene::names::{Naming, naming};
+use crate::scene::names::{Naming, given_run_names, naming};
 use crate::scene::scenario::Scenario;
 use crate::scene::scenario::json::value_of;
-use crate::scene::verdict::verdicts;
+use crate::scene::verdict::named_review;
 use crate::scene::verdict::wording::history_name;
 use crate::scene::{Portray, Prompt};
 use crate::sim::random::Stream;
@@ -102,9 +103,9 @@ impl<P: Checkable + Portray> Subject for Adapter<P> {
         seed: u64,
         watching: Watching<'a>,
     ) -> Option<Box<dyn Simulation + 'a>> {
-        let setup = typed_setup::<P>(setup)?;
-        setup.check().ok()?;
-        Some(Box::new(Running::new(Cluster::new(Arc::new(setup), seed), watching)))
+        let typed = typed_setup::<P>(setup)?;
+        typed.check().ok()?;
+        Some(Box::new(Running::new(Cluster::new(Arc::new(typed), seed), watching, setup.given.clone())))
     }
 
     fn check(&self, base: Option<&Setup>, nodes: u16, rule: Option<u8>, seed: u64) -> (u32, Option<Run>) {
@@ -142,8 +143,10 @@ impl<P: Checkable + Portray> Subject for Adapter<P> {
     }
 
     fn evidence(&self, link: &str, property: &str, lang: Lang) -> Option<String> {
-        let (_, recording) = load::<P>(link).ok()?;
-        let verdicts = verdicts(&recording, recording.steps(), lang);
+        let (Scenario { setup, .. }, recording) = load::<P>(link).ok()?;
+        let given = Attachment::names_in(link, &naming::<P>(setup.nodes, &setup.options));
+        let names = given_run_names(&setup, &given, lang);
+        let verdicts = named_review(&recording, recording.steps(), &names).verdicts;
         verdicts.into_iter().find(|verdict| verdict.property == property)?.evidence
     }
 

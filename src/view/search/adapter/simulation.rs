@@ -10,7 +10,7 @@ use crate::check::{Checkable, Judgement};
 use crate::lang::Lang;
 use crate::protocol::{ClientId, Disposition, EffectBody, Input, NodeId};
 use crate::scene::condition::Watch;
-use crate::scene::names::{Names, Naming, Roles, naming};
+use crate::scene::names::{MachineName, Names, RunNames, given_run_names};
 use crate::scene::{Portray, telling};
 use crate::sim::cluster::{body_code, kind_code};
 use crate::sim::network::Network;
@@ -36,10 +36,11 @@ struct Observer<'a, P: Checkable + Portray> {
     watching: Watching<'a>,
     last: LastStep,
     last_loss: Option<Loss>,
+    given: Vec<MachineName>,
 }
 
 impl<'a, P: Checkable + Portray> Running<'a, P> {
-    pub(super) fn new(cluster: Cluster<P>, watching: Watching<'a>) -> Self {
+    pub(super) fn new(cluster: Cluster<P>, watching: Watching<'a>, given: Vec<MachineName>) -> Self {
         let rules = if matches!(watching, Watching::Safety) { Rules::All } else { Rules::None };
         let observer = Observer {
             examiner: Examiner::new(&cluster, Limits { rules, ..Limits::NONE }),
@@ -50,6 +51,7 @@ impl<'a, P: Checkable + Portray> Running<'a, P> {
             watching,
             last: LastStep::default(),
             last_loss: None,
+            given,
         };
         Running { cluster, scratch: Scratch::default(), observer }
     }
@@ -126,7 +128,7 @@ impl<P: Checkable + Portray> Observer<'_, P> {
                 return None;
             }
             let sentence = Text::of(&|lang| {
-                telling::named_violation::<P>(violation, &Roles::in_cluster(cluster.setup(), lang))
+                telling::named_violation::<P>(violation, &given_run_names(cluster.setup(), &self.given, lang))
             });
             return Some(Finding {
                 kind: Kind::Invariant,
@@ -325,23 +327,23 @@ impl<P: Checkable + Portray> Simulation for Running<'_, P> {
     }
 
     fn act_text(&self, act: &Act, lang: Lang) -> String {
-        let text = |act| telling::named_act::<P>(&act, &Roles::in_cluster(self.cluster.setup(), lang));
+        let text = |act| telling::named_act::<P>(&act, &self.names(lang));
         typed_act::<P>(act).map(text).unwrap_or_default()
     }
 
     fn event_text(&self, event: EventId, names: &dyn Names) -> Option<String> {
         Some(match &self.cluster.queue().get(event)?.event {
             Event::Message(sent) => match &sent.body {
-                Body::Peer(message) => P::message_text(message, names),
+                Body::Peer(message) => telling::named_message::<P>(message, names),
                 Body::Request { command, .. } => P::command_text(command),
-                Body::Answer { answer, .. } => P::answer_text(answer, names),
+                Body::Answer { answer, .. } => telling::named_answer::<P>(answer, names),
             },
             Event::Timer { timer, .. } => P::timer_name(*timer, names.lang()),
             _ => return None,
         })
     }
 
-    fn naming(&self) -> Naming {
-        naming::<P>(self.cluster.setup().nodes, &self.cluster.setup().options)
+    fn names(&self, lang: Lang) -> RunNames {
+        given_run_names(self.cluster.setup(), &self.observer.given, lang)
     }
 }

@@ -4,6 +4,7 @@ mod history;
 mod observer;
 mod status;
 
+use lamplight_scenario::attachment::Attachment;
 use serde::Serialize;
 
 use self::observer::Observer;
@@ -12,6 +13,7 @@ use crate::check::evidence::in_language;
 use crate::lang::Lang;
 use crate::scene::Portray;
 use crate::scene::load::load;
+use crate::scene::names::{MachineName, naming};
 use crate::sim::Recording;
 
 /// The most steps that are checked.
@@ -40,12 +42,15 @@ pub(crate) struct CheckedRun<P: Checkable> {
     saved_cursor: u32,
     recording: Recording<P>,
     observer: Observer<P>,
+    given: Vec<MachineName>,
 }
 
 impl<P: Checkable + Portray> CheckedRun<P> {
     pub(crate) fn open(source: &str, lang: Lang) -> Result<Self, String> {
         let (scenario, recording) = load::<P>(source).map_err(|cause| cause.text(lang))?;
-        Ok(CheckedRun { saved_cursor: scenario.cursor, observer: Observer::new(&recording, lang), recording })
+        let given = Attachment::names_in(source, &naming::<P>(scenario.setup.nodes, &scenario.setup.options));
+        let observer = Observer::new(&recording, lang);
+        Ok(CheckedRun { saved_cursor: scenario.cursor, observer, recording, given })
     }
 
     pub(crate) fn at(&mut self, cursor: Option<u32>, lang: Lang) -> Properties {
@@ -58,7 +63,8 @@ impl<P: Checkable + Portray> CheckedRun<P> {
         }
         in_language(lang, || self.observer.advance(&self.recording, end));
         let is_cut_short = wanted > self.observer.steps() && self.observer.is_at_limit();
-        let findings = in_language(lang, || self.observer.findings(&self.recording, is_cut_short));
+        let findings =
+            in_language(lang, || self.observer.findings(&self.recording, &self.given, is_cut_short));
         let moment = |step| Moment { step, time_us: self.recording.time_at(step) };
         Properties {
             checked: moment(findings.steps),

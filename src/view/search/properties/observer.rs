@@ -10,9 +10,10 @@ use crate::check::replay::{self, Replay};
 use crate::lang::Lang;
 use crate::protocol::ClientId;
 use crate::scene::Portray;
-use crate::scene::names::{Roles, phrase, sentence};
+use crate::scene::names::{MachineName, given_run_names, phrase, sentence};
 use crate::scene::property::Property;
 use crate::scene::scenario::json::value_of;
+use crate::scene::telling::{named_answer, violation_parts};
 use crate::scene::verdict::{Hazard, HazardWatch};
 use crate::scene::verdict::{named_evidence, named_findings};
 use crate::sim::{ClusterSetup, Recording};
@@ -87,16 +88,21 @@ impl<P: Checkable + Portray> Observer<P> {
         }
     }
 
-    pub(super) fn findings(&self, recording: &Recording<P>, is_cut_short: bool) -> Findings {
+    pub(super) fn findings(
+        &self,
+        recording: &Recording<P>,
+        given: &[MachineName],
+        is_cut_short: bool,
+    ) -> Findings {
         let lang = self.lang;
         let steps = self.steps();
         let cluster = self.replay.cluster();
         let setup: &ClusterSetup<P> = cluster.setup();
         let history = self.replay.examiner().clients().until(steps);
         let checkers = self.replay.examiner().checkers();
-        let names = Roles::in_cluster(setup, lang);
+        let names = given_run_names(setup, given, lang);
         let named = |evidence: String| named_evidence(&evidence, setup.nodes, &names);
-        let answer_text = |answer: &P::Answer| phrase(&names, &|names| P::answer_text(answer, names));
+        let answer_text = |answer: &P::Answer| phrase(&names, &|names| named_answer::<P>(answer, names));
         let interval = |operation: &OperationOf<P>| Interval {
             client: operation.client,
             text: P::command_text(&operation.command),
@@ -111,7 +117,7 @@ impl<P: Checkable + Portray> Observer<P> {
                 violations.push((
                     index + 1,
                     name,
-                    sentence(&names, &|names| P::violation_text(violation, names).1),
+                    sentence(&names, &|names| violation_parts::<P>(violation, names).1),
                 ));
             }
         }

@@ -178,3 +178,26 @@ fn invalid_requests_are_refused_with_the_reason() {
     assert!(checker.start_exploration(r#"{"model": 0}"#, "en").unwrap_err().contains("no model"));
     assert_eq!(checker.advance(1, "zh").unwrap_err(), "尚未开始搜索。");
 }
+
+#[test]
+fn a_counterexample_keeps_the_names_of_its_source() {
+    use lamplight_scenario::attachment::{Attachment, Place};
+
+    let nodes = (1..=5).map(|node| format!("name n{node} \"host-{node}\"\n"));
+    let clients = (1..=9).map(|client| format!("name c{client} \"app-{client}\"\n"));
+    let attachment = Attachment {
+        script: format!("protocol paxos\n{}", String::from_iter(nodes.chain(clients))),
+        seed: None,
+        settings: Vec::new(),
+        slots: Vec::new(),
+        place: Some(Place { stop: 0, fork: None }),
+        edition: Default::default(),
+    };
+    let failure = failure_of_check::<Synod>("ignore_accepted_value", &|_| true);
+    let result = &shrink::<Synod>(&attachment.appended_to(failure), 100_000)["result"];
+    let told = format!("{} {}", result["explanation"], result["interventions"]);
+    assert!(told.contains("host-"), "{told}");
+    assert_eq!(lamplight_testkit::narration::unknown_node(&told, 0), None, "{told}");
+    let kept = Attachment::of(result["link"].as_str().unwrap()).unwrap();
+    assert_eq!(kept, Some(Attachment { place: None, ..attachment }));
+}

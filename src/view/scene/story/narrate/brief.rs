@@ -6,15 +6,13 @@ use crate::names::{self, Names};
 use crate::narration;
 use crate::playback::Parties;
 use crate::playback::because::Grounds;
+use crate::portray::DECISION_WEIGHT;
 use crate::protocol::EffectBody;
 use crate::sim::{Address, Happening, Intervention};
 use crate::story::log::Record;
 use crate::story::passages::first_sentence;
 use crate::story::select::{Need, Selection};
 use crate::{Portray, say, telling};
-
-/// A lighter step is routine, and a story leaves its reason out.
-const DECISION_WEIGHT: u8 = 8;
 
 impl<P: Portray> Narrator<'_, P> {
     /// `None` for a step that needs its full sentence.
@@ -25,7 +23,7 @@ impl<P: Portray> Narrator<'_, P> {
             Happening::Answered { command, answer, .. } if detail.cause.is_some() => {
                 let (command, answer) = (P::command_text(command), narration::answer::<P>(answer, names));
                 let send = self.log.first_attempt(record).and_then(|index| selection.picks.get(&index));
-                let is_told = send.is_some_and(|it| it.need > Need::None);
+                let (party, is_told) = (names.party(party), send.is_some_and(|it| it.need > Need::None));
                 Some(match is_told {
                     true => say!(lang, "{party} is told: {answer}.", "{party} 收到响应：{answer}。"),
                     false => say!(
