@@ -10,7 +10,7 @@ try {
 
 // A link may have passed through a mail or a sentence, which adds percent-encoding and final punctuation. These are the links
 // that name a scenario or a tour. One that holds a whole run or script is repaired where it is decoded.
-for (const [part, shape] of [["hash", /^#[\w-]+\/[\w-]+(\?[\w=&]+)?$/], ["search", /^\?((tour|rev|stop|whatif|view|explain|protocol|lang)=[\w/-]+(&|$))+$/]]) {
+for (const [part, shape] of [["hash", /^#[\w-]+\/[\w-]+(\?[\w=&]+)?$/], ["search", /^\?((tour|rev|stop|whatif|step|why|view|explain|protocol|lang)=[\w/-]+(&|$))+$/]]) {
   try {
     let plain = location[part];
     for (let round = 0; round < 4; round += 1) plain = decodeURIComponent(plain);

@@ -132,7 +132,7 @@ fn other_settings_and_another_seed_run_a_script_again_and_its_link_opens_that_ru
         panic!("it was opened")
     };
     assert_eq!(wrong[0].path, "nodes");
-    now(remote.enter_tour(None));
+    now(remote.open_place(None));
     let mut linked = host();
     linked.open_text(&now(remote.shared_link()), None, Lang::En).unwrap();
     assert_eq!(figure_of(&mut linked), expected);

@@ -22,6 +22,7 @@ pub mod moves;
 pub mod names;
 pub mod narration;
 pub mod pictures;
+pub mod place;
 pub mod playback;
 pub mod points;
 pub mod properties;

@@ -155,12 +155,7 @@ impl Monkey {
     fn share(&mut self, open: &dyn Fn(&str) -> Box<dyn Workbench>) {
         self.note("share");
         let mut receiver = watch(open(&self.player.bench().link()), self.glides);
-        if let Some(place) = self.player.moves_place() {
-            receiver.resume_moves(place);
-        }
-        if let Some(shot) = shot(&self.player) {
-            receiver.show_beat(shot.bookmark);
-        }
+        receiver.open_place(self.player.place());
         assert_eq!(seen(&mut receiver), seen(&mut self.player), "{} the link shows something else", self.log);
     }
 

@@ -2,7 +2,7 @@
 
 use lamplight_scene::commentary::{Commentary, Press, Span};
 use lamplight_scene::draw::{StageLayout, View};
-use lamplight_scene::player::{ScriptSource, TourPlace};
+use lamplight_scene::player::{Place, ScriptSource};
 use lamplight_scene::registry::Protocol;
 use lamplight_scene::tour::TourView;
 use lamplight_scene::workbench::Layouts;
@@ -31,7 +31,7 @@ impl Script {
         assert!(failed.is_empty(), "{failed:#?}");
         let mut player = Player::of_script(source, report).unwrap();
         player.set_beats(Some(Lang::En));
-        player.enter_tour(TourPlace { stop, ..TourPlace::default() }).unwrap();
+        player.open_place(Place::at_stop(stop)).unwrap();
         player
     }
 
@@ -89,7 +89,7 @@ impl Script {
             for (action, is_early) in actions.iter().flat_map(|action| [(action, false), (action, true)]) {
                 let trail = format!("{action:?} at stop {stop}, early: {is_early}");
                 let mut player = self.player_at(stop.saturating_sub(usize::from(is_early)));
-                if player.tour_place().unwrap().stop < *stop {
+                if place(&player).stop < *stop {
                     player.step_beat(true);
                     let invitation = stops[*stop].invitation.as_ref().unwrap().get(Lang::En).to_string();
                     assert_eq!(
@@ -164,7 +164,8 @@ impl Script {
         }
     }
 
-    /// The strip has these results, and the fork of each plays to an explanation of every band. Next then returns.
+    /// The strip has these results, and the fork of each plays to an explanation of every band, which has its own
+    /// answer to *Why?*. Next then returns.
     pub fn check_strip(self, expected: &[&str]) {
         let results = self.results();
         assert_eq!(Vec::from_iter(results.iter().map(|(label, _)| label)), expected);
@@ -177,6 +178,10 @@ impl Script {
                 assert!(elapsed_us <= 15_000_000, "“{label}” takes {elapsed_us} µs");
                 let text = said(&player).text();
                 assert!(!text.is_empty() && !explanations.contains(&text), "“{label}”: {text}");
+                player.press(Press::Why(true), Lang::En).unwrap();
+                let why = said(&player).why.unwrap();
+                assert!(why.step.is_none() && why.title != "Why?", "“{label}” has no `why`: {why:?}");
+                player.press(Press::Why(false), Lang::En).unwrap();
                 explanations.push(text);
             }
             player.press(Press::Next, Lang::En).unwrap();

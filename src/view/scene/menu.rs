@@ -70,7 +70,20 @@ pub fn of_party(stage: &Stage, address: Address, operations: &[(NodeId, Prompt)]
             vec![Action::LoseDisk { node }],
         )
     });
-    extend_group(&mut entries, wipe.map(|wipe| Entry { is_harsh: true, is_basic: !party.up, ..wipe }));
+    let wipe = wipe.map(|wipe| Entry { is_harsh: true, is_basic: !party.up, ..wipe });
+    // A plain crash leaves the messages in the network. A tour's strip loses them, and so can the reader.
+    let in_flight = stage.messages.iter().filter(|it| it.from == address && it.fate != Fate::Lost);
+    let drops = Vec::from_iter(in_flight.map(|message| Action::Drop { event: message.id }));
+    let lossy_crash = address.node().filter(|_| party.up && !drops.is_empty()).map(|node| {
+        let entry = named(
+            "lossy_crash",
+            word!(lang, "Lose its messages and crash", "断电并丢失在途消息"),
+            &|name| say!(lang, "Lose {name}’s messages and crash it", "让 {name} 断电并丢失在途消息"),
+            [drops, vec![crash_of(node)]].concat(),
+        );
+        Entry { is_harsh: true, is_basic: false, ..entry }
+    });
+    extend_group(&mut entries, lossy_crash.into_iter().chain(wipe));
     entries
 }
 
@@ -78,6 +91,10 @@ fn extend_group(entries: &mut Vec<Entry>, group: impl IntoIterator<Item = Entry>
     let first = entries.len();
     entries.extend(group);
     entries.get_mut(first).into_iter().for_each(|entry| entry.begins_group = first > 0);
+}
+
+fn crash_of(node: NodeId) -> Action {
+    Action::Crash { node, unsynced: Unsynced::Torn, unsent: 0 }
 }
 
 /// The first entry crashes the node, or restarts it.
@@ -94,7 +111,7 @@ pub fn power(party: &Party, node: NodeId, lang: Lang) -> Vec<Entry> {
         "crash",
         word!(lang, "Crash", "崩溃"),
         &|name| say!(lang, "Crash {name}", "让 {name} 崩溃"),
-        Action::Crash { node, unsynced: Unsynced::Torn, unsent: 0 },
+        crash_of(node),
     );
     let pause = match party.paused {
         true => named(

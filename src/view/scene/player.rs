@@ -12,8 +12,8 @@ use crate::sim::{Address, Intervention, Problem};
 use reading::Reading;
 
 pub use command::{Change, Command, Notice};
-pub use own_run::MovesPlace;
-pub use script::{SavedRun, ScriptSource, TourPlace};
+pub use place::{Place, Position, SavedRun};
+pub use script::ScriptSource;
 pub use script_controls::ControlsView;
 
 mod beats;
@@ -24,6 +24,8 @@ mod controls;
 pub mod figure;
 mod moves;
 mod own_run;
+#[allow(missing_docs, reason = "internal, and most names explain themselves")]
+mod place;
 mod reading;
 mod repairs;
 mod replaced;
@@ -143,7 +145,7 @@ pub struct Player {
     beats: Option<Lang>,
     playback: Playback,
     /// What was shown before each of the latest presses of Next, so that Back returns exactly there.
-    trail: Vec<beats::Place>,
+    trail: Vec<beats::Mark>,
     script: Option<script::Script>,
     /// The reader's place among the script's stops, once they have entered its tour.
     tour: Option<Tour>,
@@ -213,7 +215,7 @@ struct Words {
     forward: bool,
     /// The cursor position that it began at.
     from: u32,
-    place: Place,
+    region: Region,
     /// The next cursor position to look at.
     next: u32,
     lang: Lang,
@@ -221,7 +223,7 @@ struct Words {
 
 /// Where a search looks.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-enum Place {
+enum Region {
     /// In the direction that was asked for, as far as anything is recorded.
     Onwards,
     /// A little further, in what is not recorded yet, and will be only if it is found there.
@@ -329,6 +331,11 @@ impl Player {
     /// Whether a single step is shown as a movement; not for those who prefer reduced motion.
     pub fn set_glides(&mut self, glides: bool) {
         self.glides = glides;
+    }
+
+    /// See [`Player::set_glides`].
+    pub fn glides(&self) -> bool {
+        self.glides
     }
 
     /// Whether stretches in which nothing happens pass quickly, as in a player of terminal sessions.
@@ -856,33 +863,34 @@ impl Player {
         self.stop(&mut change);
         let from = self.bench.cursor();
         let next = if forward { from + 1 } else { from.saturating_sub(1) };
-        self.search = Some(Search::Words(Words { query, forward, from, place: Place::Onwards, next, lang }));
+        self.search =
+            Some(Search::Words(Words { query, forward, from, region: Region::Onwards, next, lang }));
         change
     }
 
     /// Goes on searching somewhere else.
-    fn search_in(&mut self, place: Place, next: u32, words: Words) -> Change {
-        self.search = Some(Search::Words(Words { place, next, ..words }));
+    fn search_in(&mut self, region: Region, next: u32, words: Words) -> Change {
+        self.search = Some(Search::Words(Words { region, next, ..words }));
         Change::default()
     }
 
     /// Looks at some more steps.
     fn search_on(&mut self, mut words: Words) -> Change {
-        let Words { query, forward, from, place, next, lang } = &words;
+        let Words { query, forward, from, region, next, lang } = &words;
         let recorded = self.bench.recorded();
-        let last = if *place == Place::Before { from.saturating_sub(1) } else { recorded };
+        let last = if *region == Region::Before { from.saturating_sub(1) } else { recorded };
         let is_over = if *forward { *next > last } else { *next == 0 };
-        let found = match place {
-            Place::Ahead if *next > recorded.saturating_add(SEARCHED_AHEAD) => Ahead::Nothing,
-            Place::Ahead => self.bench.find_ahead(query, *next, *lang),
-            Place::Soon => match self.bench.find_ahead(query, *next, *lang) {
+        let found = match region {
+            Region::Ahead if *next > recorded.saturating_add(SEARCHED_AHEAD) => Ahead::Nothing,
+            Region::Ahead => self.bench.find_ahead(query, *next, *lang),
+            Region::Soon => match self.bench.find_ahead(query, *next, *lang) {
                 Ahead::There(cursor) => Ahead::There(cursor),
-                _ => return self.search_in(Place::Before, 1, words),
+                _ => return self.search_in(Region::Before, 1, words),
             },
             _ if is_over => {
-                return match place {
-                    Place::Onwards if *forward => self.search_in(Place::Soon, recorded + 1, words),
-                    Place::Before => self.search_in(Place::Ahead, recorded + 1, words),
+                return match region {
+                    Region::Onwards if *forward => self.search_in(Region::Soon, recorded + 1, words),
+                    Region::Before => self.search_in(Region::Ahead, recorded + 1, words),
                     _ => Change { notice: Some(Notice::NotFound), ..Change::default() },
                 };
             }

@@ -96,4 +96,7 @@ pub trait Referee {
     /// `None` unless a rule decides the step before `subject`, and breaking it violates an invariant in this run. It plays
     /// from about the time of the cursor position `from`.
     fn without_rule(&self, subject: u32, from: u32, lang: Lang) -> Option<Demonstration>;
+
+    /// In the run of a [`Demonstration`], the way from a cursor position to the harm. `None` in a run that breaks no rule.
+    fn harm(&self, from: u32, lang: Lang) -> Option<JudgedMove>;
 }

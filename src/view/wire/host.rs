@@ -109,10 +109,6 @@ impl Host {
                 let ticked = (player.tick(elapsed_us), player.screen_us());
                 Ok(self.reply(&ticked))
             }
-            Request::ShowBeat(bookmark) => {
-                let change = self.player()?.show_beat(bookmark);
-                Ok(self.reply(&change))
-            }
             Request::OperationsOn(node, lang) => Ok(self.reply(&self.bench()?.operations_on(node, lang))),
             Request::Press { press, glides, lang } => {
                 let player = self.player()?;
@@ -126,18 +122,16 @@ impl Host {
                 let done = player.act(actions, lang).map_err(|refusal| refusal_text(player, refusal, lang));
                 Ok(self.reply(&done))
             }
-            Request::EnterTour(place) => {
+            Request::OpenPlace(place) => {
                 let change = match place {
-                    Some(place) => self.player()?.enter_tour(place),
+                    Some(place) => self.player()?.open_place(place),
                     None => self.enter_linked_tour(),
                 };
                 Ok(self.reply(&change.unwrap_or_default()))
             }
-            Request::TourPlace => Ok(self.reply(&self.player.as_ref().and_then(Player::tour_place))),
-            Request::MovesPlace => Ok(self.reply(&self.player.as_ref().and_then(Player::moves_place))),
-            Request::ResumeMoves(place) => {
-                let change = self.player()?.resume_moves(place);
-                Ok(self.reply(&change))
+            Request::Place => {
+                let place = self.player()?.place();
+                Ok(self.reply(&place))
             }
             Request::SharedLink => Ok(self.reply(&self.shared_link().ok_or(Wrong::NoRun)?)),
             Request::Reseed(seed, lang) => {

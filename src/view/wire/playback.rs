@@ -10,7 +10,7 @@ use crate::scene::control::Adjustment;
 use crate::scene::playback::Manner;
 use crate::scene::playback::traffic::Shot;
 use crate::scene::player::figure::{Reach, Setting};
-use crate::scene::player::{Change, ControlsView, MovesPlace};
+use crate::scene::player::{Change, ControlsView, Place, SavedRun};
 use crate::scene::tour::TourView;
 use crate::scene::{Action, Lang, Player};
 
@@ -48,7 +48,7 @@ enum FigureAction {
     /// Plays the script under this seed.
     Seed(u64),
     /// Takes the interventions of a link as the reader's moves.
-    Resume(MovesPlace),
+    Resume(SavedRun),
 }
 
 #[derive(Serialize)]
@@ -75,7 +75,7 @@ struct Reply {
     controls: Option<ControlsView>,
     /// What [`FigureAction::Resume`] needs after a reload.
     #[serde(skip_serializing_if = "Option::is_none")]
-    moves: Option<MovesPlace>,
+    moves: Option<SavedRun>,
     /// Whether the picture has only what one node knows.
     #[serde(skip_serializing_if = "std::ops::Not::not")]
     is_fogged: bool,
@@ -111,7 +111,7 @@ impl Host {
             view,
             commentary: player.commentary(lang),
             controls: player.controls_view(lang),
-            moves: player.moves_place(),
+            moves: player.saved_moves(),
             is_fogged: player.is_fogged(),
             captions: (!is_tick).then(|| player.captions(lang)),
         })
@@ -131,7 +131,9 @@ fn perform(player: &mut Player, action: FigureAction, elapsed_us: u64, lang: Lan
         FigureAction::Act(actions) => player.act(actions, lang),
         FigureAction::Adjust(adjustment) => return player.adjust(adjustment, lang),
         FigureAction::Control { position, value } => return player.set_control(position, &value, lang),
-        FigureAction::Resume(moves) => Ok(player.resume_moves(moves)),
+        FigureAction::Resume(moves) => {
+            Ok(player.open_place(Place { own_run: Some(moves), ..Place::default() }).unwrap_or_default())
+        }
         FigureAction::Seed(seed) => return player.play_seed(seed, lang),
     };
     done.map_err(|refusal| refusal_text(player, refusal, lang))

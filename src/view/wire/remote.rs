@@ -21,7 +21,7 @@ use crate::scene::draw::diagram::{Filter, Flow, FlowQuery};
 use crate::scene::draw::{Annotations, Frame};
 use crate::scene::metrics::Metrics;
 use crate::scene::model::{BranchView, Conditions, Message, SpaceTime, Stage, Table};
-use crate::scene::player::{Change, MovesPlace, TourPlace};
+use crate::scene::player::{Change, Place};
 use crate::scene::settings::Setting;
 use crate::scene::story::{Story, StoryRequest};
 use crate::scene::workbench::Layouts;
@@ -325,24 +325,14 @@ impl Remote {
         self.ask(Request::Act { actions, glides, lang }).await.unwrap_or(Ok(Change::default()))
     }
 
-    /// Goes to a place in the open script's tour, or else to the stop that the open link names, or to the first.
-    pub async fn enter_tour(&self, place: Option<TourPlace>) -> Change {
-        self.ask(Request::EnterTour(place)).await.unwrap_or_default()
+    /// Goes to a place, or else to the stop that the open link names, or to the first.
+    pub async fn open_place(&self, place: Option<Place>) -> Change {
+        self.ask(Request::OpenPlace(place)).await.unwrap_or_default()
     }
 
     /// The reader's place, with their own run.
-    pub async fn tour_place(&self) -> Option<TourPlace> {
-        self.ask(Request::TourPlace).await.flatten()
-    }
-
-    /// Where the reader's moves begin, in a run that has no tour.
-    pub async fn moves_place(&self) -> Option<MovesPlace> {
-        self.ask(Request::MovesPlace).await.flatten()
-    }
-
-    /// Gives those moves their verdicts again.
-    pub async fn resume_moves(&self, place: MovesPlace) -> Change {
-        self.ask(Request::ResumeMoves(place)).await.unwrap_or_default()
+    pub async fn place(&self) -> Option<Place> {
+        self.ask(Request::Place).await
     }
 
     /// [`Remote::link`] with the run's script, if that has names, groups or stops, and with its other branches.
@@ -360,11 +350,6 @@ impl Remote {
         lang: Lang,
     ) -> Result<Change, String> {
         self.ask(Request::Adjust(adjustment, lang)).await.unwrap_or_else(|| Ok(Change::default()))
-    }
-
-    /// Shows a moment of a beat, if the run has it at its cursor.
-    pub async fn show_beat(&self, bookmark: crate::scene::playback::traffic::Bookmark) -> Change {
-        self.ask(Request::ShowBeat(bookmark)).await.unwrap_or_default()
     }
 
     /// The operations that concern a node and need no further input, each with the node that must receive it.

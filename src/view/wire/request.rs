@@ -8,7 +8,6 @@ use super::experiment_calls::ExperimentCall;
 use super::{REQUEST_BYTES_MAX, VERSION, Wrong};
 use crate::protocol::NodeId;
 use crate::scene::draw::diagram::{Filter, FlowQuery};
-use crate::scene::playback::traffic::Bookmark;
 use crate::scene::settings::Setting;
 use crate::scene::story::StoryRequest;
 use crate::scene::workbench::Layouts;
@@ -202,8 +201,6 @@ pub enum Request {
     Story(StoryRequest, Lang),
     /// The reply is a property's name, if there is one.
     CheckerFailure(Lang),
-    /// See [`Remote::show_beat`](super::Remote::show_beat). The reply is a [`Change`](crate::scene::player::Change).
-    ShowBeat(Bookmark),
     /// See [`Remote::operations_on`](super::Remote::operations_on).
     OperationsOn(NodeId, Lang),
     /// See [`Remote::press`](super::Remote::press).
@@ -219,14 +216,10 @@ pub enum Request {
         glides: bool,
         lang: Lang,
     },
-    /// See [`Remote::enter_tour`](super::Remote::enter_tour).
-    EnterTour(Option<crate::scene::player::TourPlace>),
-    /// See [`Remote::tour_place`](super::Remote::tour_place).
-    TourPlace,
-    /// See [`Remote::moves_place`](super::Remote::moves_place).
-    MovesPlace,
-    /// See [`Remote::resume_moves`](super::Remote::resume_moves).
-    ResumeMoves(crate::scene::player::MovesPlace),
+    /// See [`Remote::open_place`](super::Remote::open_place).
+    OpenPlace(Option<crate::scene::player::Place>),
+    /// See [`Remote::place`](super::Remote::place).
+    Place,
     /// See [`Remote::shared_link`](super::Remote::shared_link).
     SharedLink,
     /// See [`Remote::reseed`](super::Remote::reseed).

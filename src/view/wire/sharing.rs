@@ -4,7 +4,7 @@ use lamplight_scenario::attachment::{Attachment, Place};
 use lamplight_scenario::script::without_comments;
 
 use super::host::Host;
-use crate::scene::player::{Change, SavedRun, ScriptSource, TourPlace};
+use crate::scene::player::{self, Change, SavedRun, ScriptSource};
 use crate::scene::script::Report;
 use crate::scene::{Lang, Workbench, say};
 
@@ -77,8 +77,8 @@ impl Host {
         let (linked, player) = (self.linked.take(), self.player.as_mut()?);
         let (cursor, slots) = (player.bench().cursor(), player.script_source()?.slots.clone());
         let Place { stop, fork } = linked.unwrap_or(Place { stop: 0, fork: None });
-        let own_run = fork.map(|from| SavedRun { link: None, from, origin: stop, is_shown: true });
-        let change = player.enter_tour(TourPlace { stop, slots, own_run, ..TourPlace::default() });
+        let own_run = fork.map(|from| SavedRun { from, origin: stop, is_shown: true, ..SavedRun::default() });
+        let change = player.open_place(player::Place { slots, own_run, ..player::Place::at_stop(stop) });
         if linked.is_some() && fork.is_none() {
             player.follow_to(cursor);
         }

@@ -29,10 +29,10 @@ export type FigureAction =
   | { adjust: object }
   | { control: { position: number; value: ControlValue } }
   | { seed: number }
-  | { resume: MovesPlace };
+  | { resume: SavedRun };
 
-/** `MovesPlace` in src/view/scene/player/own_run.rs. */
-export interface MovesPlace {
+/** `SavedRun` in src/view/scene/player/place.rs. The figure only hands it back. */
+export interface SavedRun {
   from: number;
   by_beats: boolean;
 }
@@ -43,7 +43,7 @@ export interface Place {
   is_another_run: boolean;
   is_on_script: boolean;
   has_moved: boolean;
-  moves?: MovesPlace;
+  moves?: SavedRun;
   has_stops: boolean;
   last_step: number | null;
   view: TourView | null;

@@ -1,5 +1,5 @@
 // Plays the first stops of a `?tour=` link from a recording, while the workbench loads. The URL follows the reader, and the
-// workbench opens at the stop that it names. `src/web/ui/tours.rs` reads the same parameters.
+// workbench opens at the stop that it names. `src/web/ui/place.rs` reads the same parameters.
 
 import { Beats } from "./beats.ts";
 import { CommandBoxes } from "./command-boxes.ts";
@@ -12,8 +12,8 @@ import { type Recording, unpack } from "./recording.ts";
 import { spansOf } from "./spans.ts";
 import type { FigureAction, Place } from "./tour-place.ts";
 
-/** These name a run or values that a recording does not have. */
-const OTHER_RUN = /^(fork|whatif|kept|slot-)/;
+/** These name a run, a moment or values that a recording does not have. */
+const OTHER_RUN = /^(fork|whatif|kept|slot-|step$|view$|as$)/;
 const refuse = () => Promise.resolve(false);
 
 class TourPreview {

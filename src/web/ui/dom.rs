@@ -188,21 +188,34 @@ pub(crate) fn query_parameters() -> Vec<(String, String)> {
     search.split(['?', '&']).filter_map(|pair| decoded(pair.split_once('=')?)).collect()
 }
 
-/// Sets or removes a parameter of the URL's query, without a new entry in the history. The value is not encoded.
-pub(crate) fn set_query_parameter(name: &str, value: Option<&str>) {
-    if query_parameter(name).as_deref() == value {
-        return;
-    }
+thread_local! {
+    /// The URL's query as the page has last written or noticed it.
+    static KNOWN_QUERY: std::cell::RefCell<String> = const { std::cell::RefCell::new(String::new()) };
+}
+
+/// Whether something other than [`set_query_parameters`] has changed the URL's query since the last call.
+pub(crate) fn has_new_query() -> bool {
+    let search = window().location().search().unwrap_or_default();
+    KNOWN_QUERY.replace(search.clone()) != search
+}
+
+/// Sets or removes parameters of the URL's query, without a new entry in the history. The values are not encoded.
+pub(crate) fn set_query_parameters(parameters: &[(String, Option<String>)]) {
     // A path that begins with two slashes would be read as a host, so the whole URL is written.
     let url = window().location().href().and_then(|href| web_sys::Url::new(&href));
     let (Ok(url), Ok(history)) = (url, window().history()) else { return };
     let search = url.search();
-    let is_kept = |pair: &&str| !pair.is_empty() && pair.split('=').next() != Some(name);
-    let added = value.map(|value| format!("{name}={value}"));
-    let query =
-        search.split(['?', '&']).filter(is_kept).chain(added.as_deref()).collect::<Vec<_>>().join("&");
-    url.set_search(&query);
-    let _ = history.replace_state_with_url(&history.state().unwrap_or_default(), "", Some(&url.href()));
+    let is_named = |pair: &&str| parameters.iter().any(|(name, _)| pair.split('=').next() == Some(name));
+    let (old, kept): (Vec<&str>, Vec<&str>) =
+        search.split(['?', '&']).filter(|pair| !pair.is_empty()).partition(is_named);
+    let new = Vec::from_iter(
+        parameters.iter().filter_map(|(name, value)| Some(format!("{name}={}", value.as_ref()?))),
+    );
+    if new != old {
+        url.set_search(&Vec::from_iter(kept.into_iter().chain(new.iter().map(String::as_str))).join("&"));
+        let _ = history.replace_state_with_url(&history.state().unwrap_or_default(), "", Some(&url.href()));
+        has_new_query();
+    }
 }
 
 /// The first element that matches a selector.

@@ -23,6 +23,7 @@ mod canvas;
 mod catalogue;
 mod colours;
 mod compare;
+mod destination;
 mod diagram;
 mod dialogs;
 mod dom;

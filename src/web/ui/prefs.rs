@@ -27,17 +27,23 @@ pub enum Mode {
 }
 
 impl Mode {
-    /// The mode that the URL asks for with `?view=`, else the remembered one.
-    pub(crate) fn load() -> Mode {
-        let asked = dom::query_parameter(MODE_PARAMETER);
-        let asked = MODES.iter().find(|(_, name)| Some(*name) == asked.as_deref());
-        asked.map_or_else(|| load_choice(MODE, &MODES), |(mode, _)| *mode)
+    /// The mode that the URL asks for with `?view=`.
+    pub(crate) fn requested() -> Option<Mode> {
+        let asked = dom::query_parameter(MODE_PARAMETER)?;
+        MODES.iter().find(|(_, name)| *name == asked).map(|(mode, _)| *mode)
     }
 
-    /// Remembers it. The URL's request is dropped, because it would win after a reload.
+    /// That one, else the remembered one.
+    pub(crate) fn load() -> Mode {
+        Mode::requested().unwrap_or_else(|| load_choice(MODE, &MODES))
+    }
+
     pub(crate) fn save(self) {
-        save(MODE, name_of(self, &MODES));
-        dom::set_query_parameter(MODE_PARAMETER, None);
+        save(MODE, self.name());
+    }
+
+    pub(crate) fn name(self) -> &'static str {
+        name_of(self, &MODES)
     }
 }
 

@@ -3,7 +3,7 @@
 use std::rc::Rc;
 
 use super::catalogue::Card;
-use super::{dom, engines, prefs, tours, words};
+use super::{destination, dom, engines, prefs, tours, words};
 use crate::scenario::slips;
 use crate::scene::registry::{protocol_of, text_of_file};
 use crate::scene::{Lang, script};
@@ -200,7 +200,7 @@ async fn open_first_tour(name: &str, cards: &[Card], lang: Lang) -> Result<Rc<Re
 /// The first run of a visit: the tour or the link in the URL, else the last one, else the first of the catalogue.
 pub(crate) async fn first(cards: &[Card], lang: Lang) -> First {
     let link = Some(dom::saved_link()).filter(|link| !link.is_empty());
-    let tour = tours::requested().filter(|name| tours::exists(name));
+    let tour = destination::requested_tour();
     let is_asked_for = tour.is_some() || link.is_some();
     let opened = match (tour, link.or_else(prefs::last_run)) {
         (Some(name), _) => Some(open_first_tour(&name, cards, lang).await),

@@ -86,6 +86,7 @@ test.describe("for the first time", () => {
     await box.fill("put cat tom");
     await box.press("Enter");
     await expect(figure(page).locator("[part=stage]")).toContainText("cat=tom");
+    await expect(sentence(page)).toContainText("A majority has stored it", { timeout: 30_000 });
     await figure(page).evaluate((one) => one.pause());
     const crash = page.getByRole("button", { name: "Crash the leader" });
     await crash.click();

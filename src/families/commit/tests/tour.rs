@@ -96,6 +96,7 @@ fn a_payment_on_the_fork_tells_the_scripted_restart() {
 
 #[test]
 fn every_invitation_can_be_obeyed_with_any_amount() {
+    assert!(said(&TOUR.player_at(0)).text().ends_with("with up to 100."));
     let others = |_: &str| Vec::from([1, 45, 70, 100, 101, 500, 0, -5, i64::MAX].map(payment));
     assert_eq!(TOUR.check_invitations(&others), 2);
 }
@@ -287,4 +288,9 @@ fn losing_the_coordinator_matters_more_than_a_bank_that_is_already_down() {
     make(&mut player, lamplight_testkit::questions::crash(3));
     let verdict = make(&mut player, Action::LoseDisk { node: NodeId(0) }).text();
     assert!(verdict.contains("the coordinator has lost its disk"), "{verdict}");
+}
+
+#[test]
+fn a_link_opens_what_its_sender_saw() {
+    TOUR.check_links();
 }

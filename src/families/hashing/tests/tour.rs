@@ -364,3 +364,8 @@ fn the_picture_and_the_verdict_count_overlapping_joins_alike() {
         "{verdict}"
     );
 }
+
+#[test]
+fn a_link_opens_what_its_sender_saw() {
+    TOUR.check_links();
+}

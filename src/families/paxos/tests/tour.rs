@@ -441,3 +441,18 @@ fn the_tour_resumes_where_the_reader_left_it_for_the_strip() {
     press(&mut player, back);
     assert_eq!(place(&player).stop, TWO_VALUES + 2);
 }
+
+#[test]
+fn a_link_opens_what_its_sender_saw() {
+    assert!(TOUR.check_links() > 0);
+}
+
+#[test]
+fn pat_may_take_quinns_value_and_quinn_then_wants_pats() {
+    let mut player = TOUR.player_at(0);
+    send(&mut player, PAT, "propose coffee");
+    play_out(&mut player);
+    assert!(place(&player).is_on_script() && place(&player).stop == 1);
+    press(&mut player, Press::Stop(0));
+    assert!(said(&player).text().starts_with("Pat wants coffee and Quinn wants tea"));
+}

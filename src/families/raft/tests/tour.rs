@@ -4,11 +4,13 @@ use lamplight_protocol::{ClientId, NodeId};
 use lamplight_raft::PROTOCOLS;
 use lamplight_scene::commentary::{Commentary, Press};
 use lamplight_scene::draw::{StageLayout, View};
+use lamplight_scene::player::figure::{Reach, Setting};
 use lamplight_scene::tour::TRACK_END;
 use lamplight_scene::workbench::Layouts;
-use lamplight_scene::{Command, Lang, Player, registry};
-use lamplight_sim::Intervention;
+use lamplight_scene::{Command, Lang, Player, menu, registry};
+use lamplight_sim::{Address, Intervention};
 use lamplight_testkit::moves::{make, play_to_verdict};
+use lamplight_testkit::place::assert_link_shows_the_same;
 use lamplight_testkit::tours::{Script, place, play_out, said, send};
 
 static TOUR: Script = Script { protocols: PROTOCOLS, text: include_str!("../tours/raft.lamp") };
@@ -129,7 +131,7 @@ fn the_readers_key_and_value_go_through_the_rest_of_the_tour() {
     assert!(captions.contains("n3 sets pet to “otter”") && captions.contains("read pet again"), "{captions}");
     assert!(picture(&player).contains("pet=otter") && !picture(&player).contains("hello"));
     let mut reloaded = player_at(0);
-    reloaded.enter_tour(player.tour_place().unwrap()).unwrap();
+    reloaded.open_place(player.place()).unwrap();
     assert_eq!(picture(&reloaded), picture(&player));
 }
 
@@ -167,7 +169,7 @@ fn the_readers_run_survives_the_tour_a_reload_and_undo() {
     let (made, verdict) = (moves(&player), said(&player));
     press(&mut player, Press::Stop(20));
     let mut reloaded = player_at(0);
-    reloaded.enter_tour(player.tour_place().unwrap()).unwrap();
+    reloaded.open_place(player.place()).unwrap();
     // A move from the tour begins another run, and Undo brings the first back.
     crash(&mut player, 0);
     press(&mut player, Press::Undo);
@@ -265,7 +267,7 @@ fn a_move_names_the_message_that_it_drops() {
 fn why_explains_the_refusals_and_shows_the_lost_write_without_them() {
     let mut player = player_at(13);
     press(&mut player, Press::Why(true));
-    let (why, before) = (said(&player).why.unwrap(), player.tour_place());
+    let why = said(&player).why.unwrap();
     assert_eq!(why.title, "Why do n1 and n2 refuse?");
     assert!(
         player.bench_mut().caption(why.step.unwrap(), Lang::En).unwrap().text.starts_with("n1 rejects n4")
@@ -277,10 +279,12 @@ fn why_explains_the_refusals_and_shows_the_lost_write_without_them() {
         play_to_verdict(&mut player, "").text(),
         "The committed entry 2 is lost, because n4 was elected without it."
     );
-    assert_eq!(player.tour_place(), before);
-    let back = place(&player).swap.unwrap().press.unwrap();
-    press(&mut player, back);
-    assert_eq!(place(&player), place(&player_at(13)));
+    let mut receiver = assert_link_shows_the_same(&player, PROTOCOLS, "without the rule");
+    for player in [&mut player, &mut receiver] {
+        let back = place(player).swap.unwrap().press.unwrap();
+        press(player, back);
+        assert_eq!(place(player), place(&player_at(13)));
+    }
 }
 
 #[test]
@@ -330,7 +334,7 @@ fn a_replaced_run_is_named_and_survives_a_reload() {
     press(&mut player, Press::Back);
     crash(&mut player, 3);
     let mut reloaded = player_at(0);
-    reloaded.enter_tour(player.tour_place().unwrap()).unwrap();
+    reloaded.open_place(player.place()).unwrap();
     let offers = reloaded.commentary(Lang::En).unwrap().offers;
     let offer = offers.iter().find(|it| it.press == Some(Press::BringBack)).unwrap();
     assert_eq!(offer.label, "Bring back the run with “crash n2”");
@@ -413,4 +417,74 @@ fn a_repair_that_finishes_a_change_of_voters_says_so() {
 fn the_strip_marks_the_result_of_the_present_stop() {
     let strip = place(&player_at(FIRST_TURN + 2)).strip.unwrap();
     assert_eq!(strip.cells[strip.present.unwrap()][0].label, "survives");
+}
+
+#[test]
+fn a_link_opens_what_its_sender_saw() {
+    assert!(TOUR.check_links() > 0);
+}
+
+/// Chooses an entry of a server's menu, and returns the length of the next leader's log at its election.
+fn next_leaders_log(player: &mut Player, node: u16, key: &str) -> u32 {
+    let entries = menu::of_party(&player.bench().stage(Lang::En), Address::Node(NodeId(node)), &[], Lang::En);
+    player.act(entries.into_iter().find(|entry| entry.key == key).unwrap().actions, Lang::En).unwrap();
+    let mut run = player.bench().copy().unwrap();
+    let elected = run.condition("leader.term > 1").unwrap();
+    let step = run.until(&elected, run.cursor(), 5_000).unwrap();
+    let has_length = |length: &u32| {
+        let condition = run.condition(&format!("leader.last_log_index = {length}")).unwrap();
+        run.holds_at(&condition, step)
+    };
+    (1..5).find(has_length).unwrap()
+}
+
+#[test]
+fn the_reader_can_crash_the_leader_as_why_and_the_strip_do() {
+    // A new leader's log ends with its no-op entry, which follows the write if that has survived.
+    let (lost, kept) = (2, 3);
+    let mut player = player_at(FIRST_TURN + 1);
+    press(&mut player, Press::Why(true));
+    assert!(format!("{:?}", said(&player).why).contains("If n3 crashed now and its messages were lost"));
+    assert_eq!(next_leaders_log(&mut player, 2, "lossy_crash"), lost);
+    assert_eq!(place(&player).chapters[1].0, "crash n3");
+    assert_eq!(next_leaders_log(&mut player_at(FIRST_TURN + 1), 2, "crash"), kept);
+    for (stop, band) in [(FIRST_TURN + 1, "the write is lost"), (FIRST_TURN + 3, "survives")] {
+        let mut player = player_at(stop);
+        let strip = place(&player).strip.unwrap();
+        assert_eq!(strip.cells[strip.present.unwrap()][0].label, band);
+        assert_eq!(next_leaders_log(&mut player, 2, "lossy_crash") == kept, band == "survives");
+    }
+}
+
+#[test]
+fn a_command_on_the_first_page_plays_until_its_response() {
+    let text = include_str!("../../../../static/first-page/raft.lamp");
+    for glides in [true, false] {
+        let mut player = Script { text, ..TOUR }.player_at(0);
+        player.attend(
+            Setting { reach: Reach::Paused, glides, loops: true, holds_moves: false },
+            true,
+            Lang::En,
+        );
+        send(&mut player, 0, "put cat tom");
+        play_out(&mut player);
+        assert!(place(&player).is_on_script() && place(&player).stop == 2, "{}", said(&player).text());
+    }
+}
+
+#[test]
+fn a_seek_after_a_held_move_shows_the_narration_of_its_step() {
+    let mut player = Player::new(registry::open_among(PROTOCOLS, "raft/calm?step=60", None).ok().unwrap());
+    let setting = Setting { reach: Reach::Paused, glides: true, loops: false, holds_moves: true };
+    player.attend(setting, true, Lang::En);
+    let crashes = (0..3).map(|node| Intervention::Crash {
+        node: NodeId(node),
+        unsynced: Default::default(),
+        unsent: 0,
+    });
+    player.act(crashes.collect(), Lang::En).unwrap();
+    assert!(said(&player).is_ahead && !said(&player).caption.is_empty());
+    player.move_cursor(player.bench().cursor() + 1);
+    player.attend(setting, true, Lang::En);
+    assert_eq!(said(&player).caption, []);
 }

@@ -36,7 +36,7 @@ pub use slots::Slot;
 pub use text::Text;
 pub use variation::Variation;
 pub use viewpoint::{BROKEN_RULE, Viewpoint};
-pub use what_if::{Mood, Trial, VerdictId, WhatIf};
+pub use what_if::{Mood, Trial, Verdict, VerdictId, WhatIf};
 pub use words::without_comments;
 
 /// The longest script, in bytes.

@@ -49,6 +49,8 @@ pub struct Verdict {
     pub mood: Mood,
     /// Why it happens.
     pub explanation: Option<Text<Caption>>,
+    /// The answer to *Why?* about that sentence.
+    pub reason: Option<Text<Caption>>,
     /// Whether it stands for alternatives that end differently, and so has no condition.
     pub varies: bool,
 }
@@ -96,6 +98,7 @@ enum Latest {
     Assumption,
     Label,
     Explanation,
+    Reason,
     Action,
 }
 
@@ -210,7 +213,7 @@ impl WhatIf {
         guide: &Guide,
     ) -> Parsed<Latest> {
         let (start, lang) = (words, words.lang);
-        let is_in_row = matches!(latest, Latest::Label | Latest::Explanation);
+        let is_in_row = matches!(latest, Latest::Label | Latest::Explanation | Latest::Reason);
         let verdict = self.rows.last_mut().and_then(|row| row.last_mut()).filter(|_| is_in_row);
         if words.takes("zh") {
             match latest {
@@ -219,6 +222,9 @@ impl WhatIf {
                 Latest::Label => translate(verdict.map(|it| &mut it.label), start, LABEL_CHARS_MAX),
                 Latest::Explanation => {
                     translate(verdict.and_then(|it| it.explanation.as_mut()), start, SENTENCE_CHARS_MAX)
+                }
+                Latest::Reason => {
+                    translate(verdict.and_then(|it| it.reason.as_mut()), start, SENTENCE_CHARS_MAX)
                 }
                 Latest::Action => translate::<String>(None, start, 0),
             }?;
@@ -230,6 +236,12 @@ impl WhatIf {
             })?;
             verdict.explanation = Some(Text::new(Caption::take(&mut words, SENTENCE_CHARS_MAX)?));
             Ok(Latest::Explanation)
+        } else if words.takes("why") && words.rest.starts_with(['"', '“']) {
+            let verdict = verdict.filter(|it| it.explanation.is_some() && it.reason.is_none());
+            let verdict =
+                verdict.ok_or_else(|| start.expected(word!(lang, "a `say` to explain", "要解释的 `say`")))?;
+            verdict.reason = Some(Text::new(Caption::take(&mut words, SENTENCE_CHARS_MAX)?));
+            Ok(Latest::Reason)
         } else if words.takes("assuming") {
             self.assumption = Some(Text::new(quoted(&mut words, SENTENCE_CHARS_MAX)?));
             Ok(Latest::Assumption)
@@ -243,7 +255,7 @@ impl WhatIf {
         } else if words.takes("outcome") {
             self.read_verdict(words, is_in_row, parser).map(|()| Latest::Label)
         } else {
-            self.read_action(words, parser).map(|()| Latest::Action)
+            self.read_action(start, parser).map(|()| Latest::Action)
         }
     }
 
@@ -265,7 +277,7 @@ impl WhatIf {
                 .push(Step::Check(Statement::Expect { condition, is_wanted: true, within_us: None }, id));
         }
         words.end()?;
-        let verdict = Verdict { label, mood, explanation: None, varies };
+        let verdict = Verdict { label, mood, explanation: None, reason: None, varies };
         self.rows.last_mut().into_iter().for_each(|row| row.push(verdict.clone()));
         Ok(())
     }

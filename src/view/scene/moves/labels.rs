@@ -51,13 +51,18 @@ fn label<P: Portray>(action: &InterventionOf<P>, names: &dyn Names) -> String {
     }
 }
 
-/// Ending the workload is only part of sending a command.
-fn is_incidental<P: Portray>(action: &InterventionOf<P>, count: usize) -> bool {
-    count > 1 && matches!(action, Intervention::Workload { workload: None })
+/// Ending the workload is only part of sending a command, and dropping a node's messages only part of its crash.
+fn is_incidental<P: Portray>(action: &InterventionOf<P>, last: Option<&InterventionOf<P>>) -> bool {
+    use Intervention as I;
+    matches!(
+        (action, last),
+        (I::Workload { workload: None }, Some(I::Command { .. })) | (I::Drop { .. }, Some(I::Crash { .. }))
+    )
 }
 
 pub(super) fn of_move<P: Portray>(actions: &[&InterventionOf<P>], names: &RunNames) -> String {
-    let told = Vec::from_iter(actions.iter().filter(|action| !is_incidental::<P>(action, actions.len())));
+    let told =
+        Vec::from_iter(actions.iter().filter(|action| !is_incidental::<P>(action, actions.last().copied())));
     let first = told.first().map(|first| phrase(&names.for_picture(), &|names| label::<P>(first, names)));
     let more = if told.len() > 1 { format!(" +{}", told.len() - 1) } else { String::new() };
     first.unwrap_or_default() + &more
@@ -89,9 +94,9 @@ pub(super) fn sentence<P: Portray>(
     steps: Range<u32>,
     names: &RunNames,
 ) -> Option<String> {
-    let (lang, count) = (names.lang(), steps.len());
-    let told =
-        recording.interventions().range(steps).filter(|(_, action)| !is_incidental::<P>(action, count));
+    let (lang, last) =
+        (names.lang(), recording.interventions().range(steps.clone()).last().map(|(_, it)| it));
+    let told = recording.interventions().range(steps).filter(|(_, action)| !is_incidental::<P>(action, last));
     let told = Vec::from_iter(told);
     let skipped = if told.len() > SENTENCES_MAX { told.len() - 1 } else { 0 };
     let sentence = |(step, action): &(&u32, &InterventionOf<P>)| match action {

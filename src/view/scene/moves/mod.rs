@@ -115,4 +115,8 @@ impl<P: Portray> Referee for OpenRun<P> {
     fn without_rule(&self, subject: u32, from: u32, lang: Lang) -> Option<Demonstration> {
         why::without_rule(self, subject, from, lang)
     }
+
+    fn harm(&self, from: u32, lang: Lang) -> Option<JudgedMove> {
+        why::harm(self, from, lang)
+    }
 }

@@ -131,8 +131,20 @@ fn demonstration<P: Portray>(
     let start = start.unwrap_or(end.saturating_sub(LEAD_STEPS));
     let mut broken = OpenRun::new(&Scenario { cursor: start, ..scenario }, recording.fork(end));
     broken.naming = run.naming.clone();
+    Some(Demonstration { harm: harm(&broken, start, lang)?, run: Box::new(broken) })
+}
+
+pub(super) fn harm<P: Portray>(run: &OpenRun<P>, start: u32, lang: Lang) -> Option<JudgedMove> {
+    let recording = run.history.recording()?;
+    let rule = *broken_rules(P::RULES, &json::value_of(&recording.head().setup().options)).first()?;
+    // A link records its run only as far as the cursor and the interventions.
+    let mut trial = recording.fork(recording.steps());
+    while trial.violations().next().is_none() && trial.steps() < REPEATED_MAX + MARGIN_STEPS {
+        trial.record().ok()?;
+    }
+    let end = Some(trial.violations().next()?.0 + 1).filter(|end| start < *end)?;
     let fault = P::rule_text(rule.name, lang).unwrap_or(rule.meaning).trim();
-    let harm = JudgedMove {
+    Some(JudgedMove {
         steps: start..start,
         label: say!(lang, "break the rule", "破坏规则"),
         sentence: say!(
@@ -141,7 +153,6 @@ fn demonstration<P: Portray>(
             "同一次运行，但故意引入缺陷：{fault}"
         ),
         is_request: false,
-        verdict: judge::harm(recording.fork(end), start, &broken.names(lang)),
-    };
-    Some(Demonstration { run: Box::new(broken), harm })
+        verdict: judge::harm(trial.fork(end), start, &run.names(lang)),
+    })
 }

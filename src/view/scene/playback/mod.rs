@@ -89,7 +89,7 @@ impl Goal {
         self.steps().end == cursor
     }
 
-    fn steps(self) -> Range<u32> {
+    pub(crate) fn steps(self) -> Range<u32> {
         match self {
             Goal::Point(to) => 0..to,
             Goal::End { from, to }
@@ -147,6 +147,7 @@ pub struct Playback {
     interrupted: Option<SortedMap<EventId, Progress>>,
     /// The messages whose loss was shown in advance by the still picture at which playback began.
     crossed: SortedSet<EventId>,
+    opening: Option<(u32, String)>,
 }
 
 impl Playback {
@@ -292,18 +293,18 @@ impl Playback {
         self.begin(bench, Start { event, positions, is_late, earlier, ..Start::default() })
     }
 
-    /// Shows this text until the current beat has a caption of its own.
-    pub(crate) fn open_with(&mut self, text: String) {
-        if let Some(schedule) = &mut self.schedule {
-            schedule.earlier = Caption { action: text, outcome: String::new() };
-        }
+    /// A beat that starts at this cursor position shows this text until it has a caption of its own.
+    pub(crate) fn open_with(&mut self, opening: Option<(u32, String)>) {
+        self.opening = opening;
     }
 
     /// What the reader sees now: the caption of a beat, or else the narration of the step at the cursor.
     fn caption(&self, bench: &mut dyn Workbench) -> Caption {
         let lang = self.manner.lang;
         self.shot().map(|shot| shot.caption).unwrap_or_else(|| {
-            let sentence = bench.caption(bench.cursor(), lang).map(|sentence| sentence.text);
+            let cursor = bench.cursor();
+            let opening = self.opening.clone().filter(|(at, _)| *at == cursor).map(|(_, text)| text);
+            let sentence = opening.or_else(|| bench.caption(cursor, lang).map(|sentence| sentence.text));
             let action = sentence.unwrap_or_else(|| say!(lang, "The nodes start.", "节点启动。"));
             Caption { action, outcome: String::new() }
         })

@@ -4,7 +4,7 @@ use std::ops::Range;
 use std::rc::Rc;
 
 use lamplight_draw::kit::tour::{StripView, TRACK_END, TourView, TrackPosition};
-use lamplight_scenario::script::{Caption, Guide, Piece, Stop, Style};
+use lamplight_scenario::script::{Caption, Guide, Piece, Stop, Style, Verdict};
 
 use super::strip::{self, Marker};
 use super::{Goal, reading_us};
@@ -263,6 +263,14 @@ impl Tour {
         }
     }
 
+    /// Chooses a stop as [`Tour::select`] does, unless the cursor position is not on the way to it.
+    pub(crate) fn resume(&mut self, index: usize, is_ahead: bool, cursor: u32) {
+        self.select(index, is_ahead);
+        if cursor != self.leg().end {
+            self.follow(cursor);
+        }
+    }
+
     /// The first stop of each chapter.
     fn chapter_starts(&self) -> Vec<usize> {
         match self.guide.chapters.as_slice() {
@@ -367,10 +375,10 @@ impl Tour {
         text.as_ref().map(spans).unwrap_or_default()
     }
 
-    /// The author's explanation of the verdict that the marker's fork reaches at this cursor position.
-    pub(crate) fn explanation(&self, cursor: u32, lang: Lang) -> Option<Vec<Span>> {
+    /// The outcome that the marker's fork reaches at this cursor position.
+    pub(crate) fn outcome(&self, cursor: u32) -> Option<&Verdict> {
         let (_, id) = self.marker.as_ref()?.verdicts.iter().find(|(step, _)| *step == cursor)?;
-        Some(spans(self.forks()?.block.verdict(*id)?.explanation.as_ref()?.get(lang)))
+        self.forks()?.block.verdict(*id)
     }
 
     fn strip(&self, positions: &[TrackPosition], cursor: u32, lang: Lang) -> Option<StripView> {

@@ -18,7 +18,7 @@ const FAST_FORWARDS_MAX: usize = 8;
 
 /// What the reader sees: a step, and maybe a moment of a beat.
 #[derive(Clone, Copy)]
-pub(super) struct Place {
+pub(super) struct Mark {
     cursor: u32,
     bookmark: Option<Bookmark>,
     /// The verdict that the beat led to, because its plan depends on that.
@@ -126,8 +126,8 @@ impl Player {
     }
 
     /// Shows a moment of a beat, if the run has it at its cursor.
-    pub fn show_beat(&mut self, bookmark: Bookmark) -> Change {
-        if self.beats.is_none() || self.touring().is_some() {
+    pub(super) fn show_beat(&mut self, bookmark: Bookmark) -> Change {
+        if self.beats.is_none() || self.touring().is_some_and(|tour| !tour.is_ahead()) {
             return Change::default();
         }
         self.playback.set_manner(self.manner());
@@ -144,11 +144,11 @@ impl Player {
             self.trail.remove(0);
         }
         let bookmark = shot.map(|shot| shot.bookmark);
-        self.trail.push(Place { cursor: self.bench.cursor(), bookmark, end: self.end });
+        self.trail.push(Mark { cursor: self.bench.cursor(), bookmark, end: self.end });
     }
 
     fn step_back(&mut self) {
-        let Some(Place { cursor, bookmark, end }) = self.trail.pop() else {
+        let Some(Mark { cursor, bookmark, end }) = self.trail.pop() else {
             return self.playback.previous_beat(self.bench.as_mut());
         };
         self.playback.reset();
@@ -189,6 +189,9 @@ impl Player {
         self.end = None;
         self.trail.clear();
         self.playback.reset();
+        // The reader has not seen the step before a cell's fork, so its narration would come out of nowhere.
+        let question = |tour: &Tour| Some((tour.marked_step()?, tour.question(self.beats?)?.to_owned()));
+        self.playback.open_with(self.tour.as_ref().and_then(question));
         if self.motion == Motion::OneBeat {
             self.motion = Motion::Still;
         }

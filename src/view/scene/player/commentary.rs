@@ -1,10 +1,13 @@
 //! What the player says below the picture: a stop's caption, or the verdict on a move with what would help.
 
+use lamplight_scenario::script::Verdict;
+
 use super::own_run::{MoveStop, OwnRun};
 use super::{Player, Shown};
 use crate::commentary::{Button, Commentary, GoalView, Press, Span};
 use crate::parts::Parts;
 use crate::playback::Tour;
+use crate::playback::tour::spans;
 use crate::{Lang, say, word};
 
 impl Player {
@@ -64,11 +67,17 @@ impl Player {
         (commentary != Commentary::default()).then_some(commentary)
     }
 
+    /// The outcome of a `whatif` whose explanation is the caption. A beat has its own caption.
+    pub(super) fn shown_outcome(&self) -> Option<&Verdict> {
+        let tour =
+            self.tour.as_ref().filter(|_| self.shown == Shown::WhatIf && self.playback.shot().is_none());
+        tour?.outcome(self.bench.cursor()).filter(|outcome| outcome.explanation.is_some())
+    }
+
     fn about_stop(&self, tour: &Tour, lang: Lang) -> Commentary {
         let cursor = self.bench.cursor();
         if self.shown == Shown::WhatIf {
-            // On a fork, a beat has its own caption.
-            let caption = tour.explanation(cursor, lang).filter(|_| self.playback.shot().is_none());
+            let caption = self.shown_outcome().and_then(|it| Some(spans(it.explanation.as_ref()?.get(lang))));
             return Commentary { caption: caption.unwrap_or_default(), ..Commentary::default() };
         }
         // A figure's `start` or `end` may lie beyond the last stop, whose caption then stays.
@@ -114,7 +123,7 @@ impl Player {
                 saying(say!(lang, "Next plays one round of messages.", "每点一次“下一步”播放一轮消息。"))
             }
             _ if own.by_beats => Commentary::default(),
-            (None, Some(stop)) if own.tour.is_ahead() => {
+            (None, Some(stop)) if own.tour.is_ahead() && self.is_on_way_from(stop) => {
                 Commentary { is_ahead: true, ..saying(stop.judged.sentence.clone()) }
             }
             (None, None) if self.tour.is_some() && !own.stops().is_empty() => saying(say!(
@@ -124,6 +133,13 @@ impl Player {
             )),
             _ => Commentary::default(),
         }
+    }
+
+    /// Whether the picture belongs to the way from a move to its verdict. A seek leads to a step with a narration of its
+    /// own, unless a track shows that the step is on that way.
+    fn is_on_way_from(&self, stop: &MoveStop) -> bool {
+        let is_in_beat = self.is_moving() || self.playback.shot().is_some();
+        is_in_beat || self.tour.is_some() || self.bench.cursor() <= stop.judged.steps.end
     }
 
     fn is_before_first_message(&self, stop: &MoveStop) -> bool {

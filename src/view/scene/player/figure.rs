@@ -2,7 +2,7 @@
 
 use serde::{Deserialize, Serialize};
 
-use super::{Action, Change, Motion, Player, Shown, TourPlace};
+use super::{Action, Change, Motion, Place, Player, Shown};
 use crate::playback::traffic::Shot;
 use crate::playback::{Advance, Manner, Tour};
 use crate::{Lang, Refusal};
@@ -62,7 +62,7 @@ impl Player {
         let (cursor, was_in_first_run) = (self.bench.cursor(), self.shown == Shown::Script(0));
         let slots = self.script_source()?.slots.clone();
         self.tour = None;
-        let change = self.enter_tour(TourPlace { slots, ..TourPlace::default() })?;
+        let change = self.open_place(Place { slots, ..Place::at_stop(0) })?;
         if was_in_first_run {
             self.follow_to(cursor);
         }

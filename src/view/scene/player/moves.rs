@@ -62,6 +62,7 @@ impl Player {
             (self.own, self.parked) = (None, None);
         }
         self.tour.iter_mut().for_each(Tour::unmark);
+        self.playback.open_with(None);
         (self.waiting, self.moves_made) = (None, self.moves_made.wrapping_add(1));
         let own = self.own.get_or_insert_with(|| OwnRun::new(cursor, origin));
         own.change_from(cursor);
@@ -200,8 +201,8 @@ impl Player {
     pub(super) fn can_undo(&self) -> bool {
         let has_moves =
             |own: &OwnRun| self.bench.intervention_before(u32::MAX).is_some_and(|step| step >= own.from);
-        self.shown == Shown::Own
-            && self.own.as_ref().is_some_and(|own| !self.undo.is_empty() || has_moves(own))
+        let leads_to_tour = self.is_demonstrating() && self.tour.is_some();
+        self.own_run().is_some_and(|own| !self.undo.is_empty() || has_moves(own) || leads_to_tour)
     }
 
     /// Returns to what the reader saw before their last move.
@@ -218,13 +219,20 @@ impl Player {
             return Ok(Change::everything());
         }
         // A run from a link has no snapshots.
+        if self.is_demonstrating() {
+            let origin = self.own.take().map_or(0, |own| own.origin);
+            let change = self.show_stop(origin);
+            let earlier = self.replaced.take().and_then(|run| Some((run.own.clone(), run.bench.copy()?)));
+            (self.own, self.parked) = earlier.unzip();
+            return Ok(change);
+        }
         let from = self.own.as_ref().map_or(0, |own| own.from);
         let moves = self.bench.referee().map(|referee| referee.moves_from(from)).unwrap_or_default();
         for step in moves.last().cloned().unwrap_or_default().rev() {
             self.bench.undo(step + 1)?;
         }
         let mut change = self.settled_elsewhere();
-        if let Some(own) = self.own.take_if(|_| moves.len() == 1) {
+        if let Some(own) = self.own.take_if(|own| moves.len() == 1 && own.opening.is_none()) {
             change.merge(self.show_stop(own.origin));
         }
         Ok(change)
@@ -256,29 +264,33 @@ impl Player {
         let label = say!(lang, "your setup", "你的设置");
         let opening =
             JudgedMove { steps: step..step, label, sentence: String::new(), is_request: true, verdict };
-        Ok(self.open_with(bench, opening))
+        Ok(self.open_with(bench, opening, None))
     }
 
     /// Plays the same run with a rule broken.
     pub(super) fn demonstrate(&mut self, Demonstration { run, harm }: Demonstration) -> Change {
-        self.open_with(run, harm)
+        let start = harm.steps.start;
+        self.open_with(run, harm, Some(start))
     }
 
     pub(super) fn is_demonstrating(&self) -> bool {
-        self.shown == Shown::Own
-            && !self.undo.is_empty()
-            && self.own.as_ref().is_some_and(OwnRun::is_demonstration)
+        self.own_run().is_some_and(OwnRun::is_demonstration)
     }
 
     /// Restarts the reader's run in another setup.
-    fn open_with(&mut self, bench: Box<dyn Workbench>, opening: JudgedMove) -> Change {
+    fn open_with(
+        &mut self,
+        bench: Box<dyn Workbench>,
+        opening: JudgedMove,
+        without_rule: Option<u32>,
+    ) -> Change {
         let origin = self.script_place().map_or(0, |(stop, _)| stop);
         self.remember(bench);
         self.keep_replaced(true);
         self.leave_beat();
         let mut change = self.settled_elsewhere();
         let mut own = OwnRun::new(opening.verdict.step, origin);
-        own.opening = Some(Rc::new(opening));
+        (own.opening, own.without_rule) = (Some(Rc::new(opening)), without_rule);
         self.own = Some(own);
         if self.beats.is_some() {
             change.merge(self.play_to_verdict());

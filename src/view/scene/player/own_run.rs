@@ -2,10 +2,8 @@
 
 use std::rc::Rc;
 
-use serde::{Deserialize, Serialize};
-
+use super::SavedRun;
 use super::repairs::RepairSearch;
-use super::{Change, Player};
 use crate::commentary::Span;
 use crate::playback::Tour;
 use crate::referee::{JudgedMove, Repair};
@@ -14,33 +12,6 @@ use crate::{Lang, Workbench};
 /// Earlier moves stay in the run, but have no stop.
 const MOVES_MAX: usize = 40;
 
-/// What a URL says about the reader's moves in a run that has no tour.
-#[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize, Deserialize)]
-pub struct MovesPlace {
-    /// The cursor position of the first move.
-    pub from: u32,
-    /// Whether Next goes by beats, and not to the next verdict.
-    pub by_beats: bool,
-}
-
-impl Player {
-    /// `None` in a tour, whose place has the reader's run.
-    pub fn moves_place(&self) -> Option<MovesPlace> {
-        let own = self.own_run().filter(|own| self.tour.is_none() && !own.is_silent)?;
-        Some(MovesPlace { from: own.from, by_beats: own.by_beats })
-    }
-
-    /// The inverse of [`Player::moves_place`]: the run's interventions become the reader's moves again.
-    pub fn resume_moves(&mut self, MovesPlace { from, by_beats }: MovesPlace) -> Change {
-        if self.tour.is_some() || self.bench.intervention_before(u32::MAX).is_none_or(|step| step < from) {
-            return Change::default();
-        }
-        self.leave_script(from).by_beats = by_beats;
-        self.update();
-        Change::everything()
-    }
-}
-
 #[derive(Clone)]
 pub(super) struct OwnRun {
     /// The cursor position at which it leaves the script, and the script's stop at that time.
@@ -48,6 +19,8 @@ pub(super) struct OwnRun {
     pub origin: usize,
     /// What began it, if that was no intervention: a new setup, or a broken rule.
     pub opening: Option<Rc<JudgedMove>>,
+    /// The cursor position from which it plays to the harm of that rule.
+    pub without_rule: Option<u32>,
     /// Whether the reader's command has taken the place of the script's.
     pub replaces_command: bool,
     /// Whether Next and Play go by beats, and not by stops.
@@ -85,6 +58,7 @@ impl OwnRun {
             from,
             origin,
             opening: None,
+            without_rule: None,
             replaces_command: false,
             by_beats: false,
             is_silent: false,
@@ -93,6 +67,16 @@ impl OwnRun {
             lang: None,
             is_stale: true,
         }
+    }
+
+    pub(super) fn of_saved(&SavedRun { from, origin, by_beats, without_rule, .. }: &SavedRun) -> OwnRun {
+        OwnRun { by_beats, without_rule, ..OwnRun::new(from, origin) }
+    }
+
+    /// Without its link.
+    pub(super) fn saved(&self, is_shown: bool) -> SavedRun {
+        let &OwnRun { from, origin, by_beats, without_rule, .. } = self;
+        SavedRun { link: None, from, origin, is_shown, by_beats, without_rule }
     }
 
     pub(super) fn stops(&self) -> &[MoveStop] {
@@ -106,13 +90,14 @@ impl OwnRun {
 
     /// Whether it only shows a broken rule, and the reader has added nothing.
     pub(super) fn is_demonstration(&self) -> bool {
-        self.stops.len() == 1 && self.opening.as_ref().is_some_and(|it| !it.is_request)
+        self.stops.len() == 1 && self.without_rule.is_some()
     }
 
     /// Notes that the run differs from a cursor position on.
     pub(super) fn change_from(&mut self, cursor: u32) {
-        self.from = self.from.min(cursor);
-        self.opening.take_if(|opening| cursor < opening.verdict.step);
+        if cursor < self.from {
+            (self.from, self.opening, self.without_rule) = (cursor, None, None);
+        }
         self.stops.retain(|stop| stop.judged.steps.end <= cursor);
         self.is_stale = true;
     }
@@ -127,7 +112,13 @@ impl OwnRun {
         let is_due = (self.is_stale || self.lang != Some(lang)) && !self.is_silent;
         let Some(referee) = bench.referee().filter(|_| is_due) else { return };
         let mut known = std::mem::take(&mut self.stops);
-        known.retain(|_| self.lang == Some(lang));
+        if self.lang != Some(lang) {
+            known.clear();
+            if let Some(start) = self.without_rule {
+                self.opening = referee.harm(start, lang).map(Rc::new);
+                self.without_rule.take_if(|_| self.opening.is_none());
+            }
+        }
         (self.lang, self.is_stale) = (Some(lang), false);
         let moves = referee.moves_from(self.from);
         let skipped = moves.len().saturating_sub(MOVES_MAX);

@@ -26,8 +26,7 @@ impl ReplacedRun {
     }
 
     pub(super) fn saved(&self) -> SavedRun {
-        let OwnRun { from, origin, .. } = self.own;
-        SavedRun { link: Some(self.bench.link()), from, origin, is_shown: false }
+        SavedRun { link: Some(self.bench.link()), ..self.own.saved(false) }
     }
 }
 

@@ -1,15 +1,12 @@
-//! The script behind a tour, and the places in it that a link or a control can name.
+//! The script behind a tour, and the reader's values for its slots.
 
 use std::rc::Rc;
 
 use lamplight_scenario::overrides::Override;
 use lamplight_scenario::plan::Edition;
 use lamplight_scenario::script::{Slot, Variation};
-use serde::{Deserialize, Serialize};
 
-use super::own_run::OwnRun;
-use super::replaced::ReplacedRun;
-use super::{Action, Change, Motion, Player, Shown};
+use super::{Action, Motion, Place, Player, SavedRun, Shown};
 use crate::playback::Tour;
 use crate::registry::{self, Protocol};
 use crate::script::{Guide, Report};
@@ -97,30 +94,6 @@ impl Script {
     }
 }
 
-/// What a URL says about a reader's place in a tour.
-#[derive(Clone, PartialEq, Eq, Debug, Default, Serialize, Deserialize)]
-pub struct TourPlace {
-    /// The script's stop, counted from 0.
-    pub stop: usize,
-    /// The cell of the strip whose fork is shown, counted from 0.
-    pub what_if: Option<usize>,
-    pub slots: Vec<Slot>,
-    pub own_run: Option<SavedRun>,
-    /// The run that this one has replaced. A URL leaves it out.
-    pub replaced_run: Option<SavedRun>,
-}
-
-/// The reader's own run.
-#[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
-pub struct SavedRun {
-    /// `None` stands for the run that is open.
-    pub link: Option<String>,
-    /// The cursor position at which it leaves the script, and the script's stop at that time.
-    pub from: u32,
-    pub origin: usize,
-    pub is_shown: bool,
-}
-
 impl Player {
     /// A player at the start of a script's first run. `None` if the script has none.
     pub fn of_script(source: ScriptSource, report: Report) -> Option<Player> {
@@ -137,7 +110,7 @@ impl Player {
         let script = Script { source: None, guide: Guide::default(), runs, tour: tour.cloned(), end: None };
         let mut player = Player::new(script.copy_of_run(0)?);
         player.script = Some(script);
-        player.enter_tour(TourPlace::default());
+        player.open_place(Place::at_stop(0));
         Some(player)
     }
 
@@ -163,37 +136,22 @@ impl Player {
         }
     }
 
-    /// Goes to a place in the script's tour. What cannot be opened of it is left out. `None` if there is no tour.
-    pub fn enter_tour(&mut self, place: TourPlace) -> Option<Change> {
+    /// Takes up the script's tour, with the reader's values if the story holds with them. `None` if there is no tour.
+    pub(super) fn enter_tour(&mut self, slots: Vec<Slot>) -> Option<()> {
         let script = self.script.as_mut()?;
-        if script.source.as_ref().is_some_and(|source| source.slots != place.slots)
-            && let Some(filled) = script.with_slots(place.slots)
+        if script.source.as_ref().is_some_and(|source| source.slots != slots)
+            && let Some(filled) = script.with_slots(slots)
         {
             *script = filled;
         }
         self.tour = Some(script.new_tour()?);
         self.undo.clear();
-        let is_own_shown = place.own_run.as_ref().is_some_and(|saved| saved.is_shown);
-        let own = place
-            .own_run
-            .and_then(|saved| Some((OwnRun::new(saved.from, saved.origin), self.open_saved(&saved)?)));
-        (self.own, self.parked) = own.unzip();
-        self.replaced = place.replaced_run.and_then(|saved| {
-            let (bench, own) = (self.open_saved(&saved)?, OwnRun::new(saved.from, saved.origin));
-            Some(Rc::new(ReplacedRun { bench, own }))
-        });
+        // The workbench has none of the script's runs until a stop is shown.
         self.shown = Shown::WhatIf;
-        let mut change = self.show_stop(place.stop);
-        let more = match place.what_if {
-            Some(cell) => self.try_what_if(cell, false),
-            None => is_own_shown.then(|| self.show_own_run()).flatten(),
-        };
-        change.merge(more.unwrap_or_default());
-        self.update();
-        Some(change)
+        Some(())
     }
 
-    fn open_saved(&self, saved: &SavedRun) -> Option<Box<dyn Workbench>> {
+    pub(super) fn open_saved(&self, saved: &SavedRun) -> Option<Box<dyn Workbench>> {
         let Some(link) = &saved.link else { return self.bench.copy() };
         let script = self.script.as_ref()?;
         let mut bench =
@@ -201,32 +159,6 @@ impl Player {
         bench.open_branches(link).ok()?;
         bench.name_after(&script.guide);
         Some(bench).filter(|it| it.protocol() == self.bench.protocol())
-    }
-
-    /// The inverse of [`Player::enter_tour`].
-    pub fn tour_place(&self) -> Option<TourPlace> {
-        // A demonstration is only an explanation of the place before it.
-        let before = self.undo.last().filter(|_| self.is_demonstrating());
-        let (tour, own, shown) = match before {
-            Some(before) => (before.tour.as_ref()?, before.own.as_ref(), before.shown),
-            None => (self.tour.as_ref()?, self.own.as_ref(), self.shown),
-        };
-        let (bench, parked) = before.map_or((&self.bench, &self.parked), |it| (&it.bench, &it.parked));
-        let is_shown = shown == Shown::Own;
-        let own_bench = parked.as_ref().unwrap_or(bench);
-        let saved = |own: &OwnRun| SavedRun {
-            link: Some(own_bench.with_branches(own_bench.link())),
-            from: own.from,
-            origin: own.origin,
-            is_shown,
-        };
-        Some(TourPlace {
-            stop: own.filter(|_| is_shown).map_or(tour.index(), |own| own.origin),
-            what_if: tour.marked_cell().filter(|_| shown == Shown::WhatIf),
-            slots: self.script_source()?.slots.clone(),
-            own_run: own.map(saved),
-            replaced_run: before.map_or(&self.replaced, |it| &it.replaced).as_ref().map(|run| run.saved()),
-        })
     }
 
     /// The stop of the script that the shown run has reached or left, and the cursor position at which it left.
@@ -263,9 +195,12 @@ impl Player {
         let (script, tour) = (self.script.as_ref()?, self.tour.as_ref()?);
         let next = self.bench.next_scripted(action).filter(|next| next.step < tour.next_step())?;
         let changed = changed_slots(&tour.guide().slots, &next.scripted, &next.typed)?;
-        let kept =
-            self.script_source()?.slots.iter().filter(|slot| changed.iter().all(|it| it.name != slot.name));
-        let filled = script.with_slots(kept.chain(&changed).cloned().collect())?;
+        let chosen = &self.script_source()?.slots;
+        let fill = |changed: &[Slot]| {
+            let kept = chosen.iter().filter(|slot| changed.iter().all(|it| it.name != slot.name));
+            script.with_slots(kept.chain(changed).cloned().collect())
+        };
+        let filled = fill(&changed).or_else(|| fill(&swapped_slots(&tour.guide().slots, &changed)?))?;
         let mut bench = filled.copy_of_run(tour.run())?;
         bench.seek(self.bench.cursor());
         // A slot that the run has used already would change the past that the reader has seen.
@@ -292,4 +227,16 @@ fn changed_slots(slots: &[Slot], scripted: &str, typed: &str) -> Option<Vec<Slot
         }
     }
     Some(changed)
+}
+
+/// A story may need different values in two slots. So a slot whose value the reader has taken gets the one that they
+/// have replaced. `None` if there is no such slot.
+fn swapped_slots(slots: &[Slot], changed: &[Slot]) -> Option<Vec<Slot>> {
+    let swapped = |other: &Slot| {
+        let taker = changed.iter().find(|it| it.value == other.value)?;
+        let value = slots.iter().find(|slot| slot.name == taker.name)?.value.clone();
+        changed.iter().all(|it| it.name != other.name).then(|| Slot { name: other.name.clone(), value })
+    };
+    let others = Vec::from_iter(slots.iter().filter_map(swapped));
+    (!others.is_empty()).then(|| [changed, &others].concat())
 }

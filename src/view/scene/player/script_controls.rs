@@ -6,7 +6,7 @@ use lamplight_scenario::script::{Control, ControlKind, ControlValue, Guide, Mood
 use serde::Serialize;
 
 use super::script::Script;
-use super::{Change, Command, Player, ScriptSource, Shown, TourPlace};
+use super::{Change, Command, Place, Player, ScriptSource, Shown};
 use crate::commentary::Span;
 use crate::playback::Tour;
 use crate::playback::tour::spans;
@@ -209,8 +209,8 @@ impl Player {
         let last = ends.map_or(0, Tour::last);
         let plays = plays && self.glides;
         self.script = Some(Script::new(source, report));
-        let place = TourPlace { slots, stop: if plays { 0 } else { last }, ..TourPlace::default() };
-        let mut change = self.enter_tour(place).unwrap_or_default();
+        let place = Place { slots, ..Place::at_stop(if plays { 0 } else { last }) };
+        let mut change = self.open_place(place).unwrap_or_default();
         self.tour.iter_mut().for_each(|tour| tour.is_figure = self.figure.is_some());
         change.merge(plays.then(|| self.apply_to_tour(&Command::Play)).flatten().unwrap_or_default());
         Ok(change)

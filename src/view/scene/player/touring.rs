@@ -1,5 +1,7 @@
 //! The player while it follows stops: those of a script, or those of the reader's own run.
 
+use std::ops::Range;
+
 use lamplight_draw::kit::tour::TRACK_END;
 
 use super::{Action, Change, Command, Motion, Player, Shown};
@@ -17,7 +19,7 @@ impl Player {
         let Some(tour) = &mut self.tour else { return Change::default() };
         tour.unmark();
         tour.select(stop, false);
-        self.waiting = None;
+        (self.waiting, self.awaited) = (None, None);
         let mut change = self.switch_run();
         change.merge(self.jump_to_stop(stop));
         change
@@ -58,9 +60,6 @@ impl Player {
         if plays {
             self.motion = Motion::Playing;
             change.merge(self.tick_beats(0));
-            // The reader has not seen the step before the fork, so its narration would come out of nowhere.
-            let question = self.tour.as_ref().and_then(|tour| tour.question(self.beats.unwrap_or_default()));
-            question.into_iter().for_each(|question| self.playback.open_with(question.to_owned()));
         } else {
             change.merge(self.go_to(self.next_verdict().unwrap_or(self.bench.cursor() + 1)));
         }
@@ -79,9 +78,11 @@ impl Player {
     /// On a fork, the beats lead to the next verdict and stop there.
     pub(super) fn aim_at_verdict(&mut self) {
         let from = self.bench.cursor();
-        let goal =
-            |to| if self.shown == Shown::Own { Goal::End { from, to } } else { Goal::Paragraph { from, to } };
-        self.end = self.end.or(self.next_verdict().map(goal));
+        self.end = self.end.or(self.next_verdict().map(|to| self.goal_of(from..to)));
+    }
+
+    pub(super) fn goal_of(&self, Range { start: from, end: to }: Range<u32>) -> Goal {
+        if self.shown == Shown::WhatIf { Goal::Paragraph { from, to } } else { Goal::End { from, to } }
     }
 
     /// The stops of the run that is shown.
@@ -150,7 +151,10 @@ impl Player {
         let tour = self.touring().filter(|_| is_request && matches!(self.shown, Shown::Script(_)))?;
         let next = self.bench.next_scripted(action).filter(|next| next.step < tour.next_step());
         let is_next = next.is_some_and(|next| next.scripted == next.typed);
+        // A figure that plays by itself must not wait for Next before the reader has their response.
+        let awaited = self.request_of(action).filter(|_| tour.loops);
         if tour.is_ahead() {
+            self.awaited = awaited.filter(|_| is_next);
             self.waiting = (!is_next).then(|| action.clone());
             let more = if self.is_moving() { Change::default() } else { self.step_tour(true) };
             return Some(Change { cursor: true, ..more });
@@ -160,6 +164,7 @@ impl Player {
             return None;
         }
         self.tour.as_mut()?.skip_to_next_leg();
+        self.awaited = awaited;
         Some(Change { recorded: is_filled, branches: is_filled, ..self.step_tour(true) })
     }
 
@@ -214,6 +219,8 @@ impl Player {
         tour.arrive();
         let (step, plays_on) = (tour.leg().end, was_playing && (goes_on || !tour.is_over()));
         let mut change = self.show_still(step);
+        let is_serving = self.awaited.is_some() && matches!(self.shown, Shown::Script(_));
+        let plays_on = if is_serving { self.is_awaited() } else { plays_on };
         self.motion = if plays_on { Motion::Playing } else { Motion::Still };
         if let Some(action) = self.waiting.take() {
             change.merge(self.act_in_turn(action));
@@ -223,6 +230,7 @@ impl Player {
 
     pub(super) fn jump_to_stop(&mut self, stop: usize) -> Change {
         self.motion = Motion::Still;
+        self.awaited.take_if(|_| self.shown != Shown::Own);
         self.stops_mut().into_iter().for_each(|tour| tour.select(stop, false));
         self.arrive()
     }

@@ -126,6 +126,15 @@ impl Player {
                 Vec::from_iter((!verdict.explanation.is_empty()).then(|| Span::plain(&verdict.explanation)));
             return Topic { steps: judged.steps.end..cursor, parties: verdict.parties.clone(), given };
         }
+        if let Some(outcome) = self.shown_outcome() {
+            // An outcome sums up the whole fork, so no single step explains it.
+            let view = self.tour_view(lang).and_then(|view| view.strip);
+            let assumed = || {
+                Vec::from_iter(view.map(|strip| Span::plain(strip.assumptions.join(word!(lang, " ", "")))))
+            };
+            let given = outcome.reason.as_ref().map_or_else(assumed, |text| spans(text.get(lang)));
+            return Topic { steps: cursor..cursor, given, ..Topic::default() };
+        }
         let tour = self
             .tour
             .as_ref()

@@ -141,9 +141,13 @@ impl Page {
             }
             self.pacing.changed(dom::now_ms(), change.cursor);
             self.explaining = Some(self.send_after(EXPLAIN_MS, Msg::Explain));
-            self.saving = Some(self.send_after(SAVE_MS, Msg::Save));
+            self.save_soon();
         }
         true
+    }
+
+    pub(super) fn save_soon(&mut self) {
+        self.saving = Some(self.send_after(SAVE_MS, Msg::Save));
     }
 
     /// Paints the messages of a stage that waits for its turn, as they are now.

@@ -5,8 +5,6 @@ use wasm_bindgen::JsCast;
 use web_sys::{DragEvent, Element, KeyboardEvent};
 use yew::html::Scope;
 
-use super::story::requested_story;
-use super::tour::requested_tour;
 use super::{App, Msg};
 use crate::ui::ask::Ask;
 use crate::ui::{analysis, dom, history, keys, story};
@@ -31,10 +29,10 @@ pub(crate) fn install(link: &Scope<App>) -> Vec<EventListener> {
     listeners.push(EventListener::new(&window, "hashchange", move |_| to.send_message(Msg::AddressChanged)));
     // Browsers send no `hashchange` between history entries whose queries differ too, as a story's and a run's do.
     let to = link.clone();
+    dom::has_new_query();
     listeners.push(EventListener::new(&window, "popstate", move |_| {
-        let changes_tour = requested_tour().is_some() != dom::find(".tour-bar").is_some();
-        if changes_tour || requested_story().is_some() != dom::find(story::SELECTOR).is_some() {
-            to.send_message(Msg::AddressChanged);
+        if dom::has_new_query() {
+            to.send_message(Msg::QueryChanged);
         }
     }));
     for query in

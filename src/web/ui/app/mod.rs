@@ -15,19 +15,19 @@ use yew::html::Scope;
 use yew::prelude::*;
 
 use super::ask::Ask;
+use super::destination::Destination;
 use super::session::{Failure, First, Wanted};
 use super::shared::Shared;
 use super::words;
-use crate::scene::story::StoryRequest;
 use crate::scene::{Command, Lang};
 use crate::wire::{Remote, at_once};
 
 mod activity;
-mod bookmark;
 mod exports;
 mod frames;
 mod listeners;
 mod page;
+mod place;
 mod restart;
 mod retry;
 mod story;
@@ -65,6 +65,8 @@ pub enum Msg {
     Resized,
     /// The address was changed by hand.
     AddressChanged,
+    /// Back or Forward has led to an entry of the history with another query.
+    QueryChanged,
     /// The system went dark or light, or prefers more or less motion.
     SystemChanged,
     /// It is time to look up why the step happened.
@@ -102,9 +104,7 @@ pub struct Opening {
 #[derive(Clone)]
 enum Sequel {
     Nothing,
-    Story(StoryRequest),
-    Tour(tour::TourRequest),
-    Place(bookmark::WatchPlace),
+    Place(Box<Destination>),
     /// It plays in Watch, with this remark.
     Play(String),
     /// The Share dialog opens.
@@ -317,7 +317,8 @@ impl App {
                 break;
             };
             let (run, lang) = (page.run.clone(), page.ui.lang);
-            let is_wish = matches!(msg, Msg::Ask(_) | Msg::AddressChanged | Msg::Opened(..));
+            let is_wish =
+                matches!(msg, Msg::Ask(_) | Msg::AddressChanged | Msg::QueryChanged | Msg::Opened(..));
             let mut work = Box::pin(page.handle(msg));
             match at_once(work.as_mut()) {
                 Some((page, is_changed)) => {

@@ -10,12 +10,10 @@ use yew::html::Scope;
 use yew::prelude::*;
 
 use super::activity::Activity;
-use super::bookmark::requested_place;
-use super::retry::{Retry, requested_sequel};
-use super::story::requested_story;
-use super::tour::requested_tour;
+use super::retry::Retry;
 use super::{App, Entry, Msg, Opening, Post, Sequel};
 use crate::protocol::{ClientId, NodeId};
+use crate::scene::player::Place;
 use crate::scene::scenario::branches::without_branches;
 use crate::scene::workbench::Layouts;
 use crate::scene::{Command, Lang};
@@ -25,6 +23,7 @@ use crate::ui::ask::{Ask, Dialog, Panel, Subject, Ui};
 use crate::ui::canvas;
 use crate::ui::catalogue::{self, Card};
 use crate::ui::colours::Colours;
+use crate::ui::destination::{Destination, requested_tour};
 use crate::ui::diagram::Diagram;
 use crate::ui::dialogs::experiment::Target;
 use crate::ui::dom;
@@ -101,9 +100,8 @@ pub struct Page {
     pub(super) mode: Mode,
     /// The tour's name, if the run is one of the site's tours.
     pub(super) tour: Option<String>,
-    /// The reader's place in it when the run was saved last.
-    pub(super) tour_place: Option<crate::scene::player::TourPlace>,
-    pub(super) moves_place: Option<crate::scene::player::MovesPlace>,
+    /// The reader's place when the run was saved last.
+    pub(super) place: Place,
     /// The last URL that had moves of the reader.
     pub(super) own_run_url: Option<AttrValue>,
     /// The story that covers Watch or Inspect.
@@ -185,8 +183,7 @@ impl Page {
             layout: Layout::now(),
             mode: Mode::load(),
             tour: None,
-            tour_place: None,
-            moves_place: None,
+            place: Place::default(),
             own_run_url: None,
             telling: None,
             opened_at_failure: false,
@@ -230,13 +227,10 @@ impl Page {
         }
         if let Some(run) = run {
             page.show(run).await;
+            let destination = Destination::read(requested_tour());
             page.report_missing_tour().await;
-            if let Some(request) = requested_tour().filter(|_| page.shot.annotations.tour.is_some()) {
-                page.enter_tour(&request).await;
-            } else if let Some(request) = requested_story().filter(|_| page.failure.is_none()) {
-                page.open_story(request).await;
-            } else if let Some(place) = requested_place() {
-                page.show_place(place).await;
+            if page.failure.is_none() {
+                page.go_to(destination).await;
             }
         }
         page
@@ -283,18 +277,8 @@ impl Page {
                 is_changed
             }
             // Within an open tour, another fragment is another run.
-            Msg::AddressChanged if self.tour.is_none() && requested_tour().is_some() => {
-                self.address = dom::fragment();
-                match requested_tour() {
-                    Some(request) => self.open_tour(request, Entry::Same).await,
-                    None => false,
-                }
-            }
-            Msg::AddressChanged => {
-                self.address = dom::fragment();
-                let link = dom::saved_link();
-                !link.is_empty() && self.open_with(Wanted::text(link), Entry::Same, requested_sequel()).await
-            }
+            Msg::AddressChanged => self.open_address(requested_tour().filter(|_| self.tour.is_none())).await,
+            Msg::QueryChanged => self.open_address(requested_tour()).await,
             Msg::SystemChanged => {
                 self.reduced_motion = self.prefs.movement.is_reduced();
                 self.read_colours();
@@ -324,6 +308,19 @@ impl Page {
         }
         let is_changed = self.notice_fault() | is_changed;
         (self, is_changed)
+    }
+
+    /// Opens the place that the URL names in this tour, or else in the run of its fragment.
+    async fn open_address(&mut self, tour: Option<String>) -> bool {
+        self.address = dom::fragment();
+        // A pending save is about the entry that the reader has left.
+        self.saving = None;
+        let (destination, link) = (Destination::read(tour), dom::saved_link());
+        if destination.tour.is_some() {
+            return self.open_tour(destination, Entry::Same, false).await;
+        }
+        let sequel = Sequel::Place(Box::new(destination));
+        !link.is_empty() && self.open_with(Wanted::text(link), Entry::Same, sequel).await
     }
 
     /// What somebody wanted to open is there, or could not be opened.
@@ -427,7 +424,7 @@ impl Page {
         // The URL follows when the run is saved, so that the previous history entry keeps its story.
         self.telling = None;
         self.tour = None;
-        run.enter_tour(None).await;
+        run.open_place(None).await;
         self.keep_link(&run).await;
         self.story_steps = STORY_STEPS;
         self.pacing.rest();
@@ -555,12 +552,16 @@ impl Page {
                     self.command(Command::First).await;
                 }
                 self.announce();
-                self.save_at(opening.entry).await;
+                // The present entry must keep the place that it names until the page is there.
+                if opening.entry == Entry::New || !matches!(opening.sequel, Sequel::Place(_)) {
+                    self.save_at(opening.entry).await;
+                }
                 match &opening.sequel {
                     Sequel::Nothing => {}
-                    Sequel::Story(request) => self.open_story(*request).await,
-                    Sequel::Tour(request) => self.enter_tour(request).await,
-                    Sequel::Place(place) => self.show_place(*place).await,
+                    Sequel::Place(destination) => {
+                        self.go_to(Destination::clone(destination)).await;
+                        self.save().await;
+                    }
                     Sequel::Share => {
                         self.open_dialog(Dialog::Share).await;
                     }
@@ -649,11 +650,9 @@ impl Page {
         if let Some(link) = link {
             prefs::remember_run(link, &run.facts().protocol);
         }
-        self.write_story_query();
-        self.write_bookmark_query();
-        self.write_tour_query();
+        self.destination().write();
         self.address = dom::fragment();
-        if self.moves_place.is_some() || self.tour_place.as_ref().is_some_and(|it| it.own_run.is_some()) {
+        if self.place.own_run.is_some() {
             self.own_run_url = dom::window().location().href().ok().map(AttrValue::from);
         }
     }
@@ -672,10 +671,9 @@ impl Page {
     /// stopped gives none.
     pub(super) async fn keep_link(&mut self, run: &Remote) -> bool {
         // The URL's query names a tour of the site. Its fragment has the reader's own run, even while the tour is shown.
-        self.tour_place = if self.tour.is_some() { run.tour_place().await } else { None };
-        let has_moves = self.commentary().is_some_and(|it| it.undo.is_some());
-        self.moves_place = if has_moves { run.moves_place().await } else { None };
-        let mut link = match self.tour_place.as_mut().and_then(|place| place.own_run.as_mut()?.link.take()) {
+        let place = run.place().await.unwrap_or_default();
+        self.place = if self.tour.is_some() { place } else { place.in_open_run() };
+        let mut link = match self.place.own_run.as_mut().and_then(|run| run.link.take()) {
             Some(link) => link,
             None if self.tour.is_some() => run.link().await,
             None => run.shared_link().await,

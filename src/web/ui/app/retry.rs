@@ -1,22 +1,15 @@
 //! Failures to open a run. *Try again* repeats the whole request, so it leads to the same place.
 
-use super::bookmark::requested_place;
 use super::page::Page;
-use super::story::requested_story;
-use super::tour::{TourRequest, requested_tour};
 use super::{Entry, Sequel};
+use crate::ui::destination::{Destination, requested_tour};
 use crate::ui::session::{Failure, Wanted};
 
 /// What *Try again* opens.
 pub(super) enum Retry {
     /// Its script is fetched again.
-    Tour(TourRequest, Entry),
+    Tour(Box<Destination>, Entry),
     Run(Wanted, Entry, Sequel),
-}
-
-/// The place that the URL's query names in the run of its fragment.
-pub(super) fn requested_sequel() -> Sequel {
-    requested_story().map(Sequel::Story).or(requested_place().map(Sequel::Place)).unwrap_or(Sequel::Nothing)
 }
 
 impl Page {
@@ -25,7 +18,7 @@ impl Page {
         // Remarks could cover what is said about it.
         self.toasts.clear();
         self.retry = match sequel {
-            Sequel::Tour(request) => Some(Retry::Tour(request.afresh(), entry)),
+            Sequel::Place(place) if place.tour.is_some() => Some(Retry::Tour(place, entry)),
             sequel => failure.again.take().map(|wanted| Retry::Run(wanted, entry, sequel)),
         };
         self.failure = Some(failure);
@@ -33,7 +26,7 @@ impl Page {
 
     /// The same for the run that the URL names, and the reader's place in it.
     pub(super) fn fail_at_address(&mut self, failure: Failure) {
-        self.fail(failure, Entry::Same, requested_tour().map_or_else(requested_sequel, Sequel::Tour));
+        self.fail(failure, Entry::Same, Sequel::Place(Box::new(Destination::read(requested_tour()))));
     }
 
     pub(super) async fn try_again(&mut self) -> bool {
@@ -42,7 +35,7 @@ impl Page {
             self.failure = None;
         }
         match self.retry.take() {
-            Some(Retry::Tour(request, entry)) => self.open_tour(request, entry).await,
+            Some(Retry::Tour(place, entry)) => self.open_tour(*place, entry, true).await,
             Some(Retry::Run(wanted, entry, sequel)) => self.open_with(wanted, entry, sequel).await,
             None => false,
         }

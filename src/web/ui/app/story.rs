@@ -12,22 +12,12 @@ use crate::scene::model::MarkKind;
 use crate::scene::story::{self, Story, StoryRequest};
 use crate::ui::ask::Ask;
 use crate::ui::export::StoryFormat;
-use crate::ui::prefs::{MODE_PARAMETER, Mode};
+use crate::ui::prefs::Mode;
 use crate::ui::session::Wanted;
 use crate::ui::story::Telling;
 use crate::ui::{dom, words};
 use crate::wire::Remote;
 use crate::{say, word};
-
-const VIEW: &str = "story";
-/// The query parameter with the step to explain.
-const STEP_PARAMETER: &str = "explain";
-
-/// The story that the URL asks for.
-pub(super) fn requested_story() -> Option<StoryRequest> {
-    let step = dom::query_parameter(STEP_PARAMETER).and_then(|step| step.parse().ok());
-    (dom::query_parameter(MODE_PARAMETER)? == VIEW).then_some(StoryRequest { step, shows_all: false })
-}
 
 /// Whether a request moves or changes the run, or needs a view that the story covers.
 pub(super) fn leaves_story(ask: &Ask) -> bool {
@@ -62,29 +52,14 @@ impl Page {
         }
         let telling = Telling { request, story: story.map(Rc::new), found_no_failure };
         self.telling = run.fault().is_none().then_some(telling);
-        self.write_story_query();
+        self.view().write();
     }
 
     /// Returns whether a story was open.
     pub(super) fn close_story(&mut self) -> bool {
         let was_open = self.telling.take().is_some();
-        self.write_story_query();
+        self.view().write();
         was_open
-    }
-
-    pub(super) fn write_story_query(&self) {
-        let Some(telling) = &self.telling else {
-            if requested_story().is_some() {
-                dom::set_query_parameter(MODE_PARAMETER, None);
-                dom::set_query_parameter(STEP_PARAMETER, None);
-            }
-            return;
-        };
-        dom::set_query_parameter(MODE_PARAMETER, Some(VIEW));
-        dom::set_query_parameter(
-            STEP_PARAMETER,
-            telling.request.step.map(|step| step.to_string()).as_deref(),
-        );
     }
 
     /// The view whose layout is used. A story has that of Watch.

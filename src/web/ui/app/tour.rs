@@ -1,38 +1,15 @@
-//! Opening a tour and returning to it. The URL's query names the tour and the reader's place, and its fragment has their fork.
+//! Opening a tour, and the controls that a tour shares with the reader's own run.
 
 use super::page::Page;
 use super::{Entry, Sequel};
 use crate::scene::commentary::{Commentary, Press};
 use crate::scene::control::Adjustment;
-use crate::scene::player::TourPlace;
 use crate::scene::tour::TourView;
+use crate::ui::destination::{self, Destination};
 use crate::ui::prefs::Mode;
 use crate::ui::session::{self, Wanted};
 use crate::ui::tours;
 use crate::{say, word};
-
-/// A tour of the site, and a place in it.
-#[derive(Clone)]
-pub(super) struct TourRequest {
-    name: String,
-    place: TourPlace,
-    /// See [`Wanted::afresh`].
-    afresh: bool,
-}
-
-impl TourRequest {
-    /// The same in a new engine.
-    pub(super) fn afresh(self) -> TourRequest {
-        TourRequest { afresh: true, ..self }
-    }
-}
-
-/// The tour that the URL asks for.
-pub(super) fn requested_tour() -> Option<TourRequest> {
-    let name = tours::requested().filter(|name| tours::exists(name))?;
-    let place = tours::requested_place(&name);
-    Some(TourRequest { name, place, afresh: false })
-}
 
 impl Page {
     /// The reader's place, while Watch shows a script with stops.
@@ -42,7 +19,7 @@ impl Page {
 
     /// Tells the reader if the URL asks for a tour, or a revision of one, that the site does not have.
     pub(super) async fn report_missing_tour(&mut self) {
-        if tours::has_outdated_fork() && self.failure.is_none() {
+        if destination::has_outdated_fork() && self.failure.is_none() {
             self.set_mode(Mode::Watch).await;
             let text = word!(
                 self.ui.lang,
@@ -51,47 +28,26 @@ impl Page {
             );
             self.toast(text.to_owned());
         }
-        if let Some(name) = tours::requested().filter(|name| !tours::exists(name)) {
+        if let Some(name) = destination::named_tour().filter(|name| !tours::exists(name)) {
             self.toast(say!(self.ui.lang, "There is no tour of “{name}”.", "没有“{name}”的导览。"));
         }
     }
 
     pub(super) async fn start_tour(&mut self, name: String) -> bool {
-        self.open_tour(TourRequest { name, place: TourPlace::default(), afresh: false }, Entry::New).await
+        self.open_tour(Destination::of_tour(name), Entry::New, false).await
     }
 
-    pub(super) async fn open_tour(&mut self, request: TourRequest, entry: Entry) -> bool {
-        match session::tour_script(&request.name, self.ui.lang).await {
-            Ok(script) => {
-                let wanted = Wanted { afresh: request.afresh, ..Wanted::text(script) };
-                self.open_with(wanted, entry, Sequel::Tour(request)).await
-            }
+    /// For `afresh`, see [`Wanted::afresh`].
+    pub(super) async fn open_tour(&mut self, destination: Destination, entry: Entry, afresh: bool) -> bool {
+        let script =
+            session::tour_script(destination.tour.as_deref().unwrap_or_default(), self.ui.lang).await;
+        let sequel = Sequel::Place(Box::new(destination));
+        match script {
+            Ok(script) => self.open_with(Wanted { afresh, ..Wanted::text(script) }, entry, sequel).await,
             Err(failure) => {
-                self.fail(failure, entry, Sequel::Tour(request));
+                self.fail(failure, entry, sequel);
                 true
             }
-        }
-    }
-
-    /// Goes to a place in the tour whose script has just been opened.
-    pub(super) async fn enter_tour(&mut self, request: &TourRequest) {
-        self.tour = Some(request.name.clone());
-        self.set_mode(Mode::Watch).await;
-        let Some(run) = self.run.clone() else { return };
-        self.toasts.clear();
-        self.is_unsaid = true;
-        let change = run.enter_tour(Some(request.place.clone())).await;
-        self.follow(change).await;
-        let is_shown = request.place.own_run.as_ref().is_some_and(|run| run.is_shown);
-        if (is_shown || request.place.what_if.is_some())
-            && self.shown_tour().is_some_and(TourView::is_on_script)
-        {
-            let text = word!(
-                self.ui.lang,
-                "The run in this link could not be read, so the tour opens without it.",
-                "无法读取链接中的运行，因此只打开导览。"
-            );
-            self.toast(text.to_owned());
         }
     }
 
@@ -130,9 +86,5 @@ impl Page {
 
     pub(super) fn commentary(&self) -> Option<&Commentary> {
         self.shot.annotations.commentary.as_ref()
-    }
-
-    pub(super) fn write_tour_query(&self) {
-        tours::write_query(self.tour.as_deref().zip(self.tour_place.as_ref()));
     }
 }

@@ -33,9 +33,12 @@ impl Page {
         if !self.is_lab() {
             mode.save();
         }
+        self.view().write();
         // Watch does not keep the diagram up to date.
         self.diagram.with(Diagram::reset);
         self.refresh_all().await;
+        // A beat belongs to Watch, so the place is another.
+        self.save_soon();
     }
 
     pub(super) fn skips_routine(&self) -> bool {

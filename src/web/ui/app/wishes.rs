@@ -14,6 +14,7 @@ use crate::scene::player::Notice;
 use crate::scene::story::StoryRequest;
 use crate::scene::{Command, Selection};
 use crate::ui::ask::{Ask, Dialog, Panel, Subject};
+use crate::ui::destination::{Destination, View};
 use crate::ui::prefs::Mode;
 use crate::ui::session::Wanted;
 use crate::ui::{diagram, dom, history, lab, words};
@@ -211,7 +212,9 @@ impl Page {
                 true
             }
             Ask::OpenStory(link) => {
-                self.open_with(Wanted::text(link), Entry::New, Sequel::Story(StoryRequest::default())).await
+                let story =
+                    Destination { view: View::Story(StoryRequest::default()), ..Destination::default() };
+                self.open_with(Wanted::text(link), Entry::New, Sequel::Place(Box::new(story))).await
             }
             Ask::WatchRun(from, to) => {
                 self.watch_run(from, Some(to)).await;
