@@ -9,6 +9,7 @@ import { linkedVariant, loadVariant } from "./variant.js";
 const SAVE_MS = 400;
 
 const fieldsOf = (challenge) => [...challenge.querySelectorAll(".settings input")];
+const movesOf = async (cluster) => JSON.stringify(JSON.parse(await cluster.file()).interventions ?? []);
 const startOf = ({ scenario, seed, settings }) => JSON.stringify([scenario, seed, settings]);
 
 /** What a challenge's run starts from, with the settings that the reader has chosen; nothing where one is no such value. */
@@ -34,15 +35,28 @@ export function challenges({ id, figure, site, begin, opened, isShown, changed }
   let active;
   /** The success message that playback has last paused for. */
   let told;
+  /** What the last check has found, if that was no solution, and the interventions that it holds for. */
+  let refuted;
   const isActive = (challenge) => challenge === active && isShown(runOf(challenge) ?? {});
 
   /** Judges the run up to some steps beyond the cursor, and marks the goals that it reaches and the rule that it breaks. */
   async function review(challenge, ahead) {
     const goals = JSON.parse(challenge.dataset.goals);
-    const { cursor, ...verdict } = await (await figure.ready()).borrow(async (cluster, step) => ({ cursor: step, ...(await judge(cluster, goals, step + ahead)) }));
+    const look = async (cluster, step) => ({ cursor: step, moves: ahead || refuted ? await movesOf(cluster) : undefined, ...(await judge(cluster, goals, step + ahead)) });
+    const { cursor, moves, ...verdict } = await (await figure.ready()).borrow(look);
     // What was found in a run that another one has replaced meanwhile says nothing of it.
     if (!isActive(challenge)) return undefined;
-    const found = { ...verdict, text: explain(goals, verdict, document.documentElement.lang, cursor) };
+    const wording = (one) => explain(goals, one, document.documentElement.lang, cursor);
+    const found = { ...verdict, text: wording(verdict) };
+    if (ahead) refuted = found.solvedAt === undefined ? { verdict, moves } : undefined;
+    if (refuted) {
+      // Another move makes it another run. A run may also get further than the check has looked.
+      const holds = refuted.moves === moves && verdict.reached.length <= refuted.verdict.reached.length;
+      const [line, text] = [part(challenge, ".verdict"), holds ? wording(refuted.verdict) : ""];
+      // A screen reader would repeat a text that is written again, which only another check should cause.
+      if (ahead || line.textContent !== text) line.textContent = text;
+      if (!holds) refuted = undefined;
+    }
     // A goal or a rule is marked only once the reader has seen its step. A check that succeeds goes there.
     const reached = found.reached.filter((step) => step <= (found.solvedAt ?? cursor));
     mark(challenge, { ...found, reached, broken: found.broken?.step <= cursor ? found.broken : undefined });
@@ -167,7 +181,7 @@ export function challenges({ id, figure, site, begin, opened, isShown, changed }
         return;
       }
       verdict.textContent = name && variant.dataset.assigned;
-      [active, told] = [challenge, undefined];
+      [active, told, refuted] = [challenge, undefined, undefined];
       mark(challenge, { reached: [] });
       act("begin").textContent = act("begin").dataset.again;
       begin(run);
@@ -193,7 +207,7 @@ export function challenges({ id, figure, site, begin, opened, isShown, changed }
       if (found?.solvedAt !== undefined) {
         await figure.seek(found.solvedAt);
         await solve(challenge, (told = found.text));
-      } else if (found) verdict.textContent = found.text;
+      }
       verdict.scrollIntoView({ block: "nearest" });
     });
     act("copy").addEventListener("click", async () => {

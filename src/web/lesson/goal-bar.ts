@@ -31,6 +31,20 @@ async function isSaved(): Promise<boolean> {
 class GoalBar extends HTMLElement {
   static observedAttributes = ["lang"];
 
+  /** The run that was checked last. The result says nothing of another. */
+  #checked = "";
+  readonly #activity = new MutationObserver(() => {
+    if (location.hash !== this.#checked) this.querySelector("[role=status]")?.replaceChildren();
+  });
+
+  connectedCallback(): void {
+    this.#activity.observe(document.documentElement, { attributeFilter: ["data-activity"] });
+  }
+
+  disconnectedCallback(): void {
+    this.#activity.disconnect();
+  }
+
   attributeChangedCallback(): void {
     void this.#write();
   }
@@ -45,7 +59,9 @@ class GoalBar extends HTMLElement {
 
     const status = html("p", { role: "status" });
     const check = async () => {
-      if (!(await isSaved())) return say("pause");
+      const isPaused = await isSaved();
+      this.#checked = location.hash;
+      if (!isPaused) return say("pause");
       // The site's own copy, which knows where the engines are.
       const { Cluster } = (await import(new URL("../embed/cluster.js", import.meta.url).href)) as { Cluster: typeof Run };
       const run = await Cluster.open({ link: location.hash.slice(1), lang: tag });

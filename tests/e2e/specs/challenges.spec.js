@@ -208,6 +208,7 @@ test("the workbench keeps a challenge's goal, checks the run, and links to the l
   await expect(first.workbench.getByRole("link", { name: "Lesson", exact: true })).toHaveAttribute("href", LESSON);
   await first.workbench.locator(".scenario select").selectOption("raft/lossy");
   await settled(first.workbench);
+  await expect(first.bar.getByRole("status")).toBeEmpty();
   await first.check();
   await expect(first.bar.getByRole("status")).toContainText("not the challenge's scenario");
   await first.workbench.close();

@@ -142,6 +142,24 @@ test("a check says that a broken rule still lies ahead", async ({ page }) => {
   await challenge.getByRole("button", { name: "Check my run" }).click();
   await expect(challenge.locator(".verdict")).toContainText("Without another move, your run will break this rule");
   await expect(challenge.locator(".goals li.reached, .rules li.broken")).toHaveCount(0);
+  const step = Number(/step (\d+)/.exec(await challenge.locator(".verdict").textContent())[1]);
+  await figure(page).evaluate((one, step) => one.seek(step), step);
+  await expect(challenge.locator(".verdict")).toContainText(`Your run breaks this rule at step ${step}`);
+});
+
+test("a move withdraws the result of a check, and Next milestone leaves the move's sentence", { tag: "@raft" }, async ({ page }) => {
+  await openPage(page, `${LESSON}#challenge-2`);
+  const challenge = page.locator("#challenge-2");
+  await challenge.getByRole("button", { name: "Start the challenge" }).click();
+  await started(page);
+  await challenge.getByRole("button", { name: "Check my run" }).click();
+  await expect(challenge.locator(".verdict")).toContainText("Not yet");
+  await figure(page).evaluate(async (one) => (await one.ready()).move(() => [{ crash: { node: 1 } }]));
+  await expect(challenge.locator(".verdict")).toBeEmpty();
+  const sentence = figure(page).locator("[part=sentence]");
+  await expect(sentence).toContainText("n2 crashes");
+  await figure(page).getByRole("button", { name: "Next milestone" }).click();
+  await expect(sentence).not.toContainText("n2 crashes");
 });
 
 test("the text after a prediction is withheld until it is answered or skipped", { tag: "@journey" }, async ({ page }) => {
