@@ -225,7 +225,8 @@ test("the strip's marker opens a fork by pointer and by keyboard, and a link kee
   await expect(page.getByRole("note")).toContainText("crash coordinator unsynced=lost");
   await page.keyboard.press("Escape");
   await button(page, "Back to the tour").click();
-  await expect(place(page)).toHaveText("9 of 18");
+  // The reload has kept the stop at which the reader left the tour.
+  await expect(place(page)).toHaveText("2 of 18");
   await expect(marker).toHaveAttribute("aria-valuetext", "No fault yet");
 });
 

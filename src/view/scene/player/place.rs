@@ -182,8 +182,7 @@ impl Player {
             tour.resume(moves.unwrap_or(tour.index()), is_ahead, cursor);
         }
         if let Some(bookmark) = beat {
-            self.end =
-                span.filter(|span| (span.start..=span.end).contains(&cursor)).map(|it| self.goal_of(it));
+            self.end = span.filter(|span| span.start <= span.end).map(|span| self.goal_of(span));
             change.merge(self.show_beat(bookmark));
         }
         self.viewpoint = viewpoint.filter(|node| node.0 < self.bench.nodes());
