@@ -186,15 +186,15 @@ fn a_counterexample_keeps_the_names_of_its_source() {
     let nodes = (1..=5).map(|node| format!("name n{node} \"host-{node}\"\n"));
     let clients = (1..=9).map(|client| format!("name c{client} \"app-{client}\"\n"));
     let attachment = Attachment {
-        script: format!("protocol paxos\n{}", String::from_iter(nodes.chain(clients))),
+        script: format!("protocol raft\n{}", String::from_iter(nodes.chain(clients))),
         seed: None,
         settings: Vec::new(),
         slots: Vec::new(),
         place: Some(Place { stop: 0, fork: None }),
         edition: Default::default(),
     };
-    let failure = failure_of_check::<Synod>("ignore_accepted_value", &|_| true);
-    let result = &shrink::<Synod>(&attachment.appended_to(failure), 100_000)["result"];
+    let failure = failure_of_check::<Server>("vote_twice", &|_| true);
+    let result = &shrink::<Server>(&attachment.appended_to(failure), 100_000)["result"];
     let told = format!("{} {}", result["explanation"], result["interventions"]);
     assert!(told.contains("host-"), "{told}");
     assert_eq!(lamplight_testkit::narration::unknown_node(&told, 0), None, "{told}");
