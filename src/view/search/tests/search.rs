@@ -195,7 +195,7 @@ fn a_counterexample_keeps_the_names_of_its_source() {
     };
     let failure = failure_of_check::<Server>("vote_twice", &|_| true);
     let result = &shrink::<Server>(&attachment.appended_to(failure), 100_000)["result"];
-    let told = format!("{} {}", result["explanation"], result["interventions"]);
+    let told = format!("{} {} {}", result["explanation"], result["evidence"], result["interventions"]);
     assert!(told.contains("host-"), "{told}");
     assert_eq!(lamplight_testkit::narration::unknown_node(&told, 0), None, "{told}");
     let kept = Attachment::of(result["link"].as_str().unwrap()).unwrap();
