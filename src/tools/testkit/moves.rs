@@ -14,6 +14,7 @@ use lamplight_scene::{Action, Command, Lang, Player, Portray};
 use lamplight_sim::Unsynced;
 use lamplight_sim::random::Stream;
 
+use crate::place::assert_link_shows_the_same;
 use crate::stills;
 use crate::tours::{self, Script};
 use crate::verdicts::{Oracle, Seen};
@@ -188,6 +189,7 @@ impl<P: Portray> Monkey<P> {
             panic!("{fault}: {trail}");
         }
         tally.moves += 1;
+        assert_link_shows_the_same(player, self.protocols, trail);
         self.check_picture(player, Lang::En, tally, trail);
         tally.undecided += usize::from(judgment.lead.state() == State::Undecided);
         let generic = judgment.lead.any().downcast_ref::<Generic<P>>();

@@ -20,11 +20,17 @@ fn seen(player: &Player) -> [(&'static str, String); 6] {
     if commentary.undo.take().is_none() {
         commentary.lead.clear();
     }
+    // Beside the reader's run, these two remember the tour's stop that the sender visited last.
+    let mut track = annotations.tour.clone();
+    for track in track.iter_mut().filter(|track| track.is_own_run) {
+        track.swap.iter_mut().for_each(|swap| swap.press = None);
+        track.strip.iter_mut().for_each(|strip| strip.present = None);
+    }
     [
         ("step", player.bench().cursor().to_string()),
         ("commentary", format!("{commentary:?}")),
         ("beat", format!("{:?}", player.shot().map(|shot| shot.caption))),
-        ("track", format!("{:?}", annotations.tour)),
+        ("track", format!("{track:?}")),
         ("picture", format!("{:?}", annotations.picture)),
         ("stage", format!("{:?}", frame.stage)),
     ]

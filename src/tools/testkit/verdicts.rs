@@ -148,7 +148,14 @@ impl<P: Portray> Seen<P> {
         let is_final = !self.has_timed_actions();
         let is_served = |cluster: &Cluster<P>| self.client.is_some_and(|client| !is_busy(cluster, client));
         let stays = judgment.lead.state() == State::Stuck && self.is_waiting() && is_final;
-        require(!(stays && self.comes_true(is_served)), &|| "the response comes after all".to_owned())?;
+        let limit_us = match judgment.lead.any().downcast_ref::<Generic<P>>() {
+            Some(Generic::Unanswered { waited_us }) => self.before.now_us() + waited_us,
+            _ => u64::MAX,
+        };
+        let is_served_in_time = |cluster: &Cluster<P>| is_served(cluster) && cluster.now_us() <= limit_us;
+        require(!(stays && self.comes_true(is_served_in_time)), &|| {
+            "the response comes after all".to_owned()
+        })?;
         let subject = judgment.subject();
         let is_confirmed = match &judgment.evidence {
             None => subject.blames.is_empty() || !is_final,

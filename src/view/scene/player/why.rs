@@ -25,6 +25,8 @@ struct Topic {
     parties: Vec<Address>,
     /// The explanation of an author or a family, which replaces the narration of a step.
     given: Vec<Span>,
+    /// The cursor position after the step that a verdict names as its cause.
+    decisive: Option<u32>,
 }
 
 impl Player {
@@ -70,9 +72,12 @@ impl Player {
     }
 
     fn fill(&self, why: &mut Why, lang: Lang) {
-        let Topic { steps, parties, mut given } = self.topic(lang);
+        let Topic { steps, parties, mut given, decisive } = self.topic(lang);
         let referee = self.bench.referee();
-        let subject = referee.and_then(|referee| referee.subject(steps.clone(), &parties, lang));
+        let subject = referee.and_then(|referee| match decisive {
+            Some(step) => referee.subject(step.saturating_sub(1)..step, &[], lang),
+            None => referee.subject(steps.clone(), &parties, lang),
+        });
         // An author may open with the question that they answer.
         if let Some(first) = given.first_mut()
             && let Some(end) = first.text.find(['?', '？'])
@@ -124,7 +129,12 @@ impl Player {
             let (judged, verdict) = (&stop.judged, &stop.judged.verdict);
             let given =
                 Vec::from_iter((!verdict.explanation.is_empty()).then(|| Span::plain(&verdict.explanation)));
-            return Topic { steps: judged.steps.end..cursor, parties: verdict.parties.clone(), given };
+            return Topic {
+                steps: judged.steps.end..cursor,
+                parties: verdict.parties.clone(),
+                given,
+                decisive: verdict.decisive,
+            };
         }
         if let Some(outcome) = self.shown_outcome() {
             // An outcome sums up the whole fork, so no single step explains it.
@@ -141,7 +151,7 @@ impl Player {
             .filter(|tour| matches!(self.shown, Shown::Script(_)) && tour.leg().end == cursor);
         if let Some((tour, stop)) = tour.and_then(|tour| Some((tour, tour.stop()?))) {
             let given = stop.explanation.as_ref().map(|text| spans(text.get(lang))).unwrap_or_default();
-            return Topic { steps: tour.leg(), parties: stop.highlighted.clone(), given };
+            return Topic { steps: tour.leg(), parties: stop.highlighted.clone(), given, decisive: None };
         }
         match self.playback.beat_steps() {
             Some((steps, actor)) => Topic { steps, parties: Vec::from_iter(actor), ..Topic::default() },
