@@ -22,6 +22,8 @@ use crate::verdicts::{Oracle, Seen};
 const VERDICT_US_MAX: u64 = 6_000_000;
 const FAILURES_MAX: usize = 8;
 const MOVES_PER_RUN: u64 = 6;
+/// A larger cluster gets one move to a run. A link judges all earlier moves again, which takes minutes without optimization.
+const LARGE_NODES: u16 = 10;
 
 /// A protocol's part of the test.
 pub struct Monkey<P: Portray> {
@@ -78,7 +80,7 @@ impl<P: Portray> Monkey<P> {
 
     fn make_some(&self, stream: &mut Stream, tally: &mut Tally) {
         let (mut player, mut trail) = self.open(stream);
-        for _ in 0..MOVES_PER_RUN {
+        for _ in 0..if player.bench().nodes() > LARGE_NODES { 1 } else { MOVES_PER_RUN } {
             self.make(&mut player, stream, tally, &mut trail);
             assert_run_is_kept(&mut player, stream, &trail);
         }
@@ -189,18 +191,17 @@ impl<P: Portray> Monkey<P> {
             panic!("{fault}: {trail}");
         }
         tally.moves += 1;
-        assert_link_shows_the_same(player, self.protocols, trail);
+        let mut receiver = assert_link_shows_the_same(player, self.protocols, trail);
         self.check_picture(player, Lang::En, tally, trail);
         tally.undecided += usize::from(judgment.lead.state() == State::Undecided);
         let generic = judgment.lead.any().downcast_ref::<Generic<P>>();
         tally.generic +=
             usize::from(generic.is_some_and(|it| !matches!(it, Generic::Refused(_) | Generic::Violated(_))));
-        player.set_beats(Some(Lang::Zh));
-        let chinese = player.commentary(Lang::Zh).unwrap_or_default();
+        receiver.set_beats(Some(Lang::Zh));
+        let chinese = receiver.commentary(Lang::Zh).unwrap_or_default();
         assert!(chinese.verdict == commentary.verdict && chinese.text() != commentary.text(), "{trail}");
         assert!(!chinese.text().contains(['\u{fdd0}', '\u{fdd1}']), "{trail}");
-        self.check_picture(player, Lang::Zh, tally, trail);
-        player.set_beats(Some(Lang::En));
+        self.check_picture(&receiver, Lang::Zh, tally, trail);
         for press in
             commentary.offers.iter().filter_map(|it| it.press).filter(|it| matches!(it, Press::Repair(_)))
         {

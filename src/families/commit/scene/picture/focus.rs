@@ -1,8 +1,7 @@
-//! The transaction that the picture is about, and what the nodes have decided on it.
+//! A transaction, and what the nodes have decided on it.
 
 use lamplight_protocol::{NodeId, NodeSet};
-use lamplight_scene::moment::Moment;
-use lamplight_sim::{Cluster, Intervention};
+use lamplight_sim::Cluster;
 
 use super::evidence::Evidence;
 use crate::protocol::monitor::{Account, Guess};
@@ -10,7 +9,6 @@ use crate::protocol::{
     AbortCause, Branch, COORDINATOR, Coordination, Node, Outcome, Phase, Site, TransactionId,
 };
 use crate::scene::Drawn;
-use crate::scene::situation::{Loss, losses, obstacles, progress};
 
 pub(crate) struct Focus<'a> {
     pub t: TransactionId,
@@ -43,7 +41,7 @@ pub(crate) fn books<V: Drawn>(
     cluster.node(COORDINATOR).and_then(Node::coordinator).into_iter().flat_map(|it| it.transactions())
 }
 
-fn sites<V: Drawn>(cluster: &Cluster<Node<V>>) -> impl Iterator<Item = (NodeId, &Site)> {
+pub(super) fn sites<V: Drawn>(cluster: &Cluster<Node<V>>) -> impl Iterator<Item = (NodeId, &Site)> {
     cluster.nodes().iter().flatten().filter_map(|node| Some((node.id(), node.site()?)))
 }
 
@@ -74,43 +72,7 @@ fn is_deciding<V: Drawn>(cluster: &Cluster<Node<V>>, t: TransactionId) -> bool {
     books(cluster).any(|(other, book)| other == t && is_undecided(book))
 }
 
-/// The transaction of the verdict on the latest intervention, if there is a choice of transactions and no workload: one that
-/// the nodes are ending, the one that answered the reader or ended last, or one that is held up.
-fn of_last_move<V: Drawn>(moment: &Moment<'_, Node<V>>) -> Option<TransactionId> {
-    let (cluster, accounts) = (moment.cluster, moment.cluster.monitor().accounts());
-    let recording = moment.recording.filter(|_| accounts.len() > 1 && cluster.workload().is_none())?;
-    let mut actions = recording.interventions().range(..cluster.steps()).rev().peekable();
-    let step = *actions.peek()?.0;
-    if let Some(t) = progress::settling(moment).into_iter().min() {
-        return Some(t);
-    }
-    let before = recording.at(step);
-    let answered = actions.find_map(|(_, action)| {
-        let Intervention::Command { client, .. } = action else { return None };
-        let done = |cluster: &Cluster<Node<V>>| cluster.clients().get(client.index()).map(|it| it.done);
-        progress::transaction_of(cluster.result(*client).filter(|_| done(cluster) > done(&before))?)
-    });
-    answered
-        .or_else(|| progress::ended(&before, cluster).map(|focus| focus.t))
-        .or_else(|| obstacles::all(moment).iter().find_map(|(obstacle, _)| obstacle.transaction()))
-        .or_else(|| accounts.keys().next_back().copied())
-}
-
 impl<'a> Focus<'a> {
-    /// A recent transaction with a loss or a guess, or else that of the last move, the oldest open one, or the newest.
-    pub(super) fn of<V: Drawn>(moment: &Moment<'a, Node<V>>) -> Option<Focus<'a>> {
-        let cluster = moment.cluster;
-        let candidates = [
-            losses::all(moment).find_map(Loss::transaction),
-            sites(cluster).filter_map(|(_, site)| site.heuristics.keys().next().copied()).min(),
-            of_last_move(moment),
-            books(cluster).map(|(t, _)| t).next(),
-            sites(cluster).filter_map(|(_, site)| site.in_doubt().map(|(t, _)| t).next()).min(),
-            cluster.monitor().accounts().keys().next_back().copied(),
-        ];
-        candidates.into_iter().flatten().find_map(|t| Focus::about(cluster, t))
-    }
-
     /// `None` unless the transaction is recent.
     pub(crate) fn about<V: Drawn>(cluster: &'a Cluster<Node<V>>, t: TransactionId) -> Option<Focus<'a>> {
         let account = cluster.monitor().accounts().get(&t)?;

@@ -10,6 +10,7 @@ pub(super) mod own;
 mod participant;
 pub(super) mod parts;
 mod reader;
+mod topic;
 mod total;
 pub(super) mod verdict;
 
@@ -36,7 +37,7 @@ const NARROW_CLIENT_WIDTH: u16 = 44;
 
 pub(super) fn picture<V: Drawn>(moment: &Moment<'_, Node<V>>) -> Picture {
     let lang = moment.lang;
-    let focus = Focus::of(moment).map(|focus| Focus { evidence: evidence::of(moment), ..focus });
+    let focus = topic::of(moment).map(|focus| Focus { evidence: evidence::of(moment), ..focus });
     let focus = focus.as_ref();
     let verdict = verdict::of(moment, focus);
     let money = total::count(moment, focus);
