@@ -32,7 +32,7 @@ test("a fault in a lesson is told and undone, Explore has a scrubber, and Replay
   const figure = page.locator(".main");
   const step = await stepOf(figure);
   const before = [];
-  for (const [name, told] of [["Crash n2", "n3 still leads: it reaches 4 of 5"], ["Restart n2", "n2 has caught up"]]) {
+  for (const [name, told] of [["Crash n2", "n3 still leads: it reaches 4 of 5"], ["Restart n2", "n2 is back, and follows n3"]]) {
     before.unshift(await stepOf(figure));
     await nodeOn(figure, "n2").click();
     await figure.getByRole("menuitem", { name }).click();
