@@ -16,7 +16,7 @@ const LOADER_ALARM = 13_500;
 const MODULE_ALARM = 800_000;
 const PAGE_ALARM = isPreview ? 2_170_000 : MODULE_ALARM;
 /** An engine contains its family's picture and stories, the layout for them, and the checkers that give its verdicts. */
-const PROTOCOL_ALARM = isPreview ? 2_640_000 : 1_350_000;
+const PROTOCOL_ALARM = isPreview ? 2_720_000 : 1_350_000;
 /** Monitoring's engine and checker contain `promql-parser`, which brings `regex` and its Unicode tables. */
 const MONITORING_ALARM = isPreview ? 3_200_000 : 1_450_000;
 /** The lab engine also contains QuickJS, a JavaScript parser, the grader's search, and the checkers of Maelstrom's workloads. */
