@@ -8,7 +8,7 @@ pub(super) mod own;
 mod peers;
 pub(super) mod situation;
 mod tally;
-pub(super) mod verdict;
+mod verdict;
 mod window;
 
 use lamplight_scene::model::Tone;

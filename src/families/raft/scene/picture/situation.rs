@@ -183,3 +183,27 @@ pub(in crate::scene) fn needs_snapshot(leader: &Server, follower: &Server) -> bo
     follower.log().last_index() < leader.log().base_index()
         && leader.configuration().members().contains(follower.id())
 }
+
+/// Whether the latest committed configuration is not in the node's log, and does not have it as a voter.
+pub(in crate::scene) fn was_removed(now: &Situation<'_>, node: &Server) -> bool {
+    let committed = now.peers(node).map(Server::committed_configuration);
+    committed.max_by_key(|(index, _)| *index).is_some_and(|(index, configuration)| {
+        index > node.configuration_index() && !configuration.is_voter(node.id())
+    })
+}
+
+/// Whether a quorum of the running voters has logs that allow them to vote for this candidate.
+pub(in crate::scene) fn can_win(now: &Situation<'_>, candidate: &Server) -> bool {
+    let log = candidate.log();
+    let could_grant =
+        now.peers(candidate).filter(|node| node.log().is_not_ahead_of(log.last_index(), log.last_term()));
+    candidate.configuration().is_quorum(could_grant.map(Server::id).collect())
+}
+
+pub(in crate::scene) fn reachable(now: &Situation<'_>, node: &Server) -> NodeSet {
+    now.moment.node_ids().filter(|id| *id == node.id() || now.obstacle(node.id(), *id).is_none()).collect()
+}
+
+pub(in crate::scene) fn reaches_quorum(now: &Situation<'_>, node: &Server) -> bool {
+    node.configuration().is_quorum(reachable(now, node))
+}

@@ -5,8 +5,8 @@ use lamplight_scene::model::Tone;
 use lamplight_scene::picture::{Block, Content, Fill, Label, Slots, Subject, Tile};
 use lamplight_scene::{say, word};
 
-use super::situation::{Situation, holders};
-use super::{NARROW_LANES_MAX, verdict};
+use super::NARROW_LANES_MAX;
+use super::situation::{Situation, holders, reachable, reaches_quorum};
 use crate::Server;
 use crate::protocol::majority;
 use crate::protocol::{Message, Role};
@@ -179,8 +179,8 @@ fn count(now: &Situation<'_>, node: &Server) -> Count {
         return of("reads", word!(lang, "still leader?", "仍是领导者？"), Tone::Good, acknowledged);
     }
     // The acknowledgments of an entry that is long committed would suggest that the next one can commit too.
-    if node.commit_index() == last && !verdict::reaches_quorum(now, node) {
-        return of("copies", word!(lang, "contacts", "可达节点"), Tone::Good, verdict::reachable(now, node));
+    if node.commit_index() == last && !reaches_quorum(now, node) {
+        return of("copies", word!(lang, "contacts", "可达节点"), Tone::Good, reachable(now, node));
     }
     // Nothing after a joint configuration can commit before it does.
     let is_changing = node.configuration().is_joint() && node.configuration_index() > node.commit_index();

@@ -9,7 +9,9 @@ use lamplight_scene::{say, situation, word};
 use lamplight_sim::Address;
 use lamplight_sim::step::{Body, Event};
 
-use super::situation::{Situation, holders, is_foreign, needs_snapshot};
+use super::situation::{
+    Situation, can_win, holders, is_foreign, needs_snapshot, reachable, reaches_quorum, was_removed,
+};
 use crate::Server;
 use crate::protocol::majority;
 use crate::protocol::{Answer, Index, Role};
@@ -165,22 +167,6 @@ fn election(now: &Situation<'_>) -> Verdict {
     (text, Tone::Contender)
 }
 
-/// Whether the latest committed configuration is not in the node's log, and does not have it as a voter.
-pub(in crate::scene) fn was_removed(now: &Situation<'_>, node: &Server) -> bool {
-    let committed = now.peers(node).map(Server::committed_configuration);
-    committed.max_by_key(|(index, _)| *index).is_some_and(|(index, configuration)| {
-        index > node.configuration_index() && !configuration.is_voter(node.id())
-    })
-}
-
-/// Whether a quorum of the running voters has logs that allow them to vote for this candidate.
-pub(in crate::scene) fn can_win(now: &Situation<'_>, candidate: &Server) -> bool {
-    let log = candidate.log();
-    let could_grant =
-        now.peers(candidate).filter(|node| node.log().is_not_ahead_of(log.last_index(), log.last_term()));
-    candidate.configuration().is_quorum(could_grant.map(Server::id).collect())
-}
-
 /// The term of a candidate whose log is older than those of so many running voters that it cannot win.
 fn hopeless_term(now: &Situation<'_>, candidate: &Server) -> Option<u64> {
     let (log, cluster) = (candidate.log(), now.moment.cluster);
@@ -239,14 +225,6 @@ fn last_write(node: &Server, key: &str) -> Option<Index> {
         matches!(entry.payload.command(), Some(Command::Put { key: written, value })
             if **written == *key && node.store().get(key).as_ref() == Some(value))
     })
-}
-
-pub(in crate::scene) fn reachable(now: &Situation<'_>, node: &Server) -> NodeSet {
-    now.moment.node_ids().filter(|id| *id == node.id() || now.obstacle(node.id(), *id).is_none()).collect()
-}
-
-pub(in crate::scene) fn reaches_quorum(now: &Situation<'_>, node: &Server) -> bool {
-    node.configuration().is_quorum(reachable(now, node))
 }
 
 fn no_quorum(now: &Situation<'_>, leader: &Server) -> Option<Verdict> {

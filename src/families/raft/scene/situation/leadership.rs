@@ -10,7 +10,7 @@ use lamplight_scene::{say, word};
 use super::{Situation, able_leader, available, holds, states, tally};
 use crate::Server;
 use crate::protocol::{Index, Operation, Reason, Tally, Term};
-use crate::scene::picture::verdict::reachable;
+use crate::scene::picture::situation::reachable;
 
 #[derive(PartialEq, Debug)]
 pub enum Leadership {

@@ -13,7 +13,7 @@ use super::{Situation, holds, states};
 use crate::Server;
 use crate::protocol::{Index, Reason, Term};
 use crate::scene::picture::data::assignment;
-use crate::scene::picture::verdict::reaches_quorum;
+use crate::scene::picture::situation::reaches_quorum;
 
 #[derive(PartialEq, Debug)]
 pub enum Loss {

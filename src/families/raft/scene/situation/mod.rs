@@ -13,8 +13,7 @@ pub use self::leadership::Leadership;
 pub use self::losses::Loss;
 pub use self::obstacles::{Counted, Obstacle};
 pub use self::requests::Response;
-use super::picture::situation::Situation;
-use super::picture::verdict::reaches_quorum;
+use super::picture::situation::{Situation, reaches_quorum};
 use crate::Server;
 use crate::protocol::{Index, Tally, Term};
 

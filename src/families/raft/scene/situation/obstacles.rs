@@ -11,7 +11,7 @@ use lamplight_sim::Address;
 use super::{Situation, able_leader, available, states, tally};
 use crate::Server;
 use crate::protocol::{Reason, Role, Tally};
-use crate::scene::picture::verdict::{can_win, reachable, was_removed};
+use crate::scene::picture::situation::{can_win, reachable, was_removed};
 
 /// After this many election timeouts without a leader, the elections are failing.
 const TIMEOUTS_WAITED: u64 = 5;
