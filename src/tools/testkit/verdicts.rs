@@ -256,18 +256,21 @@ impl<P: Portray> Seen<P> {
         let own = Vec::from_iter(
             own.iter().filter(|info| info.cause == Some(message.cause)).map(|info| info.index),
         );
+        // One step can send several messages of a kind to one receiver.
+        let is_sibling = |event: &&Event<P>| {
+            matches!(event, Event::Message(it)
+                if (it.cause, it.to, body_code(&it.body)) == (message.cause, message.to, body_code(&message.body)))
+        };
         (moved.from, moved.to) == (message.from, message.to)
             && match &moved.fate {
                 Fate::SentAgain(step) => later.iter().any(|info| info.index == *step),
                 Fate::NotSentAgain => later.is_empty(),
                 Fate::Arrived(step) => own.contains(&step.index),
                 Fate::Lost | Fate::Pending => {
-                    own.len() <= usize::from(moved.is_copy) || self.sent_several(message.cause)
+                    own.len()
+                        < self.before.queue().iter().map(|it| &it.event).filter(is_sibling).count()
+                            + usize::from(moved.is_copy)
                 }
             }
-    }
-
-    fn sent_several(&self, step: u32) -> bool {
-        Detail::of(&self.run, step).is_some_and(|step| step.sent.len() >= usize::from(self.now.setup().nodes))
     }
 }
