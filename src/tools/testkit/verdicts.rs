@@ -241,6 +241,7 @@ impl<P: Portray> Seen<P> {
             Generic::Stands(headline) => *headline == P::headline(&self.now),
             // `check` tries its evidence.
             Generic::Irreparable => true,
+            Generic::Unchanged => self.responses().is_empty(),
         })
     }
 

@@ -46,6 +46,9 @@ pub fn parse_command(text: &str, lang: Lang) -> Result<Command, String> {
             expected: (*expected != "-").then(|| (*expected).into()),
             value: (*value).into(),
         }),
+        ["get" | "delete" | "del", _, _, ..] | ["put" | "set", _, _, _, ..] | ["cas", _, _, _, _, ..] => {
+            Err(has_space(lang))
+        }
         _ => Err(word!(
             lang,
             "Enter one of: get a; put a 1; delete a; cas a 1 2 (sets a to 2 if it is 1; - means no value).",
@@ -53,6 +56,11 @@ pub fn parse_command(text: &str, lang: Lang) -> Result<Command, String> {
         )
         .to_owned()),
     }
+}
+
+/// The error of a known command with too many words.
+pub fn has_space(lang: Lang) -> String {
+    say!(lang, "A key or a value must be one word, without spaces.", "键或值只能是一个词，不能含空格。")
 }
 
 /// Commands to start from.

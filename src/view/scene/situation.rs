@@ -73,7 +73,7 @@ pub enum Kind {
     Noted,
     /// How things stand. It is told if the move has changed nothing.
     Standing,
-    /// A reassurance. It is told if nothing is lost, and the verdict has no other note.
+    /// A reassurance. It is told if nothing is lost, and the verdict has no other note or the move damages a disk.
     Intact,
 }
 

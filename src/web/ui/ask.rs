@@ -16,6 +16,8 @@ use crate::sim::{Address, EventId};
 /// A wish. Components only send it; what becomes of it is decided in one place.
 #[derive(Clone, PartialEq, Debug)]
 pub enum Ask {
+    /// Pauses while the reader chooses what to do to a node or a message.
+    Interrupt,
     /// Something for the player.
     Player(Command),
     /// Opens a scenario by name, or a link, or a scenario file.

@@ -40,7 +40,7 @@ test("a stuck run offers repairs, and the reader's run survives scrubbing, the t
   await choose(page, "n5", "Crash");
   await addressWritten(page);
   await page.reload();
-  await button(page, "Bring back the run with “restart n2”").click();
+  await button(page, "Bring back the run that ended with “restart n2”").click();
   await expect(caption(page)).toHaveText(verdict);
 
   await button(page, "Back to the tour").click();

@@ -502,6 +502,9 @@ impl Portray for Server {
             }),
             ["update", key, value] => Ok(Command::Update { key: (*key).into(), value: (*value).into() }),
             ["delete", key] => Ok(Command::Delete { key: (*key).into() }),
+            ["get" | "delete", _, _, ..] | ["put" | "update", _, _, _, ..] => {
+                Err(lamplight_scene::key_value::has_space(lang))
+            }
             _ => Err(word!(
                 lang,
                 "Enter “get a”, “put a 1” (adds a sibling), “update a 1” (overwrites) or “delete a”.",

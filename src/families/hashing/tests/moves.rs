@@ -101,7 +101,12 @@ fn is_absent(seen: &Seen, absent: &Absent) -> bool {
     let is_behind = |it: &Server| {
         it.transfer().is_some() || it.entry().status != Status::Member || it.ring() != ring(&seen.now)
     };
+    let is_awaited = |source| {
+        let transfer = |id| seen.now.node(id)?.transfer();
+        absent.nodes.iter().filter_map(transfer).any(|it| it.awaited().contains(&source))
+    };
     absent.faults.iter().all(|fault| is_fault(fault) && absent.nodes.contains(fault.node()))
+        && absent.sources.iter().all(is_awaited)
         && absent.nodes.iter().all(|id| {
             absent.faults.iter().any(|it| it.node() == id) || seen.now.node(id).is_some_and(is_behind)
         })

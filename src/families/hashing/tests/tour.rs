@@ -6,7 +6,7 @@ use lamplight_hashing::PROTOCOLS;
 use lamplight_protocol::{ClientId, NodeId};
 use lamplight_scene::commentary::{Press, State};
 use lamplight_scene::control::{Adjustment, InputKind, Value};
-use lamplight_scene::draw::{DisplayList, StageLayout, View};
+use lamplight_scene::draw::{DisplayList, Shape, StageLayout, View};
 use lamplight_scene::picture::key_ring::Buckets;
 use lamplight_scene::picture::{Block, Part};
 use lamplight_scene::workbench::Layouts;
@@ -63,6 +63,29 @@ pub(crate) fn buckets(player: &Player) -> Buckets {
 #[test]
 fn each_stop_is_translated_and_soon_reached() {
     TOUR.check_stops();
+}
+
+#[test]
+fn no_button_covers_the_middle_of_a_member() {
+    for stop in 0..place(&TOUR.player_at(0)).stops {
+        let player = TOUR.player_at(stop);
+        for stage in [LAPTOP, PHONE] {
+            let list = drawn(&player, stage, Lang::En);
+            let removers = Vec::from_iter(list.inputs.iter().filter(|it| it.input.label.starts_with("Remove n")));
+            let machines = list.layers.iter().flat_map(|layer| &layer.items).filter(|it| it.target.is_some());
+            let parts = machines.flat_map(|it| match &it.shape {
+                Shape::Group { items } => items.as_slice(),
+                _ => &[],
+            });
+            let discs = Vec::from_iter(parts.filter(|it| it.class == "body"));
+            assert!(!discs.is_empty(), "stop {stop}");
+            for (x, y) in discs.iter().map(|disc| disc.at) {
+                let is_near = |from: f64, size: f64, at: f64| (from - 6.0..from + size + 6.0).contains(&at);
+                let cover = removers.iter().find(|it| is_near(it.at.0, it.size.0, x) && is_near(it.at.1, it.size.1, y));
+                assert_eq!(cover, None, "stop {stop} at {stage:?}");
+            }
+        }
+    }
 }
 
 #[test]

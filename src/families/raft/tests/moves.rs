@@ -107,8 +107,11 @@ fn is_leadership(seen: &Seen, fact: &Leadership, is_new: bool) -> bool {
     let node = |id| seen.now.node(id).unwrap();
     match *fact {
         Leadership::Leads { node: id, term } => {
-            let had_led = seen.before.node(id).is_some_and(|it| it.is_leader() && it.term() == term);
-            leads(&seen.now, id) && node(id).term() == term && is_new != had_led
+            leads(&seen.now, id) && node(id).term() == term && is_new != leads(&seen.before, id)
+        }
+        Leadership::Reelected { node: id, term } => {
+            let had_led = seen.before.node(id).is_some_and(|it| it.is_leader() && it.term() < term);
+            had_led && leads(&seen.now, id) && node(id).term() == term
         }
         Leadership::Deposed(nodes) => nodes.iter().all(|id| {
             leads(&seen.now, id)
@@ -205,16 +208,16 @@ fn is_cause(_: &Seen, entry: &Entry<Server>, step: &Detail<Server>, reason: &Rea
         (Some(&Leadership::SteppedDown { node, term, .. }), _) => {
             (id, after.term()) == (node, term) && had_led
         }
+        (Some(&Leadership::Reelected { node, .. }), _) => {
+            id == node && had_led && before.is_some_and(|it| it.term() < after.term())
+        }
         (Some(&Leadership::Returned { node, .. }), _) => {
             id == node && before.map(Server::log) != Some(after.log())
         }
         (Some(&Leadership::Quarantined(node)), _) => id == node && after.is_out(),
         (Some(&Leadership::Transferred { to }), _) => id == to && after.role() != Role::Follower,
         (Some(Leadership::Members { .. }), _) => has_reached(after.committed_configuration().0),
-        (_, Some(&Response::Served { entry: Some((index, _)), .. })) => match reason {
-            Reason::AnsweredFromSession { .. } => before.is_some_and(|it| it.applied_index() >= index),
-            _ => has_reached(index),
-        },
+        (_, Some(&Response::Served { entry: Some((index, _)), .. })) => has_reached(index),
         (_, Some(&Response::Served { server, .. })) => {
             id == server && (had_led || matches!(reason, Reason::FollowerRead { .. }))
         }
@@ -269,4 +272,14 @@ fn after_three_wipes_the_verdict_says_that_no_restart_can_help() {
         [false, false, true],
         "{verdicts:#?}"
     );
+}
+
+#[test]
+fn a_move_that_leaves_the_obstacle_says_so() {
+    let mut player = Script { protocols: PROTOCOLS, text: LED_BY_N1 }.player_at(0);
+    for node in 3..=5 {
+        make(&mut player, crash(node));
+    }
+    let verdict = make(&mut player, Intervention::Partition { groups: vec![vec![NodeId(4)]] }).text();
+    assert!(verdict.contains("and needs 3. Your move did not change that."), "{verdict}");
 }

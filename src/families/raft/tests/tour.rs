@@ -337,7 +337,7 @@ fn a_replaced_run_is_named_and_survives_a_reload() {
     reloaded.open_place(player.place()).unwrap();
     let offers = reloaded.commentary(Lang::En).unwrap().offers;
     let offer = offers.iter().find(|it| it.press == Some(Press::BringBack)).unwrap();
-    assert_eq!(offer.label, "Bring back the run with “crash n2”");
+    assert_eq!(offer.label, "Bring back the run that ended with “crash n2”");
     press(&mut reloaded, Press::BringBack);
     assert_eq!(reloaded.commentary(Lang::En).unwrap().caption, verdict.caption);
 }

@@ -36,14 +36,16 @@ pub enum Generic<P: Portray> {
     Stands(P::Headline),
     /// An obstacle remains on a fork in which every fault that it blames is repaired, except for the lost disks.
     Irreparable,
+    /// The verdict's loss or obstacle was exactly the same before the move.
+    Unchanged,
 }
 
 /// A text that is too long gives way to its short form, if it has one.
-fn quoted(text: String, short: Option<String>) -> String {
+fn shortened(text: String, short: Option<String>) -> String {
     let text = short.filter(|_| text.chars().count() > QUOTED_CHARS_MAX).unwrap_or(text);
     match text.char_indices().nth(QUOTED_CHARS_MAX) {
-        Some((end, _)) => format!("“{}…”", text.get(..end).unwrap_or_default()),
-        None => format!("“{text}”"),
+        Some((end, _)) => format!("{}…", text.get(..end).unwrap_or_default()),
+        None => text,
     }
 }
 
@@ -79,13 +81,13 @@ impl<P: Portray> Fact<P> for Generic<P> {
             Generic::AnsweredBefore(earlier) => {
                 let clauses = Vec::from_iter(earlier.iter().map(|(command, response)| {
                     let sent = Intervention::Command { client: ClientId(0), command: command.clone() };
-                    let command = quoted(P::command_text(command), P::move_label(&sent, plain));
+                    let command = shortened(P::command_text(command), P::move_label(&sent, plain));
                     let response =
-                        quoted(narration::answer::<P>(response, &lang), P::answer_outcome(response, plain));
-                    say!(lang, "{command} got {response}", "{command}得到{response}")
+                        shortened(narration::answer::<P>(response, &lang), P::answer_outcome(response, plain));
+                    say!(lang, "“{command}” was answered ({response})", "“{command}”得到了响应（{response}）")
                 }));
                 let clauses = clauses.join(word!(lang, ", ", "，"));
-                Words::note(say!(lang, "Before it, {clauses}", "在它之前，{clauses}"))
+                Words::note(say!(lang, "Your earlier {clauses}", "你先前的{clauses}"))
             }
             Generic::Unanswered { waited_us } => {
                 let waited = time(*waited_us, lang);
@@ -115,6 +117,10 @@ impl<P: Portray> Fact<P> for Generic<P> {
                 Words::note(sentence(plain, &|names| narration::headline::<P>(headline, names)))
             }
             Generic::Irreparable => Words::note(say!(lang, "No restart can help", "重启也无济于事")),
+            Generic::Unchanged => Words::new(
+                word!(lang, "no change", "没有变化"),
+                say!(lang, "Your move did not change that", "你的操作没有改变这一点"),
+            ),
         }
     }
 }

@@ -65,7 +65,14 @@ impl<'a, P: Portray> Judge<'a, P> {
         names: &'a RunNames,
     ) -> Self {
         let (recovered, previews) = <([RecoveryCache<P>; 2], _)>::default();
-        let earlier = Facts::at(&Moment::new(&before, Some(&ahead.trial), &recovered[0], &previews, names));
+        let moment = &Moment::new(&before, Some(&ahead.trial), &recovered[0], &previews, names);
+        let sends_command = actions.iter().any(|it| matches!(it, Intervention::Command { .. }));
+        let request = ahead.awaited.as_ref().filter(|_| !sends_command).map(|it| it.at(before.steps()));
+        // Some obstacles depend on the request, so a family finds them only as the consequences of a move.
+        let mut earlier = Facts::none();
+        P::consequences(&Move { before: moment, actions: &[], request }, moment, &mut earlier);
+        earlier.entries.retain(|it| it.kind == Kind::Blocked);
+        P::situation(moment, &mut earlier);
         Judge { ahead, before, earlier, actions, recovered, names }
     }
 
@@ -81,7 +88,26 @@ impl<'a, P: Portray> Judge<'a, P> {
         if evidence == Some(Evidence::LostDisks) && subject.kind == Kind::Blocked {
             judgment.others.insert(0, Entry::new(Kind::Noted, Generic::Irreparable));
         }
+        if self.changes_nothing(&judgment) {
+            judgment.others.insert(0, Entry::new(Kind::Noted, Generic::Unchanged));
+        }
         (step, Judgment { evidence, ..judgment })
+    }
+
+    /// Whether a fault or a repair leaves the very loss or obstacle that it met, and has no consequence to tell.
+    fn changes_nothing(&self, judgment: &Judgment<P>) -> bool {
+        let subject = judgment.subject();
+        let is_news = |it: &Entry<P>| it.is_new && !matches!(it.kind, Kind::Standing | Kind::Intact);
+        !self.actions.is_empty()
+            && !self.actions.iter().any(|it| matches!(it, Intervention::Command { .. }))
+            && !self.damages_disk()
+            && matches!(subject.state(), State::Stuck | State::Harmed)
+            && self.earlier.entries.iter().any(|it| subject.fact.equals(it.any()))
+            && !judgment.others.iter().any(is_news)
+    }
+
+    fn damages_disk(&self) -> bool {
+        self.actions.iter().any(|it| matches!(it, Intervention::LoseDisk { .. } | Intervention::CorruptTail { .. }))
     }
 
     /// Repairs the faults that a fact blames on a fork, and looks whether the fact is still there.
@@ -161,16 +187,18 @@ impl<'a, P: Portray> Judge<'a, P> {
         let now = Moment::new(cluster, trial, &self.recovered[1], &previews, self.names);
         let request = self.ahead.awaited.as_ref().map(|awaited| awaited.at(cluster.steps()));
         let mut facts = Facts::none();
-        P::consequences(&Move { before, actions: &self.actions, request }, &now, &mut facts);
+        let made = Move { before, actions: &self.actions, request };
+        P::consequences(&made, &now, &mut facts);
         // A consequence can restate an obstacle in terms of the move or its request.
         let mut holding = Facts::at(&now).entries;
         holding.retain(|it| {
             it.kind != Kind::Blocked || !facts.entries.iter().any(|own| it.fact.repeats(own.any()))
         });
-        facts.entries.extend(holding.into_iter().map(|entry| Entry {
-            is_new: !self.earlier.entries.iter().any(|earlier| entry.fact.repeats(earlier.any())),
-            ..entry
-        }));
+        let is_new = |entry: &Entry<P>| !self.earlier.entries.iter().any(|it| entry.fact.repeats(it.any()));
+        for obstacle in facts.entries.iter_mut().filter(|it| it.kind == Kind::Blocked) {
+            obstacle.is_new = made.sends_command() || is_new(obstacle);
+        }
+        facts.entries.extend(holding.into_iter().map(|entry| Entry { is_new: is_new(&entry), ..entry }));
         facts.is_open &= !facts.entries.iter().any(Entry::is_new_harm);
         facts
     }
@@ -270,7 +298,7 @@ impl<'a, P: Portray> Judge<'a, P> {
 
     fn verdict(mut self) -> Verdict {
         let (step, judgment) = self.judgment();
-        let Worded { label, outcome, caption, explanation, parties } = judgment.worded(self.names);
+        let Worded { label, outcome, caption, explanation, parties } = judgment.worded(self.damages_disk(), self.names);
         let request = self.ahead.awaited.as_ref().map(|awaited| awaited.at(step));
         Verdict {
             step,

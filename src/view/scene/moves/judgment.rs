@@ -7,11 +7,12 @@ use crate::commentary::{Span, State};
 use crate::names::{Names, RunNames, as_name, phrase, sentence};
 use crate::protocol::NodeId;
 use crate::sim::Address;
-use crate::situation::{Entry, Kind, in_words};
+use crate::situation::{Entry, Kind, Words, in_words};
 use crate::{Portray, word};
 
-/// A phone has four lines for a verdict.
 const NOTES_MAX: usize = 2;
+/// A phone has four lines for a verdict.
+const COLUMNS_MAX: usize = 170;
 
 /// What came of a move.
 #[derive(Clone, PartialEq, Debug)]
@@ -57,7 +58,9 @@ impl<P: Portray> Judgment<P> {
     /// `None` if the facts do not say what came of the move.
     pub(super) fn of(mut facts: Vec<Entry<P>>) -> Option<Self> {
         facts.retain(|it| it.is_new || it.kind != Kind::Holds);
-        facts.sort_by_key(Entry::rank);
+        // What the move has changed comes first, but a waiting request takes its cause from the family's first obstacle.
+        let waits = facts.iter().any(|it| it.kind == Kind::Outcome(State::Stuck));
+        facts.sort_by_key(|it| (it.rank(), !waits && !it.is_new));
         facts.first().filter(|it| it.kind != Kind::Intact)?;
         if facts.iter().any(|it| it.state() == State::Harmed) {
             facts.retain(|it| it.kind != Kind::Intact);
@@ -88,8 +91,9 @@ impl<P: Portray> Judgment<P> {
         self.facts().any(|it| it.state() == State::Stuck)
     }
 
-    /// The facts that follow the lead.
-    pub fn notes(&self) -> Vec<&Entry<P>> {
+    /// The facts that follow the lead. A reader who has damaged a disk always learns whether the data is safe.
+    fn notes(&self, has_damaged_disk: bool) -> Vec<&Entry<P>> {
+        let reassurance = self.others.iter().find(|it| it.kind == Kind::Intact);
         let is_note = |it: &&Entry<P>| match it.kind {
             Kind::Standing => self.lead.kind == Kind::Message,
             Kind::Intact => false,
@@ -97,17 +101,14 @@ impl<P: Portray> Judgment<P> {
         };
         let mut notes = Vec::from_iter(self.others.iter().filter(is_note));
         notes.sort_by_key(|it| Reverse(it.kind == Kind::Message));
-        let is_long =
-            |it: &&Entry<P>| matches!(it.any().downcast_ref(), Some(Generic::<P>::AnsweredBefore(_)));
-        notes.truncate(if notes.first().is_some_and(is_long) { 1 } else { NOTES_MAX });
-        if notes.is_empty() {
-            notes.extend(self.others.iter().find(|it| it.kind == Kind::Intact));
-        }
+        let reassurance = reassurance.filter(|_| notes.is_empty() || has_damaged_disk);
+        notes.truncate(NOTES_MAX - usize::from(reassurance.is_some()));
+        notes.extend(reassurance);
         notes
     }
 
     /// It reads "LEAD, because CAUSE. NOTES"
-    pub(super) fn worded(&self, names: &RunNames) -> Worded {
+    pub(super) fn worded(&self, has_damaged_disk: bool, names: &RunNames) -> Worded {
         let (lang, for_picture) = (names.lang(), names.for_picture());
         let words = |it: &Entry<P>| in_words(&for_picture, &|names| it.fact.words(it.is_new, names));
         // A step's narration and a violation come with their full stop.
@@ -134,14 +135,30 @@ impl<P: Portray> Judgment<P> {
                 Span::strong(ended(phrase(names, &|_| as_name(because) + &about.detail))),
             ],
         };
-        let note = |it| Span::plain(word!(lang, " ", "").to_owned() + &ended(whole(&words(it).sentence)));
-        caption.extend(self.notes().into_iter().map(note));
+        for (at, note) in self.notes(has_damaged_disk).into_iter().enumerate() {
+            let Words { sentence, detail, .. } = words(note);
+            let has_detail = note.kind == Kind::Blocked && note.is_new && !detail.is_empty();
+            let long = has_detail.then(|| sentence.clone() + word!(lang, ": ", "：") + &detail);
+            let [long, short] =
+                [long, Some(sentence)].map(|it| Some(word!(lang, " ", "").to_owned() + &ended(whole(&it?))));
+            let used: usize = caption.iter().map(|span| columns(&span.text)).sum();
+            let fits = |text: &String| used + columns(text) <= COLUMNS_MAX;
+            let is_needed = at == 0 || note.kind == Kind::Intact;
+            caption.extend(long.filter(fits).or(short.filter(|it| is_needed || fits(it))).map(Span::plain));
+        }
+        let unchanged = self.others.iter().find(|it| matches!(it.any().downcast_ref(), Some(Generic::<P>::Unchanged)));
+        let label = unchanged.map_or(about.label, |it| words(it).label);
         Worded {
-            label: phrase(names, &|_| about.label.clone()),
+            label: phrase(names, &|_| label.clone()),
             outcome: ended(lead),
             caption,
             explanation: whole(&about.explanation),
             parties: about.parties,
         }
     }
+}
+
+/// A Chinese character is as wide as two Latin ones.
+fn columns(text: &str) -> usize {
+    text.chars().map(|letter| if letter >= '\u{2e80}' { 2 } else { 1 }).sum()
 }

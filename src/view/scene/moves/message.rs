@@ -117,7 +117,7 @@ impl<P: Portray> Fact<P> for Moved<P> {
                 word!(lang, "not resent", "未重发"),
                 say!(lang, "The run went on without that {name}", "没有这条{name}，运行照样继续"),
             ),
-            Fate::Arrived(step) if step.before == step.after && step.before.is_some() => {
+            Fate::Arrived(step) if self.is_copy && step.before == step.after && step.before.is_some() => {
                 let sends =
                     |body: &EffectBody<P>| matches!(body, EffectBody::Send { .. } | EffectBody::Reply { .. });
                 let text = match step.effects.iter().any(|effect| sends(&effect.body)) {

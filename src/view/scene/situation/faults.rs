@@ -1,11 +1,11 @@
 //! The faults that a fact can blame, and which machines can exchange messages despite them.
 
-use super::listed;
+use super::{joined, listed};
 use crate::moment::Moment;
 use crate::names::Names;
 use crate::protocol::{NodeId, NodeSet, Participant};
 use crate::sim::{Address, Cluster, Intervention, InterventionOf};
-use crate::{Portray, word};
+use crate::{Portray, say, word};
 
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug)]
 pub enum Fault {
@@ -46,24 +46,41 @@ impl Fault {
     }
 
     /// The subject and the predicate of a clause about some faults: `n2 and n3`, `are down`. A node's first fault counts.
+    /// Where they differ, each name has its own: `n2 (down) and n3 (paused)`, `cannot answer`.
     pub fn described(faults: &[Fault], names: &dyn Names) -> (String, &'static str) {
         let (lang, nodes) = (names.lang(), NodeSet::from_iter(faults.iter().map(|fault| fault.node())));
-        let state = |node| match (faults.iter().find(|fault| fault.node() == node), nodes.len()) {
-            (Some(Fault::LostDisk(_)), 1) => word!(lang, "has lost its disk", "丢失了磁盘"),
-            (Some(Fault::LostDisk(_)), _) => word!(lang, "have lost their disks", "丢失了磁盘"),
-            (Some(Fault::Down(_)), 1) => word!(lang, "is down", "已宕机"),
-            (Some(Fault::Down(_)), _) => word!(lang, "are down", "已宕机"),
-            (Some(Fault::Paused(_)), 1) => word!(lang, "is paused", "已暂停"),
-            (Some(Fault::Paused(_)), _) => word!(lang, "are paused", "已暂停"),
-            (_, 1) => word!(lang, "is cut off", "被网络隔开了"),
-            _ => word!(lang, "are cut off", "被网络隔开了"),
+        let first = Vec::from_iter(nodes.iter().filter_map(|id| faults.iter().find(|it| it.node() == id)));
+        let is_one = first.len() == 1;
+        let mut states = first.iter().map(|fault| match (fault, is_one) {
+            (Fault::LostDisk(_), true) => word!(lang, "has lost its disk", "丢失了磁盘"),
+            (Fault::LostDisk(_), false) => word!(lang, "have lost their disks", "丢失了磁盘"),
+            (Fault::Down(_), true) => word!(lang, "is down", "已宕机"),
+            (Fault::Down(_), false) => word!(lang, "are down", "已宕机"),
+            (Fault::Paused(_), true) => word!(lang, "is paused", "已暂停"),
+            (Fault::Paused(_), false) => word!(lang, "are paused", "已暂停"),
+            (Fault::CutOff(_), true) => word!(lang, "is cut off", "被网络隔开了"),
+            (Fault::CutOff(_), false) => word!(lang, "are cut off", "被网络隔开了"),
+        });
+        match states.next().filter(|state| states.all(|other| other == *state)) {
+            Some(state) => (listed(nodes.iter(), names), state),
+            None => Fault::itemized(nodes, faults, "", names),
+        }
+    }
+
+    /// [`Fault::described`] for nodes in different states. `otherwise` is the state of one without a fault.
+    pub fn itemized(nodes: NodeSet, faults: &[Fault], otherwise: &str, names: &dyn Names) -> (String, &'static str) {
+        let lang = names.lang();
+        let item = |node| {
+            let state = match faults.iter().find(|fault| fault.node() == node) {
+                Some(Fault::LostDisk(_)) => word!(lang, "disk lost", "磁盘丢失"),
+                Some(Fault::Down(_)) => word!(lang, "down", "宕机"),
+                Some(Fault::Paused(_)) => word!(lang, "paused", "暂停"),
+                Some(Fault::CutOff(_)) => word!(lang, "cut off", "被隔开"),
+                None => otherwise,
+            };
+            say!(lang, "{} ({state})", "{}（{state}）", names.of(node))
         };
-        let mixed = word!(lang, "cannot answer", "无法响应");
-        let states = nodes.iter().map(state);
-        (
-            listed(nodes.iter(), names),
-            states.reduce(|one, next| if one == next { one } else { mixed }).unwrap_or(mixed),
-        )
+        (joined(nodes.iter().map(item).collect(), lang), word!(lang, "cannot answer", "无法响应"))
     }
 
     pub fn node(self) -> NodeId {

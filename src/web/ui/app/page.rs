@@ -125,6 +125,8 @@ pub struct Page {
     pub(super) presents: bool,
     pub(super) menu: Option<(Subject, f64, f64)>,
     pub(super) dialog: Option<Dialog>,
+    /// What continues the playback that a menu or a dialog has paused.
+    pub(super) resumption: Option<Ask>,
     pub(super) refusal: Option<String>,
     /// The settings that a run could not start from.
     pub(super) wrong: Rc<Vec<WrongSetting>>,
@@ -199,6 +201,7 @@ impl Page {
             reduced_motion: prefs.movement.is_reduced(),
             presents: false,
             menu: None,
+            resumption: None,
             dialog: None,
             refusal: None,
             wrong: Rc::default(),

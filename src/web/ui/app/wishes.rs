@@ -48,7 +48,7 @@ impl Page {
         self.shot.refresh_branches(&run).await;
         // An intervention applies to the moment at which the reader chose it.
         if self.mode == Mode::Watch && matches!(dialog, Dialog::Partition | Dialog::Command(_)) {
-            self.command(Command::Pause).await;
+            self.interrupt().await;
         }
         if matches!(dialog, Dialog::Share | Dialog::Analysis | Dialog::Rules | Dialog::History) {
             self.command(Command::Pause).await;
@@ -62,11 +62,27 @@ impl Page {
         true
     }
 
+    /// Pauses while the reader chooses an intervention. If they choose none, playback continues.
+    async fn interrupt(&mut self) {
+        if let Some(run) = self.run.as_ref().filter(|run| run.is_moving()) {
+            self.resumption = Some(if run.is_playing() { Ask::Player(Command::Play) } else { Ask::Next { forward: true } });
+        }
+        self.command(Command::Pause).await;
+    }
+
     async fn carry_out(&mut self, ask: Ask) -> bool {
         let had_menu = self.menu.is_some();
         // Whatever is chosen from a menu closes it.
         if !matches!(ask, Ask::DiagramMoved | Ask::Say(_) | Ask::Hush(_)) {
             self.menu = None;
+            // A menu can lead to a dialog, which the reader may still cancel.
+            let is_choosing = matches!(ask, Ask::Player(Command::Select(Some(_))) | Ask::Menu(..) | Ask::Dialog(Dialog::Partition | Dialog::Command(_)));
+            let cancels = ask == Ask::Close && (had_menu || self.dialog.is_some());
+            if let Some(resumption) = self.resumption.take_if(|_| !is_choosing).filter(|_| cancels) {
+                self.dialog = None;
+                Box::pin(self.carry_out(resumption)).await;
+                return true;
+            }
         }
         if needs_inspect(&ask) {
             self.set_mode(Mode::Inspect).await;
@@ -76,6 +92,10 @@ impl Page {
                 self.press(if forward { Press::Next } else { Press::Back }).await
             }
             Ask::Next { forward } => self.command(Command::Step(if forward { 1 } else { -1 })).await,
+            Ask::Interrupt => {
+                self.interrupt().await;
+                true
+            }
             Ask::Details => {
                 self.shows_details = true;
                 self.place_aside();
@@ -128,7 +148,7 @@ impl Page {
                     self.opener = dom::document().active_element();
                 }
                 if self.mode == Mode::Watch && subject != Subject::More {
-                    self.command(Command::Pause).await;
+                    self.interrupt().await;
                 }
                 self.menu = Some((subject, x, y));
                 true

@@ -86,7 +86,7 @@ pub(crate) fn CommandDialog(props: &CommandProps) -> Html {
             <form {onsubmit}>
                 <div class="copy-row">
                     <label class="visually-hidden" for="command-text">{ word!(lang, "Command", "命令") }</label>
-                    <input id="command-text" class="code" type="text" autocomplete="off" spellcheck="false" maxlength="200" value={(*text).clone()} {oninput}
+                    <input id="command-text" class="code takes-focus" type="text" autocomplete="off" spellcheck="false" maxlength="200" value={(*text).clone()} {oninput}
                         aria-invalid={props.refusal.is_some().then_some("true")} aria-describedby={props.refusal.is_some().then_some("command-wrong")} />
                     <button type="submit" class="strong">{ word!(lang, "Send", "发送") }</button>
                 </div>

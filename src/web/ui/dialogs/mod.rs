@@ -56,6 +56,11 @@ pub(crate) fn DialogFrame(props: &FrameProps) -> Html {
             });
             if let Some(element) = element {
                 let _ = element.show_modal();
+                if let Some(field) = element.query_selector("input.takes-focus").ok().flatten() {
+                    let field = field.unchecked_into::<HtmlInputElement>();
+                    let _ = field.focus();
+                    field.select();
+                }
             }
             move || drop(listener)
         });

@@ -134,7 +134,7 @@ impl Input {
             self.target(event).or_else(|| self.key_at(point).filter(|_| is_touch).map(Selection::Key));
         self.pressed.replace(target.filter(|_| self.is_watch || target == self.selection));
         if self.is_watch && target.is_some() {
-            self.ui.play(Command::Pause);
+            self.ui.ask(Ask::Interrupt);
         }
         match target {
             // A touch selects when it ends, because a swipe that scrolls must select nothing.

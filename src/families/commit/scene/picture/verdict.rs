@@ -76,7 +76,7 @@ impl Verdict {
         let t = transaction_name(t, lang);
         let text = match refused_by {
             Some(bank) => say!(lang, "{t} aborts because {bank} voted no.", "{bank} 投了反对票，{t} 中止。"),
-            None => say!(lang, "{t} aborts, so no {money} moves.", "{t} 中止，没有{money}被转出。"),
+            None => say!(lang, "{t} aborts, so it moves no {money}.", "{t} 中止，它没有转出{money}。"),
         };
         Verdict::new(text, Tone::Plain)
     }

@@ -177,7 +177,8 @@ impl<V: Drawn> Fact<Node<V>> for Obstacle {
                     ),
                     None => say!(lang, "{blocked} {are} blocked", "{blocked}被阻塞"),
                 };
-                let headline = match *is_total && !have_crashed {
+                let can_reply = !faults.iter().any(|it| matches!(it, Fault::LostDisk(_)));
+                let headline = match *is_total && !have_crashed && can_reply {
                     true => say!(
                         lang,
                         "{t} is blocked until {coordinator} replies.",

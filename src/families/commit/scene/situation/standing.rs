@@ -76,7 +76,7 @@ pub(super) fn find_since<V: Drawn>(
     if let [Intervention::Restart { node }] = *made.actions
         && faults(now, node, [node]).is_empty()
     {
-        facts.add(Kind::Standing, Standing::Recovered(node));
+        facts.add(Kind::Noted, Standing::Recovered(node));
     }
 }
 

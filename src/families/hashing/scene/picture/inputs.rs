@@ -99,7 +99,9 @@ pub(super) fn membership(spread: &Spread<'_>, node: NodeId) -> Option<Input> {
     // The store refuses a leave after which a key could not have all its copies.
     let is_needed = !moment.options().allows_leave(usize::from(members.len()).saturating_sub(1))
         && spread.running.contains(node);
-    (!is_member || !is_needed).then_some(Input { label, kind })
+    // A server that crashed while it was leaving can only be removed, which a + must not do.
+    let is_possible = if is_member { !is_needed } else { moment.cluster.node(node).is_some() };
+    is_possible.then_some(Input { label, kind })
 }
 
 pub(super) fn comparison(spread: &Spread<'_>, chosen: Algorithm) -> Input {

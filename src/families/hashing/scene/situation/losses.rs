@@ -21,8 +21,8 @@ pub struct Loss {
 impl Loss {
     pub(super) fn of(reach: &Reach<'_>) -> Option<Loss> {
         let mut loss = Loss { keys: 0, disks: NodeSet::EMPTY };
-        for (_, versions) in reach.moment.cluster.monitor().keys() {
-            let lost = versions.filter(|it| it.is_acknowledged && it.holders.without(reach.wiped).is_empty());
+        for (place, versions) in reach.moment.cluster.monitor().keys() {
+            let lost = versions.filter(|it| it.is_acknowledged && reach.holders(place, &it.dot, it.holders).is_empty());
             if let Some(disks) = lost.map(|it| it.holders.union(it.lost)).reduce(NodeSet::union) {
                 loss = Loss { keys: loss.keys + 1, disks: loss.disks.union(disks) };
             }

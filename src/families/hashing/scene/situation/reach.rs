@@ -1,19 +1,23 @@
 //! Which servers a client can use for a key, and what keeps the others from answering.
 
+use std::cmp::Reverse;
+
 use lamplight_protocol::{ClientId, NodeId, NodeSet};
 use lamplight_scene::moment::Moment;
 use lamplight_scene::names::Names;
 use lamplight_scene::situation::{Fault, are_linked, listed, reached, running};
-use lamplight_scene::word;
+use lamplight_scene::{say, word};
 use lamplight_sim::Cluster;
 
-use crate::protocol::store::{Place, Ring, Server, Status};
+use crate::protocol::store::{Dot, Place, Ring, Server, Status};
 
 /// Servers that do not answer. One without a fault runs, but lacks its keys or the membership.
 #[derive(Clone, Default, PartialEq, Debug)]
 pub struct Absent {
     pub nodes: NodeSet,
     pub faults: Vec<Fault>,
+    /// The servers out of their reach from which those without a fault still need keys.
+    pub sources: NodeSet,
 }
 
 impl Absent {
@@ -21,6 +25,10 @@ impl Absent {
     pub(super) fn with(mut self, reach: &Reach<'_>, from: NodeId, nodes: NodeSet) -> Absent {
         let faults = Fault::among(reach.moment, from, nodes).into_iter();
         self.faults.extend(faults.filter(|fault| !matches!(fault, Fault::LostDisk(_))));
+        for id in common(nodes, reach.by(from)).iter() {
+            let awaited = reach.moment.cluster.node(id).and_then(Server::transfer).map(|it| set(&it.awaited()));
+            self.sources = self.sources.union(awaited.unwrap_or_default().without(reach.by(id)));
+        }
         Absent { nodes: self.nodes.union(nodes), ..self }
     }
 
@@ -46,15 +54,21 @@ impl Absent {
     }
 
     /// The subject and the predicate of a clause: `n2 and n3`, `are down`.
-    pub(super) fn described(&self, names: &dyn Names) -> (String, &'static str) {
-        let lang = names.lang();
-        let state = match self.nodes.len() {
-            _ if self.are_all_faulty() => return Fault::described(&self.faults, names),
-            _ if !self.faults.is_empty() => word!(lang, "cannot answer", "无法响应"),
-            1 => word!(lang, "has not caught up", "还没有补齐数据"),
-            _ => word!(lang, "have not caught up", "还没有补齐数据"),
+    pub(super) fn described(&self, names: &dyn Names) -> (String, String) {
+        let (lang, sources) = (names.lang(), listed(self.sources.iter(), names));
+        let (has, s) = if self.nodes.len() == 1 { ("has", "s") } else { ("have", "") };
+        let (subject, state) = match self.faults.is_empty() {
+            true if self.sources.is_empty() => {
+                return (listed(self.nodes.iter(), names), say!(lang, "{has} not caught up", "还没有补齐数据"));
+            }
+            true => {
+                let state = say!(lang, "still need{s} keys from {sources}", "还在等 {sources} 传来键");
+                return (listed(self.nodes.iter(), names), state);
+            }
+            false if self.are_all_faulty() => Fault::described(&self.faults, names),
+            false => Fault::itemized(self.nodes, &self.faults, word!(lang, "behind", "未补齐"), names),
         };
-        (listed(self.nodes.iter(), names), state)
+        (subject, state.to_owned())
     }
 }
 
@@ -144,6 +158,8 @@ impl<'a> Reach<'a> {
                 reach.sides.push(Side { gate, reached, ring, settled });
             }
         }
+        // Of two sides that come equally close, the larger one names the other as cut off.
+        reach.sides.sort_by_key(|side| Reverse(common(side.reached, set(side.ring.members())).len()));
         reach
     }
 
@@ -162,10 +178,22 @@ impl<'a> Reach<'a> {
         !self.faults.is_empty() && members.iter().any(|node| !members.without(self.by(node)).is_empty())
     }
 
+    /// The servers that have a version on disk. A crash can undo a deletion, which the monitor learns only at the restart.
+    pub(super) fn holders(&self, place: &Place, dot: &Dot, known: NodeSet) -> NodeSet {
+        let has_it = |id| {
+            let disk = self.moment.cluster.node(id).is_none().then(|| self.moment.state(id)).flatten();
+            disk.and_then(|it| it.held(place)).is_some_and(|held| held.siblings.include(dot))
+        };
+        match known.without(self.wiped) {
+            NodeSet::EMPTY => those(NodeSet::all(self.moment.cluster.setup().nodes), &has_it),
+            holders => holders,
+        }
+    }
+
     /// Visits each key that is on a disk, by position, with the servers that have it.
     pub(super) fn each_key(&self, visit: &mut dyn FnMut(&Place, NodeSet)) {
         for (place, versions) in self.moment.cluster.monitor().keys() {
-            let holders = versions.fold(NodeSet::EMPTY, |all, it| all.union(it.holders)).without(self.wiped);
+            let holders = versions.fold(NodeSet::EMPTY, |all, it| all.union(self.holders(place, &it.dot, it.holders)));
             if !holders.is_empty() {
                 visit(place, holders);
             }

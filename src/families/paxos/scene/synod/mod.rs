@@ -415,6 +415,9 @@ impl Portray for Synod {
                 "A value can be at most {TEXT_BYTES_MAX} bytes long.",
                 "值最多 {TEXT_BYTES_MAX} 字节。"
             )),
+            ["propose", _, ..] => {
+                Err(say!(lang, "A value must be one word, without spaces.", "值只能是一个词，不能含空格。"))
+            }
             _ => {
                 Err(word!(lang, "Enter a command such as “propose tea”.", "请输入命令，例如“propose tea”。")
                     .to_owned())

@@ -1,5 +1,6 @@
 //! Who leads, who follows, and who votes.
 
+use std::any::Any;
 use std::cmp::Reverse;
 
 use lamplight_protocol::{NodeId, NodeSet};
@@ -15,6 +16,11 @@ use crate::scene::picture::situation::reachable;
 #[derive(PartialEq, Debug)]
 pub enum Leadership {
     Leads {
+        node: NodeId,
+        term: Term,
+    },
+    /// The leader from before the move has lost its term, and has won a later one.
+    Reelected {
         node: NodeId,
         term: Term,
     },
@@ -67,6 +73,11 @@ pub(super) fn find(now: &Situation<'_>, facts: &mut Facts<Server>) {
 }
 
 pub(super) fn find_since(made: &Move<'_, Server>, now: &Situation<'_>, facts: &mut Facts<Server>) {
+    for node in now.moment.cluster.nodes().iter().flatten().filter(|node| node.is_out()) {
+        if !made.before.cluster.node(node.id()).is_some_and(Server::is_out) {
+            facts.add(Kind::Noted, Leadership::Quarantined(node.id()));
+        }
+    }
     let Some(leader) = able_leader(now) else { return };
     let (before, id, configuration) = (made.before, leader.id(), leader.configuration());
     let (reached, members) = (reachable(now, leader), configuration.members());
@@ -99,13 +110,15 @@ pub(super) fn find_since(made: &Move<'_, Server>, now: &Situation<'_>, facts: &m
             None => {}
         }
     }
-    for node in now.moment.cluster.nodes().iter().flatten().filter(|node| node.id() != id) {
+    let has_stayed_up = before.cluster.host(id).map(|it| it.life) == now.moment.cluster.host(id).map(|it| it.life);
+    if has_stayed_up && before.cluster.node(id).is_some_and(|it| it.is_leader() && it.cluster() == leader.cluster() && it.term() < leader.term()) {
+        facts.add(Kind::Outcome(State::Done), Leadership::Reelected { node: id, term: leader.term() });
+    }
+    for node in now.moment.cluster.nodes().iter().flatten().filter(|node| node.id() != id && !node.is_out()) {
         let (earlier, node_id) = (before.cluster.node(node.id()), node.id());
         let was_away =
             made.revived().any(|it| it == node_id) || !Fault::between(before, id, node_id).is_empty();
-        if node.is_out() && !earlier.is_some_and(Server::is_out) {
-            facts.add(Kind::Noted, Leadership::Quarantined(node_id));
-        } else if let Some(log) = earlier.filter(|it| it.is_leader() && !node.is_leader()).map(Server::log) {
+        if let Some(log) = earlier.filter(|it| it.is_leader() && !node.is_leader()).map(Server::log) {
             facts
                 .add(Kind::Noted, Leadership::SteppedDown { node: node_id, leader: id, term: leader.term() });
             if !holds(node, log.last_index(), log.last_term())
@@ -135,6 +148,16 @@ impl Fact<Server> for Leadership {
                         lang,
                         "A server votes only for a candidate whose log is at least as up to date as its own. Every majority includes a server with all committed entries, so the winner has them too.",
                         "服务器只投票给日志不比自己旧的候选人。任何多数派中都有一台存有全部已提交的条目，所以当选者一定也有。"
+                    ))
+            }
+            Leadership::Reelected { node, term } => {
+                let id = names.of(node);
+                Words::new(say!(lang, "{id} again", "{id} 再次当选"), say!(lang, "{id} had to be elected again, in term {term}", "{id} 不得不在任期 {term} 重新当选"))
+                    .about([node])
+                    .explained(say!(
+                        lang,
+                        "A server that hears no leader raises its term with each election that it starts. Once the leader sees that term, it must step down. PreVote prevents this disruption.",
+                        "收不到领导者消息的服务器每发起一次选举，任期就加一。领导者一见到这个任期就必须退位。PreVote 可以避免这种干扰。"
                     ))
             }
             Leadership::Deposed(nodes) => {
@@ -250,6 +273,13 @@ impl Fact<Server> for Leadership {
         }
     }
 
+    fn repeats(&self, earlier: &dyn Any) -> bool {
+        match (self, earlier.downcast_ref()) {
+            (Leadership::Leads { node, .. }, Some(Leadership::Leads { node: former, .. })) => node == former,
+            (_, earlier) => earlier == Some(self),
+        }
+    }
+
     fn cause(&self, at: NodeId, reason: &Reason, names: &dyn Names) -> Option<Cause> {
         let lang = names.lang();
         Some(Cause::new(match (self, *reason) {
@@ -258,6 +288,9 @@ impl Fact<Server> for Leadership {
                 Reason::BecameLeader { term: won, .. } | Reason::JointElected { term: won, .. },
             ) if (node, term) == (at, won) => {
                 say!(lang, "a majority elected it in term {term}", "多数派在任期 {term} 选出了它")
+            }
+            (&Leadership::Reelected { node, .. }, Reason::SteppedDown { .. }) if node == at => {
+                say!(lang, "another server's higher term made it step down", "另一台服务器更高的任期迫使它退位")
             }
             (&Leadership::Transferred { to }, Reason::ToldToTimeOutNow { leader, .. }) if to == at => {
                 say!(

@@ -171,7 +171,16 @@ impl Fact<Server> for Obstacle {
                     }
                     None => no_leader().headline(say!(lang, "No leader can be elected without a majority.", "没有多数派，就选不出领导者。"), Tone::Bad),
                 };
-                words.detail(shortfall(leader, tally, counted, names)).about(leader).explained(match is_permanent {
+                let detail = match leader.filter(|_| is_deposed).map(|id| names.of(id)) {
+                    Some(id) => say!(
+                        lang,
+                        "{id} was replaced, and no server reaches the {} that an election needs",
+                        "{id} 已被取代，而没有哪台服务器能联系到选举所需的 {} 台",
+                        tally.needed()
+                    ),
+                    None => shortfall(leader, tally, counted, names),
+                };
+                words.detail(detail).about(leader).explained(match is_permanent {
                     true => say!(
                         lang,
                         "A server that lost its disk counts toward no majority until a majority readmits it, and too few are left for that. Only a forced recovery on a survivor helps, and that may lose writes.",

@@ -1,7 +1,7 @@
 //! What became of the reader's read or write.
 
 use lamplight_protocol::key_value::{Command, Outcome};
-use lamplight_protocol::{ClientId, NodeId, NodeSet};
+use lamplight_protocol::{NodeId, NodeSet};
 use lamplight_scene::key_value::{self, Unanswered};
 use lamplight_scene::names::Names;
 use lamplight_scene::situation::{Cause, Fact, Facts, Kind, Move, Request, State, Words};
@@ -19,7 +19,6 @@ const ENTRIES_SEARCHED: u64 = 256;
 pub enum Response {
     /// `entry` is the index of a write, with the voters that store it.
     Served {
-        client: ClientId,
         command: Command,
         outcome: Outcome,
         server: NodeId,
@@ -58,7 +57,6 @@ pub(super) fn find(made: &Move<'_, Server>, now: &Situation<'_>, facts: &mut Fac
         return true;
     }
     let served = Response::Served {
-        client: request.client,
         command: request.command.clone(),
         outcome: outcome.clone(),
         server: id,
@@ -137,20 +135,8 @@ impl Fact<Server> for Response {
     }
 
     fn cause(&self, node: NodeId, reason: &Reason, names: &dyn Names) -> Option<Cause> {
-        let Response::Served { client, outcome, server, entry, has_bug, .. } = self else { return None };
+        let Response::Served { outcome, server, entry, has_bug, .. } = self else { return None };
         let (lang, id) = (names.lang(), names.of(node));
-        if let Reason::AnsweredFromSession { client: sender, .. } = reason {
-            let clause = say!(
-                lang,
-                "{id} had applied it before your client retried",
-                "你的客户端重试之前，{id} 就已应用了它"
-            );
-            return (sender == client && key_value::state_of(outcome) == State::Done).then_some(Cause::new(clause).explained(say!(
-                lang,
-                "A client cannot tell a lost request from a lost response, so it retries. Each server keeps the client's last result, and so applies a write only once.",
-                "客户端分不清是请求丢了还是响应丢了，所以会重试。每台服务器都保存着客户端的最后一个结果，因此一次写入只会应用一次。"
-            )));
-        }
         if let (Outcome::Applied | Outcome::Swapped(true), Some((own, tally))) = (outcome, entry) {
             let (Reason::Committed { index, .. } | Reason::JointCommitted { index, .. }) = reason else {
                 return None;
@@ -171,12 +157,12 @@ impl Fact<Server> for Response {
             // A broken rule can record a confirmation that has not happened.
             _ if *has_bug || node != *server || !matches!(outcome, Outcome::Value(_)) => return None,
             Reason::ReadConfirmed { .. } => {
-                say!(lang, "a majority confirmed that {id} still leads", "多数派确认了 {id} 仍是领导者")
+                say!(lang, "that is the state at {id}, and a majority confirmed that it leads", "这是 {id} 上的状态，而多数派确认了它是领导者")
             }
             Reason::LeaseRead { .. } => say!(
                 lang,
-                "a majority has recently confirmed that {id} leads",
-                "多数派不久前确认过 {id} 是领导者"
+                "that is the state at {id}, and a majority has recently confirmed that it leads",
+                "这是 {id} 上的状态，而多数派不久前确认过它是领导者"
             ),
             Reason::FollowerRead { .. } => {
                 say!(

@@ -10,7 +10,7 @@ use crate::kit::picture::{CommandBox, Glyph, Label, Symbol};
 use crate::list::{Anchor, Font, Item};
 use crate::model::Tone;
 use crate::palette::Paint;
-use crate::path::{Path, Point, distance, lerp};
+use crate::path::{Path, Point, distance};
 use crate::protocol::NodeId;
 use crate::sim::Address;
 use crate::sort::CompactSort;
@@ -128,8 +128,8 @@ pub(super) fn draw(sheet: &mut Sheet<'_>, ring: &KeyRing, rect: Rect) {
     }
     ring_keys::draw(sheet, ring, geometry, &mut taken);
     sheet.items.extend(cursor);
-    for ((server, disc), angle) in ring.servers.iter().zip(discs).zip(removers) {
-        draw_server(sheet, server, (disc, angle), geometry, ring);
+    for ((server, disc), angle) in ring.servers.iter().zip(&discs).zip(removers) {
+        draw_server(sheet, server, (*disc, angle), &discs, geometry, ring);
     }
 }
 
@@ -292,6 +292,7 @@ fn draw_server(
     sheet: &mut Sheet<'_>,
     server: &RingServer,
     (disc, angle): (Area, f64),
+    discs: &[Area],
     geometry: Geometry,
     ring: &KeyRing,
 ) {
@@ -342,10 +343,19 @@ fn draw_server(
     let badge = remover(disc, angle).centre;
     sheet.push(Item::circle(badge, 8.0).fill(Paint::Raised).stroke(Paint::Muted, 1.0));
     sheet.push(Item::line((badge.0 - 3.5, badge.1), (badge.0 + 3.5, badge.1)).stroke(Paint::Ink, 1.6));
-    // It reaches inward, so that a finger on a key outside the ring does not remove a server.
-    let inward = (TARGET / 2.0 - 8.0) / distance(badge, geometry.center).max(TARGET);
-    let target = lerp(badge, geometry.center, inward);
-    sheet.place_input(key, Rect::around(target, TARGET, TARGET), button);
+    sheet.place_input(key, Rect::around(remover_target(badge, discs, geometry), TARGET, TARGET), button);
+}
+
+/// The center of a touch target that contains the −. A finger on a server or on a key outside the ring must not remove a
+/// server, so it covers as little of any disc as it can, and then reaches inward.
+fn remover_target(badge: Point, discs: &[Area], geometry: Geometry) -> Point {
+    let shifts = [-1.0, 0.0, 1.0].map(|side| side * (TARGET / 2.0 - 4.0));
+    let centers = shifts.into_iter().flat_map(|x| shifts.map(|y| (badge.0 + x, badge.1 + y)));
+    let cost = |center: &Point| {
+        let overlap = |disc: &Area| (-disc.gap(Area::rect(*center, TARGET, TARGET))).max(0.0);
+        10.0 * discs.iter().map(overlap).sum::<f64>() + distance(*center, geometry.center)
+    };
+    centers.min_by(|one, other| cost(one).total_cmp(&cost(other))).unwrap_or(badge)
 }
 
 /// Marks where the walk meets a replica's virtual node, if there are too many to draw them all.

@@ -9,7 +9,7 @@ use lamplight_scene::situation::{Fact, Facts, Kind, Move, Words, are_linked, rea
 
 use super::Now;
 use crate::protocol::synod::{Phase, Synod};
-use crate::scene::situation::{self as shared, Progress, Reach, some};
+use crate::scene::situation::{self as shared, NAMES_MAX, Progress, Reach, some};
 use crate::scene::synod::held_by_quorum;
 
 #[derive(PartialEq, Debug)]
@@ -36,6 +36,8 @@ pub struct Stuck {
     pub is_busy: bool,
     /// The acceptors that it would reach, were they not quarantined.
     pub out: NodeSet,
+    /// The acceptors whose votes it has counted, and that it no longer reaches. Those votes stay valid.
+    pub counted: NodeSet,
     /// The acceptors that it reached only before the move, and only after it.
     pub lost: NodeSet,
     pub gained: NodeSet,
@@ -162,8 +164,10 @@ impl Stuck {
         let phase = now.cluster.node(id).map(|node| &node.proposer().phase);
         let needed =
             if matches!(phase, Some(Phase::Proposing { .. })) { now.quorums.phase_2 } else { now.needed() };
+        let votes = if let Some(Phase::Proposing { accepted_by, .. }) = phase { *accepted_by } else { NodeSet::EMPTY };
         Stuck {
             reach: now.reach(id, needed),
+            counted: votes.without(now.reached(id)),
             is_busy: phase != Some(&Phase::Idle),
             out: reached(now.cluster, id, now.those(now.acceptors, |_, node| node.is_out())),
             lost: NodeSet::EMPTY,
@@ -177,9 +181,9 @@ impl Stuck {
         let (earlier, reached) = (before.reached(id), now.reached(id));
         let was_so = blocked(before).contains(id) && stuck(before).contains(id) == self.is_busy;
         Stuck {
-            lost: earlier.without(reached),
+            lost: earlier.without(reached).without(self.counted),
             gained: reached.without(earlier).without(NodeSet::of(id)),
-            is_unchanged: was_so && earlier == reached && !made.sends_command(),
+            is_unchanged: was_so && earlier.union(self.counted) == reached.union(self.counted) && !made.sends_command(),
             ..self
         }
     }
@@ -204,7 +208,7 @@ impl Fact<Synod> for Obstacle {
             Obstacle::Lacks(Lack::Proposer { .. }) => {
                 shared::no_proposer(say!(lang, "No ballot can start", "无法发起提案"), lang)
             }
-            Obstacle::Lacks(Lack::Acceptors(Stuck { reach, is_busy, out, lost, gained, is_unchanged })) => {
+            Obstacle::Lacks(Lack::Acceptors(Stuck { reach, is_busy, out, counted, lost, gained, is_unchanged })) => {
                 let (id, Reach { count, needed, .. }) = (names.of(reach.node), reach);
                 let state = match (is_busy, is_unchanged) {
                     (true, false) => say!(lang, "{id} is stuck", "{id} 卡住了"),
@@ -212,7 +216,7 @@ impl Fact<Synod> for Obstacle {
                     (false, false) => say!(lang, "{id} cannot finish a ballot", "{id} 将无法完成提案"),
                     (false, true) => say!(lang, "{id} still cannot finish a ballot", "{id} 仍然无法完成提案"),
                 };
-                let sentence = match (lost.is_empty(), gained.is_empty()) {
+                let sentence = match (lost.is_empty() || lost.len() > NAMES_MAX, gained.is_empty()) {
                     (false, _) => say!(lang, "Without {}, {state}", "少了 {}，{state}", some(lost, names)),
                     (_, false) => {
                         say!(lang, "Even with {}, {state}", "即使加上 {}，{state}", some(gained, names))
@@ -220,6 +224,12 @@ impl Fact<Synod> for Obstacle {
                     _ => state,
                 };
                 let detail = match out.is_empty() {
+                    _ if !counted.is_empty() => say!(
+                        lang,
+                        "it needs {needed} votes, and reaches only {count} besides {}, which had voted",
+                        "它需要 {needed} 票，而除去已投票的 {}，只能联系到 {count} 个接受者",
+                        some(counted, names)
+                    ),
                     true => reach.clause(&shared::it(lang), lang),
                     false => say!(
                         lang,
