@@ -70,15 +70,15 @@ fn what_is_seen_through_the_wire_is_what_the_run_is() {
 #[test]
 fn a_frame_has_only_what_its_layout_shows() {
     let remote = remote();
-    open_in(&remote, "locks/gc-pause");
+    open_in(&remote, "protocol raft\nnodes 13\ncrash n1\nwait 1s");
     let mut parts = Vec::new();
-    for (step, layouts) in [(40, Layouts::Both), (41, Layouts::Picture), (42, Layouts::Network)] {
+    for (step, layouts) in [(40, Layouts::Both), (41, Layouts::Picture), (42, Layouts::PictureUnlessLarge)] {
         remote.set_layouts(layouts);
         now(remote.apply(Command::SeekTo(step), false, true, Lang::En)).unwrap();
         // The first came with the reply to the command, and the second is asked for.
         let [frame, again] = [(); 2].map(|()| now(remote.frame(Lang::En)).unwrap());
         assert_eq!(frame, again);
-        parts.push((frame.annotations.picture.is_some(), frame.annotations.timeline().is_some()));
+        parts.push((frame.annotations.picture.is_some(), !frame.annotations.durable.is_empty()));
     }
     assert_eq!(parts, [(true, true), (true, false), (false, true)]);
 }

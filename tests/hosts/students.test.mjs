@@ -58,7 +58,7 @@ test("a teacher's link opens the student's variant, which its key solves", async
   await visit(`${await host(t, PAGE)}learn/teach.html`, async (page) => {
     await page.locator(".assign select").selectOption("raft/1-an-election#2");
     await page.locator(".assign textarea").fill("42");
-    await page.locator(".assign input").fill(url);
+    await page.locator(".assign input[type=url]").fill(url);
     await page.locator(".assign button").click();
     await expect(page.locator("output")).toContainText("Done");
     const [address, key] = await page.locator("td a").evaluateAll((links) => links.map(({ href }) => href));

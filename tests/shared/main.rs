@@ -24,6 +24,7 @@ mod inspect;
 mod link;
 mod names;
 mod open_run;
+mod pictures;
 mod plan;
 mod playback;
 mod player;

@@ -25,7 +25,7 @@ fn drawn_texts(run: &dyn Workbench, width: f64, composed: bool) -> (Vec<String>,
     }
     let mut view = View::new(width, 440.0, Lang::En);
     view.composed = composed;
-    let list = stage(&run.frame(Lang::En), run.circle().as_deref(), &view);
+    let list = stage(&run.frame(Lang::En), &view);
     let is_node = |item: &&Item| {
         item.target.as_ref().is_some_and(|it| matches!(it.selection, Selection::Party(Address::Node(_))))
     };

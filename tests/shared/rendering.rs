@@ -22,7 +22,7 @@ fn view() -> View {
 }
 
 fn picture(bench: &dyn Workbench, view: &View) -> DisplayList {
-    draw::stage(&bench.frame(view.lang), bench.circle().as_deref(), view)
+    draw::stage(&bench.frame(view.lang), view)
 }
 
 fn item(bench: &dyn Workbench, key: &str) -> Option<Item> {
@@ -42,11 +42,9 @@ fn has(item: &Item, class: &str) -> bool {
 
 #[test]
 fn layouts_match_their_snapshots() {
-    for (name, scenario, step) in [
-        ("ring", "raft/figure-8", 25),
-        ("coordinator_above", "two-phase-commit/crash-before-decision", 50),
-        ("hash_ring", "consistent-hashing/siblings", 50),
-    ] {
+    for (name, scenario, step) in
+        [("ring", "raft/figure-8", 25), ("coordinator_above", "two-phase-commit/crash-before-decision", 50)]
+    {
         insta::with_settings!({ prepend_module_to_snapshot => false, omit_expression => true }, {
             insta::assert_snapshot!(name, document(&picture(&*open(scenario, step), &view()), Theme::Light));
         });
@@ -129,7 +127,7 @@ fn a_lost_message_stops_halfway() {
     let [flying, lost] = [Fate::Flying, Fate::Lost].map(|fate| {
         let message = &mut Rc::make_mut(&mut frame.stage).messages[0];
         (message.fate, message.sent_us, message.due_us) = (fate, 0, 1_000);
-        let list = draw::stage(&frame, None, &view());
+        let list = draw::stage(&frame, &view());
         list.items().flat_map(Item::children).find(|part| part.class == "disc").unwrap().clone()
     });
     let (halfway, end) = (flying.origin(500), lost.origin(u64::MAX));
@@ -138,22 +136,12 @@ fn a_lost_message_stops_halfway() {
 }
 
 #[test]
-fn a_known_revision_is_not_drawn_again() {
-    let mut bench = open("consistent-hashing/join", 12);
-    let mut view = view();
-    view.known_revisions = picture(&*bench, &view).layers.iter().filter_map(|layer| layer.revision).collect();
-    assert!(picture(&*bench, &view).layers[0].items.is_empty());
-    bench.seek(400);
-    assert!(!picture(&*bench, &view).layers[0].items.is_empty(), "a node has joined");
-}
-
-#[test]
 fn an_updated_layout_draws_the_same_as_a_new_one() {
     let mut layout = StageLayout::default();
     for (step, width) in [(25, 600.0), (30, 600.0), (30, 340.0)] {
         let (frame, view) = (open("raft/figure-8", step).frame(Lang::En), View::new(width, 420.0, Lang::En));
-        layout.update(&frame.stage, false, &view);
-        assert_eq!(layout.draw(&frame, None, &view), draw::stage(&frame, None, &view));
+        layout.update_for(&frame, &view);
+        assert_eq!(layout.draw(&frame, &view), draw::stage(&frame, &view));
     }
 }
 
@@ -164,7 +152,7 @@ fn positions_of_a_familys_own_are_laid_out_in_full_detail() {
     for (party, position) in Rc::make_mut(&mut frame.stage).parties.iter_mut().zip(tiers) {
         (party.x, party.y) = position;
     }
-    let list = draw::stage(&frame, None, &view());
+    let list = draw::stage(&frame, &view());
     let nodes = ["n1", "n2", "n3", "n4", "n5"].map(|key| list.items().find(|item| item.key == key).unwrap());
     let [a, b, c, d, e] = nodes.map(|node| node.at.1);
     assert!(a == b && b < c && c == d && d == e);
@@ -185,9 +173,24 @@ fn any_viewport_gives_finite_coordinates() {
 
 #[test]
 fn markup_in_a_label_stays_text() {
-    let mut stage = open("raft/calm", 25).stage(Lang::En);
+    let mut frame = open("raft/calm", 25).frame(Lang::En);
+    let stage = Rc::make_mut(&mut frame.stage);
     let party = &mut stage.parties[0];
     [party.role, party.description, stage.headline] = ["<b>"; 3].map(String::from);
-    let svg = lamplight_scene::svg::draw(&stage, None);
+    let svg = lamplight_scene::svg::inline(&frame, &view());
     assert!(svg.contains("&lt;b&gt;") && !svg.contains("<b>"));
+}
+
+#[test]
+fn a_picture_lets_its_messages_fly_in_virtual_time() {
+    let frame = open("raft/figure-8", 25).frame(Lang::En);
+    let message = frame.stage.messages.iter().find(|it| it.fate == Fate::Flying).unwrap();
+    let motion = |moves_messages| {
+        let mut view = view();
+        (view.composed, view.moves_messages) = (true, moves_messages);
+        let list = draw::stage(&frame, &view);
+        let token = list.items().find(|item| item.key == format!("m{}", message.id.0)).unwrap();
+        token.children()[0].motion.as_ref().map(|motion| (motion.from_us, motion.to_us))
+    };
+    assert_eq!([false, true].map(motion), [None, Some((message.sent_us, message.due_us))]);
 }

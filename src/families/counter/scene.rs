@@ -75,7 +75,7 @@ impl Portray for Counter {
     }
 
     fn option_label(field: &str, lang: Lang) -> Option<&'static str> {
-        (field == "gossip_us").then_some(word!(lang, "Gossip interval, µs", "Gossip 间隔（µs）"))
+        (field == "gossip_us").then_some(word!(lang, "Gossip interval", "Gossip 间隔"))
     }
 
     fn portrait(&self, _: NodeId, _: &Options, lang: Lang) -> Portrait {

@@ -1,6 +1,5 @@
 //! Checks that every scenario of a protocol is legible on a phone, in an article and on a desktop.
 
-use lamplight_scene::circle::Circle;
 use lamplight_scene::draw::{self, Anchor, DisplayList, Frame, Item, Paint, Point, Shape, View};
 use lamplight_scene::model::Fate;
 use lamplight_scene::{Lang, Portray, Selection, registry};
@@ -21,10 +20,10 @@ pub fn check<P: Portray>() {
             registry::open_among(&[registry::line::<P>()], &id, None).ok().expect("a preset opens");
         for (step, lang) in STEPS.into_iter().flat_map(|step| [(step, Lang::En), (step, Lang::Zh)]) {
             bench.seek(step);
-            let (frame, circle) = (bench.frame(lang), bench.circle());
+            let frame = bench.frame(lang);
             for (width, height) in VIEWPORTS {
-                let list = draw::stage(&frame, circle.as_deref(), &View::new(width, height, lang));
-                let found = defects(&list, &frame, circle.as_deref()).into_iter();
+                let list = draw::stage(&frame, &View::new(width, height, lang));
+                let found = defects(&list, &frame).into_iter();
                 failures.extend(found.map(|defect| format!("{id}, step {step}, {width}x{height}: {defect}")));
             }
         }
@@ -33,7 +32,7 @@ pub fn check<P: Portray>() {
 }
 
 /// Describes what is wrong with the picture of a frame.
-pub fn defects(list: &DisplayList, frame: &Frame, circle: Option<&Circle>) -> Vec<String> {
+pub fn defects(list: &DisplayList, frame: &Frame) -> Vec<String> {
     let mut defects = Vec::new();
     let mut still = Vec::new();
     for layer in &list.layers {
@@ -49,7 +48,7 @@ pub fn defects(list: &DisplayList, frame: &Frame, circle: Option<&Circle>) -> Ve
         defects.extend(overlapping.map(|b| format!("{:?} overlaps {:?}", a.text, b.text)));
     }
     check_messages(list, frame, &still, &mut defects);
-    check_colours(list, frame, circle, &mut defects);
+    check_colours(list, frame, &mut defects);
     defects
 }
 
@@ -197,8 +196,8 @@ fn check_messages(list: &DisplayList, frame: &Frame, labels: &[Label<'_>], defec
     }
 }
 
-/// A node's outline, timer and ranges have one colour.
-fn check_colours(list: &DisplayList, frame: &Frame, circle: Option<&Circle>, defects: &mut Vec<String>) {
+/// A node's outline and timer have one colour.
+fn check_colours(list: &DisplayList, frame: &Frame, defects: &mut Vec<String>) {
     // The outline of an amber node is a darker shade of the same colour.
     let colour = |item: &Item| {
         item.style.stroke.map(|paint| if paint == Paint::Amber { Paint::Leader } else { paint })
@@ -206,13 +205,7 @@ fn check_colours(list: &DisplayList, frame: &Frame, circle: Option<&Circle>, def
     for party in frame.stage.parties.iter().filter(|party| party.up && !party.paused) {
         let own = part(target(list, Selection::Party(party.address)), "body").and_then(colour);
         let timer = list.items().find(|item| item.key == format!("t{}", party.address));
-        let ranges = circle.into_iter().flat_map(|circle| &circle.placed.ranges);
-        let arcs = ranges.filter(|range| Some(range.owners.then) == party.address.node()).take(8).map(|range| {
-            let is_arc = |segment: &draw::Segment| matches!(*segment, draw::Segment::Arc { from, to, .. } if (from, to) == (range.from, range.to));
-            let mut bands = list.items().filter(|item| item.class == "ranges");
-            bands.find(|item| item.outline(0).is_some_and(|path| path.segments().iter().any(is_arc))).expect("a range is drawn")
-        });
-        let others = arcs.chain(timer).filter(|item| colour(item) != own);
+        let others = timer.into_iter().filter(|item| colour(item) != own);
         defects.extend(others.map(|item| format!("{} and its {} differ in colour", party.name, item.class)));
     }
 }

@@ -33,8 +33,6 @@ pub mod sharing;
 pub mod soak;
 pub mod step_checkers;
 pub mod stills;
-#[cfg(test)]
-mod tier_tests;
 pub mod tours;
 pub mod validator;
 pub mod verdicts;
@@ -83,6 +81,13 @@ pub fn picture_is_legible<P: Portray>() {
 
 /// Every field of the setup dialog has a label, and the label is translated.
 pub fn options_have_labels<P: Portray>() {
+    let form = P::setup_form(Lang::En);
+    for rule in form.rule_groups.iter().flat_map(|group| &group.fields) {
+        assert!(P::RULES.iter().any(|it| it.name == rule), "{rule} is not a rule");
+    }
+    for option in form.option_groups.iter().flat_map(|group| &group.fields) {
+        assert!(P::option_label(option, Lang::En).is_some(), "{option} is not an option");
+    }
     for id in scenarios::<P>() {
         for setting in settings::form(&*open::<P>(&id)) {
             let Some(field) = setting.path.strip_prefix("options.") else { continue };

@@ -106,7 +106,7 @@ impl Reader {
         labels.for_each(|label| self.read(&label.text(), "message"));
         let mut view = View::new(STAGES[stage].0, STAGES[stage].1, lang);
         view.composed = true;
-        let list = self.layouts[stage].redraw(&frame, bench.circle().as_deref(), &view);
+        let list = self.layouts[stage].redraw(&frame, &view);
         list.items().for_each(|item| self.read_item(item));
     }
 

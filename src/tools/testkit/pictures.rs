@@ -89,7 +89,7 @@ impl Inspection {
 
     /// Checks the moment at the cursor on this many stages.
     fn look(&mut self, bench: &dyn Workbench, lang: Lang, stages: usize, place: &str) {
-        let (frame, circle) = (bench.frame(lang), bench.circle());
+        let frame = bench.frame(lang);
         let Some(picture) = &frame.annotations.picture else {
             self.found.entry("there is no picture".to_owned()).or_insert_with(|| place.to_owned());
             return;
@@ -105,7 +105,7 @@ impl Inspection {
             view.composed = true;
             view.draws_headline = width < SCROLL_FREE_WIDTH;
             view.has_controls = self.next_stage >= WIDGET_STAGES;
-            let list = self.layouts[self.next_stage].redraw(&frame, circle.as_deref(), &view);
+            let list = self.layouts[self.next_stage].redraw(&frame, &view);
             all.extend(crate::playback::undrawn(&frame, &list));
             all.extend(stage_defects(&list, &view).into_iter().map(|defect| format!("{width} px: {defect}")));
         }

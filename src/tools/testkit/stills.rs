@@ -35,7 +35,7 @@ fn views(lang: Lang) -> impl Iterator<Item = View> {
 fn save(name: &str, Still { frame, view, layout }: &Still) {
     if let Some(folder) = std::env::var_os("LAMPLIGHT_GALLERY") {
         let file = format!("{name}-{}-{}.svg", view.width, word!(view.lang, "en", "zh"));
-        let picture = svg::document(&layout.draw(frame, None, view), svg::Theme::Light);
+        let picture = svg::document(&layout.draw(frame, view), svg::Theme::Light);
         fs::write(Path::new(&folder).join(file), picture).unwrap();
     }
 }
@@ -114,7 +114,7 @@ impl Drawing {
 
     fn with(player: &Player, view: &View) -> Drawing {
         let still = shown(player, view);
-        Drawing { list: still.layout.draw(&still.frame, None, &still.view), still }
+        Drawing { list: still.layout.draw(&still.frame, &still.view), still }
     }
 
     /// Whether it shows an entry, a term, a ballot, a key or a machine.
@@ -171,7 +171,7 @@ fn shown(player: &Player, view: &View) -> Still {
     view.keeps_machines_clear = true;
     view.highlighted = player.commentary(view.lang).map(|it| it.highlighted).unwrap_or_default();
     let mut layout = StageLayout::default();
-    layout.update_for(&frame, false, &view);
+    layout.update_for(&frame, &view);
     Still { frame, view, layout }
 }
 

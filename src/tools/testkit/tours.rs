@@ -197,7 +197,7 @@ fn assert_fits(player: &Player, stop: usize) {
     for (width, height) in STAGES {
         let mut view = View::new(width, height, Lang::En);
         (view.composed, view.has_controls) = (true, true);
-        let list = StageLayout::default().redraw(&frame, None, &view);
+        let list = StageLayout::default().redraw(&frame, &view);
         assert!(
             list.height * list.scale <= height + 0.5,
             "stop {stop} is {} px high at {width}",

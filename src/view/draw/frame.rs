@@ -5,20 +5,14 @@ use std::sync::Arc;
 
 use serde::{Deserialize, Serialize};
 
-use super::kit::chart::Chart;
-use super::kit::grid::Grid;
 use super::kit::picture::{Headline, Label, Picture};
 use super::kit::slider::Slider;
-use super::kit::tiers::Tier;
-use super::kit::timeline::Timeline;
 use super::kit::traffic::Traffic;
-use super::kit::tree::TreeView;
-use super::kit::zone::Zone;
 use super::model::{Cell, Stage};
 use crate::protocol::NodeId;
 use crate::sim::Address;
 
-/// Everything that is drawn of one moment, except the hash ring.
+/// Everything that is drawn of one moment.
 #[derive(Clone, PartialEq, Eq, Debug, Default, Serialize, Deserialize)]
 #[non_exhaustive]
 pub struct Frame {
@@ -44,13 +38,9 @@ pub struct Annotations {
     pub quorum_names: Vec<(super::model::Tone, String)>,
     pub durable: Vec<Durable>,
     pub hazard: Option<String>,
-    pub timeline: Option<Timeline>,
-    pub tree: Option<TreeView>,
-    pub load: Load,
+    /// Whether the protocol runs under generated load, and so plays faster.
+    pub shows_load: bool,
     pub sliders: Vec<Slider>,
-    pub grid: Option<Grid>,
-    pub zones: Vec<Zone>,
-    pub pipeline: Vec<Address>,
     pub picture: Option<Arc<Picture>>,
     pub traffic: Arc<Traffic>,
     /// The reader's place, if the run is a script with stops.
@@ -72,13 +62,6 @@ pub struct Annotations {
 pub enum Fog {
     Author,
     Reader,
-}
-
-/// What a protocol with `Portray::SHOWS_LOAD` shows.
-#[derive(Clone, PartialEq, Eq, Debug, Default, Serialize, Deserialize)]
-pub struct Load {
-    pub tiers: Vec<Tier>,
-    pub charts: Vec<Chart>,
 }
 
 impl Annotations {
@@ -112,36 +95,6 @@ impl Annotations {
     /// The name of the hazard that exists now, if any.
     pub fn hazard(&self) -> Option<&str> {
         self.hazard.as_deref()
-    }
-
-    /// The bars below the stage, if the protocol has them.
-    pub fn timeline(&self) -> Option<&Timeline> {
-        self.timeline.as_ref()
-    }
-
-    /// The cells below the stage, if the protocol has them.
-    pub fn grid(&self) -> Option<&Grid> {
-        self.grid.as_ref()
-    }
-
-    /// The hierarchy beside the nodes, if the protocol has one.
-    pub fn tree(&self) -> Option<&TreeView> {
-        self.tree.as_ref()
-    }
-
-    /// Whether there are tiers or charts.
-    pub fn shows_load(&self) -> bool {
-        self.load != Load::default()
-    }
-
-    /// The nodes in tiers; empty if the protocol has another layout.
-    pub fn tiers(&self) -> &[Tier] {
-        &self.load.tiers
-    }
-
-    /// The charts below the stage.
-    pub fn charts(&self) -> &[Chart] {
-        &self.load.charts
     }
 
     /// The parameters that the reader can change, with their values at this moment.

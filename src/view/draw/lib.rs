@@ -15,7 +15,6 @@ pub mod animation;
 mod area;
 pub mod as_json;
 pub mod circle;
-pub mod circle_svg;
 #[allow(missing_docs, reason = "internal, and most names explain themselves")]
 pub mod defect;
 pub mod diagram;
@@ -51,6 +50,5 @@ pub use palette::Paint;
 pub use path::{Path, Point, Segment};
 pub use scale::Scale;
 pub use selection::Selection;
-pub use stage::hash_ring::circle_alone;
 pub use stage::{StageLayout, stage};
 pub use view::View;

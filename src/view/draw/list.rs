@@ -54,10 +54,6 @@ impl DisplayList {
 pub struct Layer {
     /// Identifies the layer within its list.
     pub key: &'static str,
-    /// Set on large static layers: equal revisions have equal items. If the caller already has this revision, `items` is
-    /// empty and the back end keeps what it drew.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    pub revision: Option<u32>,
     /// Whether the items move. A back end may paint such a layer on a canvas.
     #[serde(skip_serializing_if = "is_default")]
     pub animated: bool,
@@ -69,7 +65,7 @@ pub struct Layer {
 }
 
 impl Layer {
-    /// A still layer without a revision.
+    /// A still layer.
     pub fn new(key: &'static str, items: Vec<Item>) -> Layer {
         Layer { key, items, ..Layer::default() }
     }
@@ -103,9 +99,6 @@ pub struct Item {
     /// How it moves.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub motion: Option<Motion>,
-    /// Whether a picture that must be small in bytes can leave it out, as it can the keys on a ring.
-    #[serde(skip)]
-    pub is_dispensable: bool,
 }
 
 /// A drawing primitive.
@@ -225,7 +218,7 @@ fn is_default<T: Default + PartialEq>(value: &T) -> bool {
 impl Item {
     fn new(shape: Shape) -> Item {
         let (key, class, at, style, target, tooltip, motion) = Default::default();
-        Item { key, class, at, shape, style, target, tooltip, motion, is_dispensable: false }
+        Item { key, class, at, shape, style, target, tooltip, motion }
     }
 
     /// A rectangle with this top left corner.

@@ -47,14 +47,6 @@ impl Font {
         }
     }
 
-    /// Like `wrap`, but a Chinese text that needs several lines breaks after its commas first.
-    pub(crate) fn wrap_clauses(self, text: &str, width: f64) -> Vec<&str> {
-        if self.width(text) <= width {
-            return self.wrap(text, width);
-        }
-        text.split_inclusive('，').flat_map(|clause| self.wrap(clause, width)).collect()
-    }
-
     /// Breaks a text into lines no wider than `width`, at spaces or beside ideographs where it can.
     pub fn wrap(self, mut text: &str, width: f64) -> Vec<&str> {
         let mut lines = Vec::new();
@@ -101,7 +93,6 @@ mod tests {
         assert_eq!(FONT.wrap("of the keys moved", 70.0), ["of the keys", "moved"]);
         assert_eq!(FONT.wrap("的键已移动", 30.0), ["的键已", "移动"]);
         assert_eq!(FONT.wrap("of the “key”", FONT.width("of the “key") + 0.1), ["of the", "“key”"]);
-        assert_eq!(FONT.wrap_clauses("120 个键，4 个节点", 85.0), ["120 个键，", "4 个节点"]);
         assert!(FONT.wrap("no room", 0.0).is_empty());
     }
 

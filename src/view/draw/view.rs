@@ -28,10 +28,10 @@ pub struct View {
     pub hovered_key: Option<u64>,
     /// The ends of a partition line that the user is dragging, in units.
     pub partition_line: Option<(Point, Point)>,
-    /// Revisions of layers that the caller has already drawn. Those layers come back without items.
-    pub known_revisions: Vec<u32>,
     /// Whether to draw the system's own picture, if it has one, instead of its network.
     pub composed: bool,
+    /// Whether that picture's messages fly in virtual time while no beat plays. Otherwise they rest.
+    pub moves_messages: bool,
     /// Whether that picture draws its headline, because nothing around it does.
     pub draws_headline: bool,
     /// Whether the host lays native inputs over the list's controls. Otherwise a picture has none.

@@ -278,7 +278,7 @@ impl Recorder {
 
     fn draw(&mut self, player: &Player) -> DisplayList {
         let frame = player.picture(None, Layouts::Both, true, self.view.lang);
-        self.layout.redraw(&frame, player.bench().circle().as_deref(), &self.view)
+        self.layout.redraw(&frame, &self.view)
     }
 
     fn finish(self, description: String) -> Option<Animation> {

@@ -95,9 +95,9 @@ pub mod warnings;
 pub mod workbench;
 
 pub use lamplight_draw::kit::picture;
-pub use lamplight_draw::kit::{chart, grid, slider, tiers, timeline, tree, zone};
+pub use lamplight_draw::kit::{chart, slider, timeline};
 pub use lamplight_draw::kit::{commentary, control, tour};
-pub use lamplight_draw::{as_json, circle, circle_svg, ink, model, turn, viewport};
+pub use lamplight_draw::{as_json, circle, ink, model, turn, viewport};
 pub use lamplight_lang::{self as lang, say, word};
 pub use lamplight_scenario::{facts, problems};
 

@@ -16,7 +16,7 @@ use super::detail::Detail;
 use super::draw::diagram::{Flow, FlowQuery};
 use super::facts::Fact;
 use super::faults::FaultLog;
-use super::frame::{Annotations, Frame, Load, Violation};
+use super::frame::{Annotations, Frame, Violation};
 use super::metrics::{self, Metrics};
 use super::model::Prompt;
 use super::model::{
@@ -26,7 +26,7 @@ use super::model::{
 use super::names::{Names, Naming, RunNames, naming, run_names};
 use super::parts::Parts;
 use super::picture::Label;
-use super::portray::{Layout, Portray};
+use super::portray::Portray;
 use super::recovered::RecoveryCache;
 use super::template::Template;
 use super::viewpoint;
@@ -40,6 +40,8 @@ use crate::sorted::SortedMap;
 use lamplight_scenario::branches::SavedBranches;
 use lamplight_scenario::saved::{Differences, Evidence};
 
+/// A picture folds the nodes of a larger cluster, so Inspect shows its network.
+const PICTURED_NODES_MAX: u16 = 12;
 /// The longest chain of causes that is told; from its end one can ask on.
 const CAUSES_MAX: usize = 12;
 
@@ -184,9 +186,6 @@ impl<P: Portray> OpenRun<P> {
     /// The circle on which keys are placed, at the cursor.
     pub(super) fn circle_now(&self) -> Option<Rc<Circle>> {
         let cluster = self.history.cluster();
-        if P::layout(&cluster.setup().options) != Layout::Circle {
-            return None;
-        }
         let (branch, cursor) = (self.history.current(), self.history.cursor());
         let mut last = self.circle.try_borrow_mut().ok()?;
         if let Some((b, c, circle)) = &*last
@@ -373,10 +372,10 @@ impl<P: Portray> Position<'_, P> {
         });
         annotations.hazard = P::hazard(cluster, lang);
         annotations.sliders = P::sliders(cluster, lang);
-        if P::SHOWS_LOAD {
-            annotations.load = Load { tiers: P::tiers(cluster, lang), charts: P::charts(cluster, lang) };
-        }
-        if layouts != Layouts::Network {
+        annotations.shows_load = P::SHOWS_LOAD;
+        // A ring and a queue say more of a large cluster than a network does.
+        let is_large = cluster.setup().nodes > PICTURED_NODES_MAX && circle.is_none() && !P::SHOWS_LOAD;
+        if layouts != Layouts::PictureUnlessLarge || !is_large {
             let mut picture = super::moment::picture(
                 cluster,
                 self.recording,
@@ -397,14 +396,9 @@ impl<P: Portray> Position<'_, P> {
             }
             annotations.picture = picture.map(Arc::new);
         }
-        if layouts != Layouts::Picture || annotations.picture.is_none() {
+        if layouts == Layouts::Both || annotations.picture.is_none() {
             annotations.quorum_names = super::stage::quorum_names(cluster, lang);
             annotations.durable = recovered.crashed_nodes(cluster, lang);
-            annotations.timeline = P::timeline(cluster, lang);
-            annotations.tree = P::tree(cluster, lang);
-            annotations.grid = P::grid(cluster, lang);
-            annotations.zones = P::zones(cluster, lang);
-            annotations.pipeline = P::pipeline(cluster);
         }
         Frame::new(self.stage(names), annotations)
     }
@@ -614,7 +608,7 @@ impl<P: Portray> Workbench for OpenRun<P> {
     }
 
     fn frame_for(&self, layouts: Layouts, lang: Lang) -> Frame {
-        let circle = (layouts != Layouts::Network).then(|| self.circle_now()).flatten();
+        let circle = self.circle_now();
         self.at_cursor().frame(circle.as_deref(), layouts, &self.recovered, None, &self.names(lang))
     }
 

@@ -3,6 +3,7 @@
 use serde::{Deserialize, Serialize};
 
 use crate::setting_value::SettingValue;
+use crate::{Lang, word};
 
 /// What a protocol says about its options besides their labels.
 #[derive(Default)]
@@ -15,6 +16,19 @@ pub struct SetupForm {
     pub rule_groups: Vec<OptionGroup>,
 }
 
+impl SetupForm {
+    /// A form that first shows only these options and rules, each in a space-separated list.
+    pub fn with_basics(options: &str, rules: &str, lang: Lang) -> SetupForm {
+        let basic =
+            |heading, fields| vec![OptionGroup { is_basic: true, ..OptionGroup::new(heading, fields) }];
+        SetupForm {
+            omitted: Vec::new(),
+            option_groups: basic("", options),
+            rule_groups: basic(word!(lang, "Main rules", "主要规则"), rules),
+        }
+    }
+}
+
 /// Options, or the switches of `break_rules`, that a dialog shows under one heading.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
 pub struct OptionGroup {
@@ -22,6 +36,8 @@ pub struct OptionGroup {
     pub heading: String,
     /// The field names, in display order.
     pub fields: Vec<String>,
+    /// Whether it is the handful that a class needs. A dialog then folds all else away.
+    pub is_basic: bool,
 }
 
 impl OptionGroup {
@@ -30,6 +46,7 @@ impl OptionGroup {
         OptionGroup {
             heading: heading.to_owned(),
             fields: fields.split_whitespace().map(str::to_owned).collect(),
+            is_basic: false,
         }
     }
 }

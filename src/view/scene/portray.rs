@@ -8,10 +8,8 @@ use std::fmt::Debug;
 use serde_json::Value;
 
 use super::Lang;
-use super::chart::Chart;
 use super::circle::Circle;
 use super::facts::{ClusterFactOf, Fact, FactInCluster, FactOf, Verb};
-use super::grid::Grid;
 use super::model::Prompt;
 use super::model::{Cell, Field, Inspection, Outline, Quorum, Table, Tone};
 #[doc(inline)]
@@ -23,10 +21,6 @@ pub use super::playback::{Because, Cue, Decision, Parties};
 use super::property::Property;
 use super::situation::{Facts, Move};
 use super::slider::Slider;
-use super::tiers::Tier;
-use super::timeline::Timeline;
-use super::tree::TreeView;
-use super::zone::Zone;
 use crate::protocol::{NodeId, Participant};
 use crate::scenario::Presets;
 use crate::sim::{Address, Cluster};
@@ -67,8 +61,6 @@ pub struct Portrait {
 pub enum Layout {
     /// Around a ring, all alike.
     Ring,
-    /// Outside a circle on which keys lie, all alike.
-    Circle,
     /// The first node above, the others below it.
     CoordinatorAbove,
 }
@@ -217,7 +209,7 @@ pub trait Portray: Presets {
 
     // # 4. Watch: the picture, its captions, and the verdict on a reader's move
 
-    /// The system's own [picture](super::picture) and headline, which Watch shows. Without one, Watch shows Inspect's
+    /// The system's own [picture](super::picture) and headline, which Watch and Inspect show. Without one, they show the plain
     /// network of [portraits](Portray::portrait).
     fn picture(_moment: &Moment<'_, Self>) -> Option<Picture> {
         None
@@ -461,7 +453,7 @@ pub trait Portray: Presets {
         None
     }
 
-    // # 9. Inspect: the network of nodes
+    // # 9. The plain network of nodes
 
     /// Where the nodes stand.
     fn layout(_options: &Self::Options) -> Layout {
@@ -527,17 +519,7 @@ pub trait Portray: Presets {
         None
     }
 
-    /// Racks or other failure domains, drawn as boxes around their nodes. Return some either at every step of a run or at none.
-    fn zones(_cluster: &Cluster<Self>, _lang: Lang) -> Vec<Zone> {
-        Vec::new()
-    }
-
-    /// The parties along which data flows now, drawn as a chain of arrows. This needs [`Portray::zones`].
-    fn pipeline(_cluster: &Cluster<Self>) -> Vec<Address> {
-        Vec::new()
-    }
-
-    // # 10. Inspect: fields, tables, and the strips below the stage
+    // # 10. Inspect: fields and tables
 
     /// A node's fields, for the inspector. Each has a key of its own, by which changes are found.
     /// By default, they are its facts.
@@ -576,24 +558,9 @@ pub trait Portray: Presets {
     /// of [`Portray::tables`] what recovery itself would write.
     fn omit_recovery(_tables: &mut [Table], _crashed: NodeId) {}
 
-    /// The recent past of some nodes, drawn as bars below the stage. Its number of rows must not change during a run.
-    fn timeline(_cluster: &Cluster<Self>, _lang: Lang) -> Option<Timeline> {
-        None
-    }
-
-    /// Rows of cells below the stage, in place of a [`Portray::timeline`]. Its number of rows must not change during a run.
-    fn grid(_cluster: &Cluster<Self>, _lang: Lang) -> Option<Grid> {
-        None
-    }
-
-    /// A hierarchy, such as a namespace, drawn beside the nodes. Return one either at every step of a run or at none.
-    fn tree(_cluster: &Cluster<Self>, _lang: Lang) -> Option<TreeView> {
-        None
-    }
-
     // # 11. Only for a protocol that places keys on a circle
 
-    /// The circle, where keys are placed on one ([`Layout::Circle`]). `known` is the last one that was found,
+    /// The circle, where keys are placed on one. `known` is the last one that was found,
     /// possibly at another moment: most of it can be used again.
     fn circle(_nodes: &[Option<Self>], _options: &Self::Options, _known: Option<&Circle>) -> Option<Circle> {
         None
@@ -629,28 +596,15 @@ pub trait Portray: Presets {
 
     // # 12. Only for a protocol under load
 
-    /// Whether the stage shows [`Portray::tiers`] and [`Portray::charts`]. With it, playback starts at half
-    /// of real time.
+    /// Whether a node generates the requests. Playback then starts at half of real time.
     const SHOWS_LOAD: bool = false;
-
-    /// The nodes in tiers, with their queues. This replaces [`Portray::layout`] and needs [`Portray::SHOWS_LOAD`]. Every
-    /// node belongs to one tier for the whole run.
-    fn tiers(_cluster: &Cluster<Self>, _lang: Lang) -> Vec<Tier> {
-        Vec::new()
-    }
-
-    /// Up to three charts below the stage, the most important first: a narrow stage shows fewer. Their number must not
-    /// change during a run. This needs [`Portray::SHOWS_LOAD`].
-    fn charts(_cluster: &Cluster<Self>, _lang: Lang) -> Vec<Chart> {
-        Vec::new()
-    }
 
     /// Up to four parameters that the reader can change during playback. Their number must not change during a run.
     fn sliders(_cluster: &Cluster<Self>, _lang: Lang) -> Vec<Slider> {
         Vec::new()
     }
 
-    /// For a protocol whose eras have no names: the faults and load spikes so far, in the form of [`Chart::periods`]. The
+    /// For a protocol whose eras have no names: the faults and load spikes so far, in the form of [`Chart::periods`](super::chart::Chart::periods). The
     /// scrubber shows them instead of the eras.
     fn fault_periods(_cluster: &Cluster<Self>, _lang: Lang) -> Option<Vec<(u64, u64, Tone, String)>> {
         None

@@ -23,6 +23,11 @@ pub struct Setting {
     pub value: SettingValue,
 }
 
+/// Whether a field or a path names a time in µs, as `election_timeout_us_min` does. Its label has no unit.
+pub fn is_duration(name: &str) -> bool {
+    name.split('_').any(|word| word == "us")
+}
+
 /// The settings of a scenario file that can be changed in a form. Lists and what is made of parts are left out.
 pub fn settings(file: &str) -> Vec<Setting> {
     let Ok(file) = serde_json::from_str::<Value>(file) else { return Vec::new() };

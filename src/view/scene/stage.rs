@@ -20,14 +20,10 @@ use crate::{say, word};
 const RING_RADIUS: f32 = 0.36;
 /// How far from the middle the clients stand.
 const CLIENT_RADIUS: f32 = 0.47;
-/// How far from the middle the nodes stand that surround a circle of keys.
-const AROUND_CIRCLE_RADIUS: f32 = 0.43;
 /// Closer than this a client would lie over a node.
 const CLIENT_TO_NODE: f32 = 0.085;
 /// So many clients are all drawn, whatever they do.
 const CLIENTS_ALL_MAX: usize = 6;
-/// How large the circle of keys is, as a part of the stage.
-pub const CIRCLE_RADIUS: f32 = 0.285;
 
 /// The cluster, drawn.
 pub fn stage<P: Portray>(cluster: &Cluster<P>, lang: Lang) -> Stage {
@@ -103,7 +99,6 @@ pub fn traffic<P: Portray>(cluster: &Cluster<P>) -> Vec<Message> {
 fn node_place(layout: Layout, node: u16, nodes: u16) -> (f32, f32) {
     match layout {
         Layout::Ring => on_ring(f32::from(node) / f32::from(nodes.max(1)), RING_RADIUS),
-        Layout::Circle => on_ring(f32::from(node) / f32::from(nodes.max(1)), AROUND_CIRCLE_RADIUS),
         Layout::CoordinatorAbove if node == 0 => (0.5, 0.2),
         Layout::CoordinatorAbove => {
             let others = f32::from(nodes.saturating_sub(1).max(1));
@@ -123,7 +118,7 @@ fn on_ring(turn: f32, radius: f32) -> (f32, f32) {
 /// Where a client stands: in the corners for the first four, then between them.
 fn client_place(layout: Layout, client: u16, clients: u16, nodes: u16) -> (f32, f32) {
     match layout {
-        Layout::Ring | Layout::Circle => {
+        Layout::Ring => {
             let turn = match clients {
                 // Below an even number of nodes there is one of them already, so it stands beside it.
                 1 if nodes.is_multiple_of(2) => 0.5 + 0.5 / f32::from(nodes.max(1)),
@@ -131,7 +126,7 @@ fn client_place(layout: Layout, client: u16, clients: u16, nodes: u16) -> (f32, 
                 2 => 0.375 + f32::from(client) * 0.25,
                 _ => (f32::from(client) + 0.5) / f32::from(clients.max(1)),
             };
-            // Around a circle of keys some nodes stand at the edge, too: whoever would lie over one moves aside.
+            // A client that would cover a node moves aside.
             let aside = [0.0, 0.02, -0.02, 0.035, -0.035].map(|aside| at_the_edge(turn + aside));
             let is_free = |client: &&(f32, f32)| {
                 (0..nodes).all(|node| distance(**client, node_place(layout, node, nodes)) >= CLIENT_TO_NODE)

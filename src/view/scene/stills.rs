@@ -29,7 +29,7 @@ impl Still {
         view.keeps_machines_clear = true;
         view.highlighted.clone_from(&stop.highlighted);
         let mut layout = StageLayout::default();
-        layout.update_for(&frame, bench.circle().is_some(), &view);
+        layout.update_for(&frame, &view);
         Some(Still { frame, view, layout })
     }
 

@@ -1,20 +1,16 @@
 //! The stage as a static picture that stands alone: no style sheet, no script, no font of its own.
 
-use lamplight_draw::circle_alone;
-
 use super::Workbench;
-use super::circle::Circle;
 use super::draw::svg::{Theme, document, elements};
 use super::draw::{self, Anchor, DisplayList, Font, Item, Layer, Paint, View};
-use super::frame::{Annotations, Frame};
+use super::frame::Frame;
 use super::model::Stage;
-use super::stage::CIRCLE_RADIUS;
 use super::workbench::Layouts;
 use crate::lang::{Lang, time};
 use crate::say;
 
-/// The width and height of the space in which [`draw_circle`] draws, in units.
-pub const SIDE: f32 = 760.0;
+/// The width and height of the space in which [`render_circle`] draws, in units.
+pub const SIDE: f64 = 760.0;
 
 /// The width and height of a drawing of the network. A system's own picture has the size that its root element states.
 pub const SIZE: (f32, f32) = (860.0, 880.0);
@@ -26,8 +22,6 @@ const MARGIN: f64 = 24.0;
 /// The stage of an export and of a widget's poster, in pixels. A picture that needs more height gets it.
 const EXPORT_STAGE: (f64, f64) = (1_340.0, 520.0);
 const POSTER_STAGE: (f64, f64) = (734.0, 470.0);
-/// A picture in a page omits its keys if there are more than this, because it is written again during playback.
-const INLINE_KEYS_MAX: usize = 1_000;
 
 /// Draws a run at its cursor: the system's own picture, or its network if it has none. The headline, the time, the
 /// legend and any violation are included.
@@ -47,24 +41,21 @@ pub fn size_of(document: &str) -> (f64, f64) {
 }
 
 /// A frame as an element for a page, whose colors it takes. The headline is its accessible name.
-pub fn inline(frame: &Frame, circle: Option<&Circle>, view: &View) -> String {
-    let mut list = draw::stage(frame, circle, view);
-    if circle.is_some_and(|circle| circle.placed.keys.len() > INLINE_KEYS_MAX) {
-        omit_keys(&mut list);
-    }
+pub fn inline(frame: &Frame, view: &View) -> String {
+    let mut list = draw::stage(frame, view);
     list.label.clone_from(&frame.stage.headline);
     document(&list, Theme::Themed)
 }
 
 fn render_on((width, height): (f64, f64), font: Font, bench: &dyn Workbench, lang: Lang) -> String {
-    let (frame, circle, step) = (bench.frame_for(Layouts::Picture, lang), bench.circle(), bench.cursor());
+    let (frame, step) = (bench.frame_for(Layouts::Picture, lang), bench.cursor());
     if frame.annotations.picture.is_none() {
-        return page(draw::stage(&frame, circle.as_deref(), &view(lang)), &frame.stage);
+        return page(draw::stage(&frame, &view(lang)), &frame.stage);
     }
     let mut view = View::new(width, height, lang);
     view.composed = true;
     view.acting = bench.sentences(step, step, lang).first().and_then(|sentence| sentence.address);
-    let mut list = draw::stage(&frame, circle.as_deref(), &view);
+    let mut list = draw::stage(&frame, &view);
 
     let left = 1.1 * font.size;
     let ink = if frame.annotations.shows_harm() { Paint::Bad } else { Paint::Ink };
@@ -84,12 +75,6 @@ fn render_on((width, height): (f64, f64), font: Font, bench: &dyn Workbench, lan
     with_head(list, head, &frame.stage)
 }
 
-fn omit_keys(list: &mut DisplayList) {
-    for layer in &mut list.layers {
-        layer.items.retain(|item| !item.is_dispensable);
-    }
-}
-
 fn shift(list: &mut DisplayList, by: (f64, f64)) {
     for layer in &mut list.layers {
         layer.items = vec![Item::group(std::mem::take(&mut layer.items)).at(by)];
@@ -104,38 +89,12 @@ fn with_head(mut list: DisplayList, mut head: Vec<Item>, stage: &Stage) -> Strin
     document(&list, Theme::Light)
 }
 
-/// Draws the network, and the circle with its words in a language where keys are placed on one.
-pub fn draw(stage: &Stage, circle: Option<(&Circle, Lang)>) -> String {
-    page(without_legend(stage, circle), stage)
-}
-
-/// The same for a small picture: without keys, which nobody could see in it.
-pub fn draw_small(stage: &Stage, circle: Option<(&Circle, Lang)>) -> String {
-    let mut list = without_legend(stage, circle);
-    omit_keys(&mut list);
-    page(list, stage)
-}
-
-/// The circle alone, as elements of a picture of [`SIDE`] units: for a figure that draws the rest by itself.
-pub fn draw_circle(circle: &Circle, lang: Lang) -> String {
-    let side = f64::from(SIDE);
-    let items = circle_alone(circle, side, f64::from(CIRCLE_RADIUS) * side, lang);
-    let mut list = DisplayList::new(side, side, "");
-    list.layers.push(Layer::new("circle", items));
-    elements(&list, Theme::Light)
-}
-
-/// [`draw_circle`] for a run at its cursor; empty if it has no circle.
+/// The picture of a run that places keys, as SVG elements in a square of [`SIDE`] units; empty for any other run.
 pub fn render_circle(bench: &dyn Workbench, lang: Lang) -> String {
-    bench.circle().map(|circle| draw_circle(&circle, lang)).unwrap_or_default()
-}
-
-/// A stage alone does not say which language it is in, so its picture has no legend.
-fn without_legend(stage: &Stage, circle: Option<(&Circle, Lang)>) -> DisplayList {
-    let (circle, lang) = circle.unzip();
-    let mut view = view(lang.unwrap_or_default());
-    view.legend = false;
-    draw::stage(&Frame::new(stage.clone(), Annotations::default()), circle, &view)
+    let mut view = View::new(SIDE, SIDE, lang);
+    view.composed = true;
+    let draw = |_| elements(&draw::stage(&bench.frame_for(Layouts::Picture, lang), &view), Theme::Light);
+    bench.circle().map(draw).unwrap_or_default()
 }
 
 fn view(lang: Lang) -> View {

@@ -34,8 +34,8 @@ pub enum Layouts {
     Both,
     /// The system's own picture, or its network if it has none.
     Picture,
-    /// The network.
-    Network,
+    /// The same, but the network for a large cluster.
+    PictureUnlessLarge,
 }
 
 /// A script's next request to a machine, beside the reader's. Both are in the protocol's own spelling.

@@ -35,7 +35,8 @@ pub(crate) fn catalog(subject: &dyn Subject, lang: Lang) -> Value {
         .iter()
         .map(|rule| json!({ "name": rule.name, "text": subject.rule_text(rule, lang) }));
     let topics = subject.rule_groups(lang).into_iter();
-    let topics = topics.map(|group| json!({ "title": group.heading, "rules": group.fields }));
+    let topics = topics
+        .map(|group| json!({ "title": group.heading, "rules": group.fields, "is_basic": group.is_basic }));
     let examples = subject.examples(lang).into_iter();
     let examples = examples.map(|prompt| json!({ "label": prompt.label, "condition": prompt.example }));
     let models = subject.models().into_iter().map(|bounds| {

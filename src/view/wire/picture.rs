@@ -24,8 +24,6 @@ use crate::scene::workbench::Layouts;
 use crate::scene::{Lang, Player, Selection, Workbench, animation, menu, stills};
 use crate::sim::{Address, EventId};
 
-/// A poster omits the keys of a layer with more path segments than this, so that it loads before the engine does.
-const POSTER_SEGMENTS_MAX: usize = 5_000;
 /// A lower stage shows the network unless the request says otherwise. `src/web/embed/stage-room.ts` has the same limit.
 const PICTURE_HEIGHT_MIN: u16 = 300;
 
@@ -95,9 +93,6 @@ struct Request {
     /// The names of the parties and events to highlight.
     #[serde(default)]
     pointed: Vec<String>,
-    /// The revisions of the layers that the caller already has.
-    #[serde(default)]
-    revisions: Vec<u32>,
     /// The `scales` of the display list that a stage is compared with.
     #[serde(default)]
     scales: Vec<Scale>,
@@ -303,7 +298,7 @@ fn stop_pictures<'c>(
 ) -> Vec<(DisplayList, &'c str)> {
     let picture = |(stop, caption): (&Stop, &'c String)| {
         let stills::Still { frame, view, layout } = stills::Still::of(runs, stop, view)?;
-        let mut list = layout.draw(&frame, runs.get(stop.run)?.circle().as_deref(), &view);
+        let mut list = layout.draw(&frame, &view);
         list.label.clone_from(&frame.stage.headline);
         Some((list, caption.as_str()))
     };
@@ -354,10 +349,8 @@ fn stage(
     let is_at_stop = player.is_at_stop() || guide.stops.iter().any(|stop| stop.step == bench.cursor());
     view.acting = acting.filter(|_| view.highlighted.is_empty() && !is_at_stop);
     view.pointed_events = request.pointed;
-    view.known_revisions = request.revisions;
     view.scales = request.scales;
-    let circle = bench.circle();
-    let mut list = layout.redraw(&frame, circle.as_deref(), &view);
+    let mut list = layout.redraw(&frame, &view);
     list.label.clone_from(&frame.stage.headline);
     list
 }
@@ -380,11 +373,6 @@ fn diagram(bench: &dyn Workbench, request: &Request, acting: Option<Address>, la
 
 /// An SVG that follows the colour scheme of its page, both inline and as an image.
 fn poster(mut list: DisplayList, description: &str) -> String {
-    let segments =
-        |layer: &Layer| layer.items.iter().filter_map(|item| Some(item.outline(0)?.segments().len())).sum();
-    for layer in list.layers.iter_mut().filter(|layer| POSTER_SEGMENTS_MAX < segments(layer)) {
-        layer.items.retain(|item| !item.is_dispensable);
-    }
     // Where a browser keeps an image light on a dark page, the text would otherwise be dark on dark.
     let paper = Item::rect((0.0, 0.0), list.width, list.height, 0.0).fill(Paint::Paper);
     list.layers.insert(0, Layer::new("paper", vec![paper]));

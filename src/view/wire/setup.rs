@@ -5,6 +5,8 @@ use lamplight_scenario::problems::{errors_text, problem_text};
 
 use super::host::{Host, begun};
 use super::reply::{Opened, Rebuilt, Wrong, WrongSetting};
+use crate::protocol::{OptionError, Problem};
+use crate::scene::lang::time;
 use crate::scene::player::{Player, ScriptSource};
 use crate::scene::registry::{OpenCause, finish};
 use crate::scene::script::Guide;
@@ -113,12 +115,28 @@ impl Host {
                     .iter()
                     .map(|invalid| WrongSetting {
                         path: invalid.field.clone(),
-                        text: problem_text(&invalid.problem, lang),
+                        text: field_problem(invalid, lang),
                         text_with_name: errors_text(std::slice::from_ref(invalid), lang),
                     })
                     .collect(),
             )),
             Err(cause) => Err(Rebuilt::Other(cause.text(lang))),
         }
+    }
+}
+
+/// The dialog takes times in milliseconds, and the options hold microseconds, so a time in an error needs its unit.
+fn field_problem(invalid: &OptionError, lang: Lang) -> String {
+    let text = problem_text(&invalid.problem, lang);
+    match invalid.problem {
+        _ if !settings::is_duration(&invalid.field) => text,
+        Problem::OutOfRange { low, high, .. } => {
+            let [low, high] = [low, high].map(|us| time(us, lang));
+            say!(lang, "must be between {low} and {high}", "必须在 {low} 到 {high} 之间")
+        }
+        _ if text.contains(|letter: char| letter.is_ascii_digit()) => {
+            say!(lang, "{text} (in µs)", "{text}（单位为 µs）")
+        }
+        _ => text,
     }
 }

@@ -1,4 +1,5 @@
-// The rules that can be broken, as a filtered list of sentences by topic. The list is one tab stop, and the arrow keys move in it.
+// The rules that can be broken, as a filtered list of sentences by topic. It opens with the main rules, if the protocol
+// names any. The list is one tab stop, and the arrow keys move in it.
 
 import { html } from "../embed/dom.ts";
 import type { Rule, RuleTopic } from "../../view/search/api/search.d.ts";
@@ -10,7 +11,8 @@ export class RuleList {
   readonly #filter = textInput();
   readonly #summary = html("p", { className: "hint", role: "status" });
   /** In display order. */
-  readonly #items: { box: HTMLInputElement; item: HTMLElement; text: string }[] = [];
+  readonly #items: { box: HTMLInputElement; item: HTMLElement; text: string; isBasic: boolean }[] = [];
+  readonly #showAll = html("button", { type: "button", className: "boxed", onclick: () => this.#unfold() });
   readonly #topics: { element: HTMLElement; items: HTMLElement[] }[] = [];
 
   constructor(rules: Rule[], topics: RuleTopic[]) {
@@ -18,10 +20,13 @@ export class RuleList {
     const list = html(
       "ul",
       { className: "analysis-rules" },
+      ...topics.filter((topic) => topic.is_basic).map((topic) => this.#addTopic(topic, rules)),
       ...rules.filter(({ name }) => !grouped.has(name)).map((rule) => this.#addRule(rule)),
-      ...topics.map((topic) => this.#addTopic(topic, rules)),
+      ...topics.filter((topic) => !topic.is_basic).map((topic) => this.#addTopic(topic, rules)),
     );
     this.#filter.ariaLabel = this.#filter.placeholder = say("Filter the rules", "筛选规则");
+    this.#showAll.textContent = say(`Show all ${rules.length} rules`, `显示全部 ${rules.length} 条规则`);
+    this.#showAll.hidden = !this.#items.some(({ isBasic }) => isBasic);
     this.#filter.oninput = () => this.#update();
     this.element = html(
       "fieldset",
@@ -29,6 +34,7 @@ export class RuleList {
       html("legend", {}, say("Rules to break", "要破坏的规则")),
       this.#filter,
       list,
+      this.#showAll,
       this.#summary,
     );
     this.#update();
@@ -40,15 +46,16 @@ export class RuleList {
   }
 
   /** The filter also matches the title of the rule's topic. */
-  #addRule({ name, text }: Rule, topic = "") {
+  #addRule({ name, text }: Rule, topic = "", isBasic = false) {
     const box = html("input", { type: "checkbox", value: name, onchange: () => this.#update(), onfocus: () => this.#setTabStop(box) });
     const item = html("li", {}, html("label", {}, box, html("span", {}, text, " ", html("code", {}, name))));
-    this.#items.push({ box, item, text: `${topic} ${text} ${name}`.toLowerCase() });
+    this.#items.push({ box, item, text: `${topic} ${text} ${name}`.toLowerCase(), isBasic });
     return item;
   }
 
-  #addTopic({ title, rules: names }: RuleTopic, rules: Rule[]) {
-    const items = names.flatMap((name) => rules.filter((rule) => rule.name === name)).map((rule) => this.#addRule(rule, title));
+  #addTopic({ title, rules: names, is_basic }: RuleTopic, rules: Rule[]) {
+    const unlisted = names.filter((name) => this.#items.every(({ box }) => box.value !== name));
+    const items = unlisted.flatMap((name) => rules.filter((rule) => rule.name === name)).map((rule) => this.#addRule(rule, title, is_basic));
     const heading = html("p", { className: "analysis-rule-topic", ariaHidden: "true" }, title);
     const element = html("li", {}, html("div", { role: "group", ariaLabel: title }, heading, html("ul", {}, ...items)));
     this.#topics.push({ element, items });
@@ -59,9 +66,19 @@ export class RuleList {
     return this.#items.filter(({ item }) => !item.hidden).map(({ box }) => box);
   }
 
+  #unfold() {
+    this.#showAll.hidden = true;
+    this.#update();
+    this.#items.find(({ item, isBasic }) => !isBasic && !item.hidden)?.box.focus();
+  }
+
   #update() {
     const words = this.#filter.value.toLowerCase().split(/\s+/);
-    for (const { item, text } of this.#items) item.hidden = !words.every((word) => text.includes(word));
+    // The filter searches all rules.
+    const isFolded = !this.#showAll.hidden && !this.#filter.value.trim();
+    for (const { box, item, text, isBasic } of this.#items) {
+      item.hidden = (isFolded && !isBasic && !box.checked) || !words.every((word) => text.includes(word));
+    }
     for (const { element, items } of this.#topics) element.hidden = items.every((item) => item.hidden);
     const visible = this.#visible;
     this.#setTabStop(visible.find((box) => box === document.activeElement) ?? visible[0]);
@@ -79,7 +96,7 @@ export class RuleList {
     const stops = [this.#filter, ...this.#visible];
     const at = stops.indexOf(event.target as HTMLInputElement);
     const move = event.key === "ArrowUp" ? -1 : Number(event.key === "ArrowDown" || (event.key === "Enter" && at === 0));
-    if (!move || event.isComposing) return;
+    if (!move || at < 0 || event.isComposing) return;
     event.preventDefault();
     stops[at + move]?.focus();
   }

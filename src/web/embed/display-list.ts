@@ -51,8 +51,6 @@ export interface Adjustment {
 
 export interface Layer {
   key: string;
-  /** A layer whose revision the back end already has arrives without items. */
-  revision?: number;
   items: Item[];
 }
 

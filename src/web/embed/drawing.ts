@@ -118,8 +118,6 @@ export class Drawing {
   readonly #container: HTMLElement;
   readonly #handlers: Handlers;
   readonly #observer: ResizeObserver;
-  /** The layers that have a revision, by key. */
-  #cache = new Map<string, { revision: number; group: Item }>();
   #size = { width: 640, height: 460 };
 
   constructor(container: HTMLElement, role: "group" | "img" | "none", handlers: Handlers) {
@@ -145,18 +143,10 @@ export class Drawing {
   }
 
   /** Asks `layout` for a list of the current size, and draws it. */
-  async show(label: string | undefined, layout: (view: { width: number; height: number; revisions: number[] }) => Promise<DisplayList>): Promise<void> {
-    // Another call may replace the cache while this one waits.
-    const known = this.#cache;
+  async show(label: string | undefined, layout: (view: { width: number; height: number }) => Promise<DisplayList>): Promise<void> {
     const size = this.#size;
-    const list = await layout({ ...size, revisions: [...known.values()].map(({ revision }) => revision) });
-    this.#cache = new Map();
-    const groups = list.layers.map(({ key, revision, items }) => {
-      const cached = known.get(key);
-      const group: Item = cached && cached.revision === revision ? cached.group : { key, shape: { type: "group", items } };
-      if (revision !== undefined) this.#cache.set(key, { revision, group });
-      return group;
-    });
+    const list = await layout(size);
+    const groups = list.layers.map(({ key, items }): Item => ({ key, shape: { type: "group", items } }));
     this.#root.write({ viewBox: [0, 0, list.width, list.height].join(" "), "aria-label": label });
     this.#root.reconcile(groups, list.now_us, this.#handlers);
     this.#handlers.drawn?.((list.height * list.scale) / size.height);

@@ -12,6 +12,7 @@ const row = (...cells: (string | Node)[]) => html("tr", {}, ...cells.map((cell) 
 export function assignments(form: HTMLFormElement): void {
   const part = <Tag extends keyof HTMLElementTagNameMap>(tag: Tag) => form.querySelector(tag) as HTMLElementTagNameMap[Tag];
   const [select, status] = [part("select"), part("output")];
+  const [search, siteField] = [...form.querySelectorAll("input")] as [HTMLInputElement, HTMLInputElement];
   // The solutions have a table of their own, so that copying the links does not copy them.
   const [links, solutions] = form.querySelectorAll("tbody");
   const say = (key: string, gap = "") => (form.dataset[key] ?? "").replace("{0}", () => gap);
@@ -21,7 +22,7 @@ export function assignments(form: HTMLFormElement): void {
   async function assign(): Promise<void> {
     const own = ++latest;
     const students = part("textarea").value.split("\n").map((line) => line.trim()).filter(Boolean);
-    const site = part("input").value.replace(/[?#].*/, "").replace(/(\/learn)?(\/[^/]*\.html|\/)?$/, "");
+    const site = siteField.value.replace(/[?#].*/, "").replace(/(\/learn)?(\/[^/]*\.html|\/)?$/, "");
     const [name, address] = [select.value, new URL(select.selectedOptions[0]?.dataset.href ?? "", `${site}/learn/`)];
     const seeds = students.map(firstSeed);
     links.replaceChildren();
@@ -45,10 +46,21 @@ export function assignments(form: HTMLFormElement): void {
 
   const describe = () => form.querySelector(".variety")?.replaceChildren(select.selectedOptions.item(0)?.dataset.variety ?? "");
   select.addEventListener("change", describe);
+  const courses = [...select.querySelectorAll("optgroup")].map((group) => ({ group, options: [...group.querySelectorAll("option")] }));
+  // Safari shows a hidden option, so those that do not match leave the list.
+  search.addEventListener("input", () => {
+    const words = search.value.toLowerCase().split(/\s+/);
+    for (const { group, options } of courses) {
+      group.replaceChildren(...options.filter(({ text }) => words.every((word) => `${group.label} ${text}`.toLowerCase().includes(word))));
+    }
+    select.replaceChildren(...courses.map(({ group }) => group).filter((group) => group.children.length));
+    status.value = select.length ? "" : (search.dataset.none ?? "");
+    describe();
+  });
   // A browser restores the choice after a reload without a change event.
   addEventListener("pageshow", describe);
   describe();
-  if (!LOCAL_HOST.test(location.hostname)) part("input").defaultValue = new URL("..", document.baseURI).href;
+  if (!LOCAL_HOST.test(location.hostname)) siteField.defaultValue = new URL("..", document.baseURI).href;
   form.hidden = false;
   form.addEventListener("submit", (event) => {
     event.preventDefault();

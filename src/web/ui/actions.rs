@@ -25,7 +25,7 @@ fn act(action: Action) -> Ask {
 }
 
 fn item(Entry { label, actions, is_harsh, begins_group, .. }: Entry) -> Item {
-    Item { label, ask: Ask::Move(actions), begins_group, is_harsh }
+    Item { label, ask: Ask::Move(actions), begins_group, is_harsh, is_folded: false }
 }
 
 /// The name of a subject, and what can be done with it. Nothing where it is gone.
@@ -53,7 +53,8 @@ pub(crate) fn menu(
                     let label = word!(lang, "Operator command …", "运维命令……");
                     let typed = Item::new(label, Ask::Dialog(Dialog::Operation(node.0))).apart();
                     items.extend((party.up && !known.prompts.is_empty()).then_some(typed));
-                    items.extend(node_items(node, party, lang).into_iter().filter(|_| !is_short));
+                    let rare = node_items(node, party, lang).into_iter().filter(|_| !is_short);
+                    items.extend(rare.map(|item| Item { is_folded: true, ..item }));
                     let label = word!(lang, "See it as this node", "从这个节点的视角看");
                     let viewpoint = Item::new(label, Ask::Press(Press::Viewpoint(Some(node)))).apart();
                     items.extend(is_short.then_some(viewpoint));

@@ -10,7 +10,6 @@ use super::ask::{Ask, Ui};
 use super::branches::branch_name;
 use super::dom;
 use crate::lang::time;
-use crate::scene::circle::Circle;
 use crate::scene::compare::{Comparison, Difference};
 use crate::scene::draw::{Frame, View};
 use crate::scene::model::BranchView;
@@ -138,11 +137,10 @@ pub(crate) fn pictures(
     other: u32,
     place: Place,
 ) -> Html {
-    let sides =
-        names(branches, other, lang).into_iter().zip(&compared.frames).zip(&compared.comparison.circles);
+    let sides = names(branches, other, lang).into_iter().zip(&compared.frames);
     html! {
         <div class="compare-pair">
-            for ((name, frame), circle) in sides {
+            for (name, frame) in sides {
                 <figure>
                     <figcaption>
                         <strong>{ name }</strong>{ " " }
@@ -150,7 +148,7 @@ pub(crate) fn pictures(
                             { frame.annotations.headline(&frame.stage).to_owned() }
                         </span>
                     </figcaption>
-                    <BranchPicture frame={frame.clone()} circle={circle.clone()} {lang} {place} />
+                    <BranchPicture frame={frame.clone()} {lang} {place} />
                 </figure>
             }
         </div>
@@ -160,7 +158,6 @@ pub(crate) fn pictures(
 #[derive(Properties, PartialEq)]
 struct BranchPictureProps {
     frame: Frame,
-    circle: Option<Rc<Circle>>,
     lang: Lang,
     place: Place,
 }
@@ -174,7 +171,7 @@ fn BranchPicture(props: &BranchPictureProps) -> Html {
     let mut view = View::new(room.width, if fills { room.height } else { PANEL_PICTURE_HEIGHT }, props.lang);
     view.composed = true;
     // The SVG back end escapes all text.
-    let picture = (room.width > 0.0).then(|| svg::inline(&props.frame, props.circle.as_deref(), &view));
+    let picture = (room.width > 0.0).then(|| svg::inline(&props.frame, &view));
     html! {
         <div class="compare-picture" ref={node} tabindex={fills.then_some("0")}>
             { picture.map(|picture| Html::from_html_unchecked(picture.into())) }

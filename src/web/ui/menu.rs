@@ -6,6 +6,7 @@ use yew::prelude::*;
 
 use super::ask::{Ask, Ui};
 use super::dom;
+use crate::word;
 
 /// One line of a menu.
 #[derive(Clone, PartialEq, Debug)]
@@ -18,12 +19,14 @@ pub(crate) struct Item {
     pub begins_group: bool,
     /// Whether it does harm, and is written in red.
     pub is_harsh: bool,
+    /// Whether it appears only after *More …*.
+    pub is_folded: bool,
 }
 
 impl Item {
     /// A line.
     pub(crate) fn new(label: impl Into<String>, ask: Ask) -> Item {
-        Item { label: label.into(), ask, begins_group: false, is_harsh: false }
+        Item { label: label.into(), ask, begins_group: false, is_harsh: false, is_folded: false }
     }
 
     /// With a line above it.
@@ -58,9 +61,15 @@ pub(crate) struct MenuProps {
 #[component]
 pub(crate) fn Menu(props: &MenuProps) -> Html {
     let menu = use_node_ref();
+    let is_unfolded = use_state(|| false);
+    let (mut items, folded): (Vec<&Item>, Vec<&Item>) = props.items.iter().partition(|item| !item.is_folded);
+    let has_more = !folded.is_empty() && !*is_unfolded;
+    // The first of the unfolded lines takes the place of *More …*, and its focus.
+    let first = if *is_unfolded { items.len() } else { 0 };
+    items.extend(folded.into_iter().filter(|_| *is_unfolded));
     {
         let menu = menu.clone();
-        use_effect_with((props.x, props.y, props.title.clone()), move |(x, y, _)| {
+        use_effect_with((props.x, props.y, props.title.clone(), first), move |(x, y, _, first)| {
             let Some(element) = menu.cast::<HtmlElement>() else { return };
             // It stays within the window, whatever it was opened on.
             let (width, height) = (f64::from(element.offset_width()), f64::from(element.offset_height()));
@@ -69,11 +78,11 @@ pub(crate) fn Menu(props: &MenuProps) -> Html {
             let top = y.min(window_h - height - 8.0).max(8.0);
             dom::set_property(&element, "left", &format!("{left}px"));
             dom::set_property(&element, "top", &format!("{top}px"));
-            focus(&element, 0);
+            focus(&element, *first);
         });
     }
     let onkeydown = {
-        let (menu, ui, count) = (menu.clone(), props.ui.clone(), props.items.len());
+        let (menu, ui, count) = (menu.clone(), props.ui.clone(), items.len() + usize::from(has_more));
         Callback::from(move |event: KeyboardEvent| {
             let Some(element) = menu.cast::<HtmlElement>() else { return };
             let at = focused(&element).unwrap_or(0);
@@ -104,7 +113,12 @@ pub(crate) fn Menu(props: &MenuProps) -> Html {
             <div class="menu-ground" onclick={props.ui.on(Ask::Close)} {oncontextmenu}></div>
             <div class="menu" role="menu" aria-label={props.title.clone()} ref={menu} {onkeydown}>
                 <p class="menu-title" role="presentation">{ props.title.clone() }</p>
-                { for props.items.iter().map(line) }
+                { for items.into_iter().map(line) }
+                if has_more {
+                    <button type="button" role="menuitem" tabindex="-1" class="is-apart" onclick={move |_| is_unfolded.set(true)}>
+                        { word!(props.ui.lang, "More …", "更多……") }
+                    </button>
+                }
             </div>
         </>
     }

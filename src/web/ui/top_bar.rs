@@ -48,12 +48,13 @@ pub(crate) struct TopBarProps {
 #[component]
 pub(crate) fn TopBar(props: &TopBarProps) -> Html {
     let (ui, lang) = (&props.ui, props.ui.lang);
-    let mut protocols: Vec<&Card> = Vec::new();
-    for card in props.cards.iter() {
-        if !protocols.iter().any(|known| known.protocol == card.protocol) {
-            protocols.push(card);
-        }
-    }
+    let protocols = Vec::from_iter(by_protocol(&props.cards).into_iter().filter_map(|(is_main, cards)| {
+        let first = cards.first()?;
+        Some((
+            if is_main { word!(lang, "Start here", "从这里开始").into() } else { first.topic.clone() },
+            first,
+        ))
+    }));
     let choose_protocol = {
         let (ui, cards, mode) = (ui.clone(), props.cards.clone(), props.mode);
         Callback::from(move |event: Event| {
@@ -93,9 +94,9 @@ pub(crate) fn TopBar(props: &TopBarProps) -> Html {
             <label class="protocol-picker">
                 <span class="visually-hidden">{ word!(lang, "Protocol", "协议") }</span>
                 <select ref={list} onchange={choose_protocol}>
-                    for group in protocols.chunk_by(|a, b| a.topic == b.topic) {
-                        <optgroup label={group.first().map(|card| card.topic.clone())}>
-                            for card in group {
+                    for group in protocols.chunk_by(|(one, _), (other, _)| one == other) {
+                        <optgroup label={group.first().map(|(heading, _)| AttrValue::clone(heading))}>
+                            for (_, card) in group {
                                 <option key={card.protocol.to_string()} value={card.protocol.clone()} selected={card.protocol == props.protocol}>
                                     { card.protocol_title.clone() }
                                 </option>
@@ -137,6 +138,14 @@ pub(crate) fn TopBar(props: &TopBarProps) -> Html {
         if has_goal { <lamplight-goal lang={lang.tag()} role="region" aria-label={word!(lang, "Challenge", "挑战")} /> }
         </>
     }
+}
+
+/// Each protocol's scenarios. The main protocols, which have a tour, come first.
+fn by_protocol(cards: &[Card]) -> Vec<(bool, &[Card])> {
+    let is_main = |cards: &[Card]| cards.first().is_some_and(|card| tours::exists(&card.protocol));
+    let groups = cards.chunk_by(|a, b| a.protocol == b.protocol).map(|cards| (is_main(cards), cards));
+    let (main, others): (Vec<_>, Vec<_>) = groups.partition(|(is_main, _)| *is_main);
+    [main, others].concat()
 }
 
 fn mode_switch(props: &TopBarProps) -> Html {
@@ -262,7 +271,7 @@ fn ScenarioPicker(props: &PickerProps) -> Html {
                     <option value={OWN_STORY}>{ word!(lang, "Explain this scenario", "讲解这个场景") }</option>
                 }
                 if props.lists_all {
-                    for group in props.cards.chunk_by(|a, b| a.protocol == b.protocol) {
+                    for (_, group) in by_protocol(&props.cards) {
                         <optgroup label={group.first().map(|card| card.protocol_title.clone())}>{ for options(group) }</optgroup>
                     }
                 } else {

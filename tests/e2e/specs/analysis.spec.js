@@ -35,9 +35,13 @@ test("by keyboard, a rule is broken, a counterexample is found, shrunk and share
   await page.evaluate(() => document.activeElement.blur());
   await keyboard.press("a");
   await tabTo(dialog.getByRole("textbox", { name: "Filter the rules" }));
+  await expect(dialog.getByRole("checkbox"), "the main rules come first").toHaveCount(6);
+  await dialog.getByRole("button", { name: "Show all 53 rules" }).press("Enter");
+  await expect(dialog.getByRole("checkbox")).toHaveCount(53);
   await expect(dialog.getByRole("group", { name: "Snapshots" }).getByRole("checkbox")).toHaveCount(5);
+  await keyboard.press("Shift+Tab");
   await keyboard.type("vote_twice");
-  await expect(dialog.getByRole("group", { name: "Leader election" }).getByRole("checkbox")).toHaveCount(1);
+  await expect(dialog.getByRole("group", { name: "Main rules" }).getByRole("checkbox")).toHaveCount(1);
   await expect(dialog.getByRole("group", { name: "Snapshots" })).toBeHidden();
   await keyboard.press("ArrowDown");
   await keyboard.press("Space");

@@ -160,8 +160,9 @@ test.describe("for the first time", () => {
     await systems.getByRole("link", { name: /^HDFS/ }).press("Enter");
     const picker = page.locator(".protocol-picker select");
     await expect(picker).toHaveValue("hdfs");
-    await expect(picker.locator("option")).toHaveText([...titles, "Labs"]);
-    expect(await picker.locator("optgroup").evaluateAll((groups) => groups.map(({ label }) => label))).toEqual([...topics, "Your own code"]);
+    const main = ["Raft", "Single-decree Paxos", "Two-phase commit", "Consistent hashing"];
+    await expect(picker.locator("option")).toHaveText([...main, ...titles.filter((title) => !main.includes(title)), "Labs"]);
+    expect(await picker.locator("optgroup").evaluateAll((groups) => groups.map(({ label }) => label))).toEqual(["Start here", ...topics, "Your own code"]);
   });
 
   test("nobody who comes by a link is asked", async ({ page }) => {

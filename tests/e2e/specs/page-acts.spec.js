@@ -52,6 +52,7 @@ test("faults are injected by pointer", async ({ page }) => {
   await test.step("one connection is cut in one direction, and mended", async () => {
     await openRunAgain(page);
     await page.locator("[data-key=n1]").click({ button: "right" });
+    await page.getByRole("menuitem", { name: "More …" }).click();
     await page.getByRole("menuitem", { name: "Links …" }).click();
     const only = page.getByRole("button", { name: "Only n1 reaches n3" });
     await only.click();

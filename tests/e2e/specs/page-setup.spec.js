@@ -4,11 +4,11 @@ import { chooseMore, chooseScenario, expect, expectNoAxeViolations, openPage, te
 
 for (const words of [
   { locale: "en-US", open: "Cluster setup …", start: "Start the run", protocol: "Protocol", whole: "Enter an integer.",
-    range: "0 is not between 1 and 100", order: "must not be less than “Min election timeout, µs”", known: "must be one of `",
-    count: "Nodes", preVote: "PreVote (poll before an election)", longest: "Max election timeout, µs", algorithm: "Placement algorithm" },
+    range: "0 is not between 1 and 100", order: "must not be less than “Min election timeout”", known: "must be one of `",
+    count: "Nodes", preVote: "PreVote (poll before an election)", longest: "Max election timeout, ms", algorithm: "Placement algorithm" },
   { locale: "zh-CN", open: "集群配置……", start: "开始运行", protocol: "协议", whole: "请输入整数。",
-    range: "0 不在 1 到 100 之间", order: "不能小于 “最短选举超时（µs）”", known: "必须是以下之一：`",
-    count: "节点数", preVote: "PreVote（选举前预投票）", longest: "最长选举超时（µs）", algorithm: "键的分配算法" },
+    range: "0 不在 1 到 100 之间", order: "不能小于 “最短选举超时”", known: "必须是以下之一：`",
+    count: "节点数", preVote: "PreVote（选举前预投票）", longest: "最长选举超时（ms）", algorithm: "键的分配算法" },
 ]) {
   test.describe(words.locale, () => {
     test.use({ locale: words.locale });
@@ -54,7 +54,11 @@ for (const words of [
       await expect(nodes).toHaveAttribute("aria-describedby", /wrong/);
       await expect(dialog.locator("#setting-nodes-wrong")).toHaveText(words.range);
       await expect(nodes).toHaveValue("0");
-      await dialog.getByLabel(words.longest).fill("1000");
+      await expect(dialog.getByLabel(words.longest)).toHaveValue("300");
+      await expect(dialog.locator(".field:visible"), "the other options are folded").toHaveCount(6);
+      await dialog.locator("summary").click();
+      await expect(dialog.locator(".field:visible")).toHaveCount(18);
+      await dialog.getByLabel(words.longest).fill("1.5");
       await nodes.fill("5");
       await dialog.getByRole("button", { name: words.start }).click();
       await expect(dialog.locator("#setting-election_timeout_us_max-wrong")).toHaveText(words.order);

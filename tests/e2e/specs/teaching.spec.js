@@ -105,6 +105,11 @@ test("a challenge offers only its own controls, and rejects a run that uses anot
 
 test("a teacher's link opens the student's variant, whose key the command line accepts", async ({ page }) => {
   await openPage(page, "./learn/teach.html");
+  await page.getByLabel("Find a challenge").fill("no such words");
+  await expect(page.locator("output")).toHaveText("No challenge has these words.");
+  await page.getByLabel("Find a challenge").fill("RAFT election");
+  await expect(page.locator(".assign select")).toHaveValue(/^raft\//);
+  await page.getByLabel("Find a challenge").clear();
   for (const [challenge, variety] of [["commit/1-the-promise#1", "all have the same timing"], ["raft/2-a-write#2", "acts at different steps"], ["raft/1-an-election#2", "the timing differs"]]) {
     await page.locator(".assign select").selectOption(challenge);
     await expect(page.locator(".variety")).toContainText(variety);
@@ -112,7 +117,7 @@ test("a teacher's link opens the student's variant, whose key the command line a
   await page.locator(".assign textarea").fill("42\n<b>学生甲</b>\n");
   // No student could open a link to this computer.
   await expect(page.locator(".assign input:invalid")).toHaveValue("");
-  await page.locator(".assign input").fill(page.url());
+  await page.locator(".assign input[type=url]").fill(page.url());
   await page.locator(".assign button").press("Enter");
   await expect(page.locator("output")).toContainText("Done");
   await expect(page.locator("td:first-child:visible")).toHaveText(["42", "<b>学生甲</b>"]);

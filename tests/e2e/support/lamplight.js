@@ -389,6 +389,10 @@ export async function openMenu(page, key, by = "pointer") {
 /** Chooses a line of the open menu, by pointer or with the arrow keys. */
 export async function chooseItem(page, name, by = "pointer") {
   const line = page.getByRole("menuitem", { name, exact: true });
+  const more = page.getByRole("menuitem", { name: /^(More …|更多……)$/ });
+  await expect(line.or(more).first()).toBeVisible();
+  // A node's operations arrive with the menu, so a line that is missing now is folded.
+  if (!(await line.count())) await chooseItem(page, await more.innerText(), by);
   if (by === "pointer") return line.click();
   await expect(line).toBeVisible();
   const lines = await page.getByRole("menuitem").count();

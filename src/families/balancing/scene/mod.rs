@@ -15,7 +15,6 @@ mod violations;
 
 use lamplight_check::replay::{RunChecker, findings};
 use lamplight_protocol::NodeId;
-use lamplight_scene::chart::Chart;
 use lamplight_scene::facts::{ClusterFactOf, FactOf, Verb};
 use lamplight_scene::lang::time;
 use lamplight_scene::model::{Field, Outline, Prompt, Table, Tone};
@@ -29,7 +28,6 @@ use lamplight_scene::property::Property;
 use lamplight_scene::settings::SettingValue;
 use lamplight_scene::slider::Slider;
 use lamplight_scene::story::Hints;
-use lamplight_scene::tiers::Tier;
 use lamplight_scene::{Lang, Topic, say, word};
 use lamplight_sim::{Cluster, ClusterSetup};
 use serde_json::{Map, Value, json};
@@ -148,14 +146,6 @@ impl Portray for Balancing {
     fn hazard(cluster: &Cluster<Self>, lang: Lang) -> Option<String> {
         let is_wasted = cluster.monitor().metrics().summary(cluster.now_us()).is_mostly_wasted();
         is_wasted.then(|| say!(lang, "Most work is wasted", "大部分工作被浪费"))
-    }
-
-    fn tiers(cluster: &Cluster<Self>, lang: Lang) -> Vec<Tier> {
-        charts::tiers(cluster, lang)
-    }
-
-    fn charts(cluster: &Cluster<Self>, lang: Lang) -> Vec<Chart> {
-        charts::charts(cluster, lang)
     }
 
     fn sliders(cluster: &Cluster<Self>, lang: Lang) -> Vec<Slider> {

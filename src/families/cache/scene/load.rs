@@ -1,19 +1,16 @@
-//! The tiers of the stage, and the charts and sliders of runs with open-loop load.
+//! The time axis and the sliders of runs with open-loop load.
 
 use std::ops::Range;
 
 use lamplight_protocol::NodeId;
 use lamplight_protocol::gauges::Gauge;
-use lamplight_scene::chart::{Chart, Series};
-use lamplight_scene::model::Tone;
 use lamplight_scene::slider::Slider;
-use lamplight_scene::tiers::{Queue, Tier};
 use lamplight_scene::{Lang, word};
 use lamplight_sim::{Cluster, Intervention};
 
 use crate::protocol::options::database;
 use crate::protocol::settings::Settings;
-use crate::protocol::{Cache, Message, Mode, Operation, Role};
+use crate::protocol::{Cache, Mode, Operation, Role};
 
 pub(super) const WINDOW_US: u64 = 8_000_000;
 
@@ -29,62 +26,6 @@ pub(super) fn has_load(cluster: &Cluster<Cache>) -> bool {
 /// A gauge's samples on the time axis.
 pub(super) fn samples(gauge: &Gauge, now_us: u64) -> Vec<(u64, Option<i64>)> {
     gauge.samples(now_us).filter(|(at_us, _)| at_us + WINDOW_US >= now_us).collect()
-}
-
-pub(super) fn tiers(cluster: &Cluster<Cache>, lang: Lang) -> Vec<Tier> {
-    let (options, nodes) = (&cluster.setup().options, cluster.setup().nodes);
-    let tier = |label, nodes: Range<u16>| Tier::new(label, nodes.map(|node| (NodeId(node), None)));
-    let queue = match cluster.node(database(nodes)).and_then(Cache::database) {
-        Some(database) => Queue::of(&database.station, |job| match job.work.1 {
-            Message::Write(..) | Message::Flush(..) => Tone::Contender,
-            _ => Tone::Member,
-        }),
-        None => Queue::idle(options.slots, options.queue_capacity.into()),
-    };
-    let last = Tier::new(word!(lang, "Database", "数据库"), [(database(nodes), Some(queue))]);
-    vec![
-        tier(word!(lang, "Apps", "应用"), 0..options.apps),
-        tier(word!(lang, "Cache", "缓存"), options.caches(nodes)),
-        last.fed_by([if options.mode == Mode::CacheAside { 0 } else { 1 }]),
-    ]
-}
-
-pub(super) fn charts(cluster: &Cluster<Cache>, lang: Lang) -> Vec<Chart> {
-    if !has_load(cluster) {
-        return Vec::new();
-    }
-    let (statistics, now_us) = (&cluster.monitor().statistics, cluster.now_us());
-    let samples = |gauge| samples(gauge, now_us);
-    let chart = |title, series| Chart::new(title, now_us, WINDOW_US, series);
-    let mut queue = chart(
-        word!(lang, "Database queue", "数据库队列"),
-        vec![Series::new(word!(lang, "waiting", "排队"), Tone::Contender, samples(&statistics.queue))],
-    );
-    queue.threshold = Some(cluster.setup().options.queue_capacity.into());
-    let mut hit_rate = samples(&statistics.hits.rate);
-    let reads = samples(&statistics.reads.rate).into_iter().zip(samples(&statistics.reads_begun.rate));
-    for ((_, hits), ((_, returned), (_, begun))) in hit_rate.iter_mut().zip(reads) {
-        let percent = hits.zip(returned).and_then(|(hits, returned)| (100 * hits).checked_div(returned));
-        // If reads began and none returned, none of them was a hit.
-        *hits = percent.or((begun > Some(0)).then_some(0));
-    }
-    let hits = Series::new(word!(lang, "hits", "命中"), Tone::Good, hit_rate);
-    let mut failed = samples(&statistics.failures.rate);
-    for ((_, failed), (_, missed)) in failed.iter_mut().zip(samples(&cluster.monitor().missed.requests.rate))
-    {
-        *failed = failed.map(|count| count + missed.unwrap_or(0));
-    }
-    let requests = vec![
-        Series::new(word!(lang, "served", "成功"), Tone::Member, samples(&statistics.successes.rate)),
-        Series::new(word!(lang, "stale", "陈旧"), Tone::Leader, samples(&statistics.stale_reads.rate))
-            .dashed(),
-        Series::new(word!(lang, "failed", "失败"), Tone::Bad, failed),
-    ];
-    vec![
-        chart(word!(lang, "Hit rate, %", "命中率（%）"), vec![hits]),
-        queue,
-        chart(word!(lang, "Requests/s", "请求数/秒"), requests),
-    ]
 }
 
 /// The running nodes in a range, and the settings of the first of them.

@@ -14,7 +14,6 @@ mod story;
 
 use lamplight_check::replay::{RunChecker, findings};
 use lamplight_protocol::NodeId;
-use lamplight_scene::chart::Chart;
 use lamplight_scene::facts::{ClusterFactOf, FactOf, Verb};
 use lamplight_scene::lang::plural;
 use lamplight_scene::model::{Field, Outline, Prompt, Table, Tone};
@@ -28,7 +27,6 @@ use lamplight_scene::property::Property;
 use lamplight_scene::settings::SettingValue;
 use lamplight_scene::slider::Slider;
 use lamplight_scene::story::Hints;
-use lamplight_scene::tiers::Tier;
 use lamplight_scene::{Lang, Topic, say, word};
 use lamplight_sim::{Cluster, ClusterSetup};
 use serde_json::{Map, Value, json};
@@ -145,12 +143,12 @@ impl Portray for Cache {
             "placement" => word!(lang, "Key placement", "键的分配方式"),
             "apps" => word!(lang, "Application servers", "应用服务器数"),
             "capacity" => word!(lang, "Entries per cache node", "每个缓存节点的条目数"),
-            "ttl_us" => word!(lang, "TTL, µs (0: none)", "TTL（µs，0 为不过期）"),
+            "ttl_us" => word!(lang, "TTL (0: none)", "TTL（0 为不过期）"),
             "ttl_jitter_percent" => word!(lang, "TTL jitter, %", "TTL 抖动（%）"),
-            "flush_us" => word!(lang, "Flush interval, µs", "回写间隔（µs）"),
-            "eject_us" => word!(lang, "Ejection time, µs (0: off)", "摘除时长（µs，0 为不摘除）"),
-            "timeout_us" => word!(lang, "Query timeout and lease, µs", "查询超时与租期（µs）"),
-            "cache_timeout_us" => word!(lang, "Cache timeout, µs", "缓存超时（µs）"),
+            "flush_us" => word!(lang, "Flush interval", "回写间隔"),
+            "eject_us" => word!(lang, "Ejection time (0: off)", "摘除时长（0 为不摘除）"),
+            "timeout_us" => word!(lang, "Query timeout and lease", "查询超时与租期"),
+            "cache_timeout_us" => word!(lang, "Cache timeout", "缓存超时"),
             "keys" => word!(lang, "Initial rows", "初始行数"),
             "rate" => word!(lang, "Requests/s per application server", "每台应用服务器每秒请求数"),
             "write_percent" => word!(lang, "Writes, %", "写入比例（%）"),
@@ -159,7 +157,7 @@ impl Portray for Cache {
             "queue_capacity" => word!(lang, "Max database queue", "数据库队列上限"),
             "service" => word!(lang, "Distribution of query times", "查询耗时的分布"),
             "zipf_keys" => word!(lang, "Skewed keys (Zipf)", "键的分布倾斜（Zipf）"),
-            "query_us" => word!(lang, "Query time, µs", "查询耗时（µs）"),
+            "query_us" => word!(lang, "Query time", "查询耗时"),
             _ => return None,
         })
     }
@@ -192,14 +190,6 @@ impl Portray for Cache {
 
     fn message_gist(message: &Message, lang: Lang) -> String {
         describe::gist(message, lang)
-    }
-
-    fn tiers(cluster: &Cluster<Self>, lang: Lang) -> Vec<Tier> {
-        load::tiers(cluster, lang)
-    }
-
-    fn charts(cluster: &Cluster<Self>, lang: Lang) -> Vec<Chart> {
-        load::charts(cluster, lang)
     }
 
     fn sliders(cluster: &Cluster<Self>, lang: Lang) -> Vec<Slider> {

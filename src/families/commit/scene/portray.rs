@@ -7,6 +7,7 @@ use lamplight_scene::facts::{ClusterFactOf, FactOf, Verb};
 use lamplight_scene::model::{Cell, Field, Outline, Prompt, Quorum, Table, Tone};
 use lamplight_scene::moment::Moment;
 use lamplight_scene::names::{Names, Role, Roles, WithArticles};
+use lamplight_scene::option_group::SetupForm;
 use lamplight_scene::picture::Picture;
 use lamplight_scene::playback::traffic::TokenLabel;
 use lamplight_scene::playback::{Because, Cue, Decision, Parties};
@@ -134,6 +135,15 @@ impl<V: Drawn> Portray for Node<V> {
 
     fn outline() -> Outline {
         Outline::Card
+    }
+
+    fn setup_form(lang: Lang) -> SetupForm {
+        SetupForm::with_basics(
+            "presumption cooperative_termination vote_timeout_us decision_timeout_us",
+            "commit_on_majority abort_alone_while_in_doubt vote_before_prepare_is_durable tell_commit_before_durable \
+             release_locks_with_the_vote",
+            lang,
+        )
     }
 
     fn option_label(field: &str, lang: Lang) -> Option<&'static str> {

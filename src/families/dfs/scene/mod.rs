@@ -55,11 +55,6 @@ fn spread(place: u16, places: u16) -> f32 {
     (f32::from(place) + 0.5) / f32::from(places.max(1))
 }
 
-/// The records on a crashed node's disk.
-fn records<P: Participant>(cluster: &Cluster<P>, node: NodeId) -> Vec<P::Record> {
-    cluster.host(node).map(|host| wal::recover(&host.disk.bytes()).records).unwrap_or_default()
-}
-
 const fn cluster_fact<P: Participant>(
     key: &'static str,
     kind: FactKind,

@@ -42,7 +42,7 @@ use lamplight_scene::names::{Names, is_for_picture};
 use lamplight_scene::option_group::SetupForm;
 use lamplight_scene::picture::Picture;
 use lamplight_scene::playback::{Because, Cue, Decision, Parties};
-use lamplight_scene::portray::{Face, Layout, Portrait, Portray, ViolationOf};
+use lamplight_scene::portray::{Face, Portrait, Portray, ViolationOf};
 use lamplight_scene::property::Property;
 use lamplight_scene::scenario::json::value_of;
 use lamplight_scene::settings::SettingValue;
@@ -154,20 +154,21 @@ impl Portray for Server {
         )
     }
 
-    fn layout(_: &Options) -> Layout {
-        Layout::Circle
-    }
-
     fn option_label(field: &str, lang: Lang) -> Option<&'static str> {
         option_labels::label(field, lang)
     }
 
-    fn setup_form(_: Lang) -> SetupForm {
+    fn setup_form(lang: Lang) -> SetupForm {
         let omitted = vec![
             ("token_range", SettingValue::Figure(0)),
             ("clients_ask_members", SettingValue::Switch(false)),
         ];
-        SetupForm { omitted, ..SetupForm::default() }
+        let basics = SetupForm::with_basics(
+            "algorithm virtual_nodes replicas read_quorum write_quorum",
+            "acknowledged_by_too_few read_of_too_few two_replicas_on_one_node siblings_dropped left_before_handover",
+            lang,
+        );
+        SetupForm { omitted, ..basics }
     }
 
     fn picture(moment: &Moment<'_, Self>) -> Option<Picture> {

@@ -18,16 +18,16 @@ pub(super) fn label(field: &str, lang: Lang) -> Option<&'static str> {
         "read_load_factor_thousandths" => {
             word!(lang, "Read load bound, thousandths", "读负载上限（‰）")
         }
-        "gossip_interval_us" => word!(lang, "Gossip interval, µs", "Gossip 间隔（µs）"),
-        "suspect_after_us" => word!(lang, "Failure detection timeout, µs", "故障检测超时（µs）"),
-        "replica_timeout_us" => word!(lang, "Replica timeout, µs", "副本超时（µs）"),
-        "anti_entropy_interval_us" => word!(lang, "Anti-entropy interval, µs", "反熵间隔（µs）"),
-        "handoff_interval_us" => word!(lang, "Handoff interval, µs", "移交间隔（µs）"),
+        "gossip_interval_us" => word!(lang, "Gossip interval", "Gossip 间隔"),
+        "suspect_after_us" => word!(lang, "Failure detection timeout", "故障检测超时"),
+        "replica_timeout_us" => word!(lang, "Replica timeout", "副本超时"),
+        "anti_entropy_interval_us" => word!(lang, "Anti-entropy interval", "反熵间隔"),
+        "handoff_interval_us" => word!(lang, "Handoff interval", "移交间隔"),
         "chunk_keys" => word!(lang, "Max keys per message", "每条消息的键数上限"),
         "compact_every_records" => word!(lang, "Records between log compactions", "日志压缩间隔（记录数）"),
         "hinted_keys_max" => word!(lang, "Max hinted keys", "暂存键数上限"),
         "vector_entries_max" => word!(lang, "Max version vector entries", "版本向量项数上限"),
-        "tombstone_grace_us" => word!(lang, "Tombstone grace period, µs", "墓碑保留时间（µs）"),
+        "tombstone_grace_us" => word!(lang, "Tombstone grace period", "墓碑保留时间"),
         _ => return None,
     })
 }

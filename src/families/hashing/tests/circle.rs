@@ -244,9 +244,5 @@ fn branches_that_are_compared_have_each_their_own_circle() {
     assert_eq!(here.placed.members.then.len(), 5, "here nobody was told to join");
     assert_eq!(there.placed.members.then.len(), 6);
 
-    let picture = svg::draw_small(&compared.stages[1], Some((there, Lang::En)));
-    let whole = svg::draw(&compared.stages[1], Some((there, Lang::En)));
-    assert!(picture.contains(r#"<g class="circle">"#));
-    let dots = |picture: &str| picture.matches('M').count();
-    assert_eq!(dots(&whole) - dots(&picture), there.placed.keys.len(), "only the keys are left out");
+    assert!(svg::render_circle(&*bench, Lang::En).contains(">n5<"));
 }

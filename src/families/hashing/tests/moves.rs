@@ -102,8 +102,9 @@ fn is_absent(seen: &Seen, absent: &Absent) -> bool {
         it.transfer().is_some() || it.entry().status != Status::Member || it.ring() != ring(&seen.now)
     };
     let is_awaited = |source| {
-        let transfer = |id| seen.now.node(id)?.transfer();
-        absent.nodes.iter().filter_map(transfer).any(|it| it.awaited().contains(&source))
+        let mut waiting =
+            absent.nodes.iter().filter(|id| seen.now.node(*id).is_some_and(|it| it.transfer().is_some()));
+        waiting.any(|id| !seen.runs(source) || !seen.are_linked(id, source))
     };
     absent.faults.iter().all(|fault| is_fault(fault) && absent.nodes.contains(fault.node()))
         && absent.sources.iter().all(is_awaited)

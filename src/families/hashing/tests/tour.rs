@@ -43,7 +43,7 @@ pub(crate) fn picture(player: &Player) -> String {
 pub(crate) fn drawn(player: &Player, (width, height): (f64, f64), lang: Lang) -> DisplayList {
     let mut view = View::new(width, height, lang);
     (view.composed, view.has_controls) = (true, true);
-    StageLayout::default().redraw(&player.frame(Layouts::Picture, lang), None, &view)
+    StageLayout::default().redraw(&player.frame(Layouts::Picture, lang), &view)
 }
 
 pub(crate) const LAPTOP: (f64, f64) = (1_352.0, 395.0);
@@ -71,7 +71,8 @@ fn no_button_covers_the_middle_of_a_member() {
         let player = TOUR.player_at(stop);
         for stage in [LAPTOP, PHONE] {
             let list = drawn(&player, stage, Lang::En);
-            let removers = Vec::from_iter(list.inputs.iter().filter(|it| it.input.label.starts_with("Remove n")));
+            let removers =
+                Vec::from_iter(list.inputs.iter().filter(|it| it.input.label.starts_with("Remove n")));
             let machines = list.layers.iter().flat_map(|layer| &layer.items).filter(|it| it.target.is_some());
             let parts = machines.flat_map(|it| match &it.shape {
                 Shape::Group { items } => items.as_slice(),
@@ -81,7 +82,9 @@ fn no_button_covers_the_middle_of_a_member() {
             assert!(!discs.is_empty(), "stop {stop}");
             for (x, y) in discs.iter().map(|disc| disc.at) {
                 let is_near = |from: f64, size: f64, at: f64| (from - 6.0..from + size + 6.0).contains(&at);
-                let cover = removers.iter().find(|it| is_near(it.at.0, it.size.0, x) && is_near(it.at.1, it.size.1, y));
+                let cover = removers
+                    .iter()
+                    .find(|it| is_near(it.at.0, it.size.0, x) && is_near(it.at.1, it.size.1, y));
                 assert_eq!(cover, None, "stop {stop} at {stage:?}");
             }
         }

@@ -22,7 +22,6 @@ use lamplight_scene::playback::{Cue, Parties};
 use lamplight_scene::portray::{Face, Portrait, Portray};
 use lamplight_scene::property::Property;
 use lamplight_scene::story::Hints;
-use lamplight_scene::timeline::Timeline;
 use lamplight_scene::{Lang, Topic, say, word};
 use lamplight_sim::{Address, Cluster, ClusterSetup};
 use serde_json::{Map, Value, json};
@@ -95,9 +94,9 @@ impl Portray for Locks {
             "service" => word!(lang, "Lock service", "锁服务"),
             "workers" => word!(lang, "Workers", "工作节点数"),
             "fencing" => word!(lang, "Fencing tokens", "防护令牌"),
-            "ttl_us" => word!(lang, "TTL, µs", "TTL（µs）"),
-            "work_us" => word!(lang, "Work under the lock, µs", "持锁计算时长（µs）"),
-            "retry_us" => word!(lang, "Timeout and backoff, µs", "超时与退避（µs）"),
+            "ttl_us" => word!(lang, "TTL", "TTL"),
+            "work_us" => word!(lang, "Work under the lock", "持锁计算时长"),
+            "retry_us" => word!(lang, "Timeout and backoff", "超时与退避"),
             "persistence" => word!(lang, "Redis persistence", "Redis 持久化方式"),
             "watch_all" => word!(lang, "Watch the whole queue", "监听整个队列"),
             "zab_defaults" => word!(lang, "Zab's defaults", "Zab 的默认值"),
@@ -133,10 +132,6 @@ impl Portray for Locks {
     fn hazard(cluster: &Cluster<Self>, lang: Lang) -> Option<String> {
         let count = cluster.monitor().believers.len();
         (count > 1).then(|| say!(lang, "{count} workers claim the lock", "{count} 个工作节点自认持有锁"))
-    }
-
-    fn timeline(cluster: &Cluster<Self>, lang: Lang) -> Option<Timeline> {
-        Some(timeline::timeline(cluster, timeline::mark, lang))
     }
 
     fn picture(moment: &Moment<'_, Self>) -> Option<Picture> {

@@ -1,6 +1,7 @@
 //! What the scenarios promise, and how invalid options are refused.
 
 use lamplight_locks::{Locks, PROTOCOLS};
+use lamplight_scene::picture::{Block, Part};
 use lamplight_scene::registry::open_among;
 use lamplight_scene::timeline::Timeline;
 use lamplight_scene::{Lang, Workbench};
@@ -127,7 +128,16 @@ fn timeline_at(bench: &mut dyn Workbench, condition: &str) -> Timeline {
     let condition = bench.condition(condition).unwrap();
     let step = bench.until(&condition, bench.cursor() + 1, 2_000).unwrap();
     bench.seek(step);
-    bench.frame(Lang::En).annotations.timeline().unwrap().clone()
+    let picture = bench.frame(Lang::En).annotations.picture.unwrap();
+    find_timeline(&picture.root).unwrap()
+}
+
+fn find_timeline(block: &Block) -> Option<Timeline> {
+    match &block.part {
+        Part::Timeline(_, timeline) => Some(timeline.clone()),
+        Part::Row(blocks) | Part::Column(blocks) => blocks.iter().find_map(find_timeline),
+        _ => None,
+    }
 }
 
 /// Where n1's first bar of this kind starts and ends.

@@ -15,7 +15,6 @@ mod violations;
 
 use lamplight_check::replay::{RunChecker, findings};
 use lamplight_protocol::{NodeId, Watched};
-use lamplight_scene::chart::Chart;
 use lamplight_scene::facts::{ClusterFactOf, FactOf, Verb};
 use lamplight_scene::model::{Cell, Field, Prompt, Table, Tone};
 use lamplight_scene::moment::Moment;
@@ -26,18 +25,15 @@ use lamplight_scene::portray::{Face, Portrait, Portray};
 use lamplight_scene::property::Property;
 use lamplight_scene::slider::Slider;
 use lamplight_scene::story::Hints;
-use lamplight_scene::tiers::{Queue, Tier};
 use lamplight_scene::{Lang, Topic, say, word};
 use lamplight_sim::{Cluster, ClusterSetup};
 use serde_json::{Map, Value, json};
 
 use crate::describe;
 use crate::protocol::metrics::{all_series, decimal};
-use crate::protocol::options::FIRST_SERVER;
-use crate::protocol::search::SLOW_US;
 use crate::protocol::{
-    Answer, Command, INDEX, Message, Monitoring, Name, Operation, Options, PAGER, PROMETHEUS, Reason, Record,
-    Role, Round, SOURCE, Timer, Violation,
+    Answer, Command, INDEX, Message, Monitoring, Name, Operation, Options, PROMETHEUS, Reason, Record, Role,
+    Round, Timer, Violation,
 };
 
 /// How things stand.
@@ -107,11 +103,11 @@ impl Portray for Monitoring {
     fn option_label(field: &str, lang: Lang) -> Option<&'static str> {
         Some(match field {
             "rate" => word!(lang, "Requests per second", "每秒请求数"),
-            "service_us" => word!(lang, "Mean service time, µs", "平均服务时间（µs）"),
+            "service_us" => word!(lang, "Mean service time", "平均服务时间"),
             "tail_percent" => word!(lang, "Very slow requests, %", "极慢请求的比例（%）"),
             "slots" => word!(lang, "Slots per server", "每台服务器的槽位数"),
             "queue" => word!(lang, "Queue capacity", "队列容量"),
-            "scrape_interval_us" => word!(lang, "Scrape interval, µs", "抓取间隔（µs）"),
+            "scrape_interval_us" => word!(lang, "Scrape interval", "抓取间隔"),
             "traffic_query" => word!(lang, "Traffic chart's PromQL", "流量图的 PromQL"),
             "latency_query" => word!(lang, "Latency chart's PromQL", "延迟图的 PromQL"),
             "watchdog" => word!(lang, "Watchdog", "看门狗"),
@@ -119,7 +115,7 @@ impl Portray for Monitoring {
             "log_buffer" => word!(lang, "Log buffer, lines", "日志缓冲区（行）"),
             "log_spool" => word!(lang, "Log buffer on disk", "日志缓冲区存于磁盘"),
             "log_ids" => word!(lang, "Deduplicate logs by ID", "按 ID 对日志去重"),
-            "log_flush_us" => word!(lang, "Log flush interval, µs", "日志发送间隔（µs）"),
+            "log_flush_us" => word!(lang, "Log flush interval", "日志发送间隔"),
             "prometheus_3" => word!(lang, "Ranges as in Prometheus 3", "按 Prometheus 3 计算区间"),
             _ => return None,
         })
@@ -143,28 +139,6 @@ impl Portray for Monitoring {
 
     fn message_gist(message: &Message, lang: Lang) -> String {
         messages::gist(message, lang)
-    }
-
-    fn tiers(cluster: &Cluster<Self>, lang: Lang) -> Vec<Tier> {
-        let (options, now_us) = (&cluster.setup().options, cluster.now_us());
-        let queue = |id: NodeId| match (cluster.node(id).map(|node| &node.role), cluster.host(id)) {
-            (Some(Role::Server(server)), Some(host)) => Queue::of(&server.station, |job| {
-                if host.process_us(now_us) > job.arrived_us + SLOW_US { Tone::Bad } else { Tone::Member }
-            }),
-            _ => Queue::idle(options.slots, options.queue),
-        };
-        let servers = (FIRST_SERVER..cluster.setup().nodes).map(NodeId).map(|id| (id, Some(queue(id))));
-        vec![
-            Tier::new(word!(lang, "Load", "负载"), [(SOURCE, None)]),
-            Tier::new(word!(lang, "Servers", "服务器"), servers),
-            Tier::new(word!(lang, "Monitoring", "监控"), [(PROMETHEUS, None), (INDEX, None)]),
-            // Wires would join the index to the pager too.
-            Tier::new(word!(lang, "On call", "值班"), [(PAGER, None)]).fed_by([]),
-        ]
-    }
-
-    fn charts(cluster: &Cluster<Self>, lang: Lang) -> Vec<Chart> {
-        charts::charts(cluster, lang)
     }
 
     fn sliders(cluster: &Cluster<Self>, lang: Lang) -> Vec<Slider> {

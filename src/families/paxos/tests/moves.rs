@@ -193,7 +193,10 @@ fn is_true_of_synod(seen: &Seen<Synod>, entry: &Entry<Synod>) -> bool {
                 roles.is_reach(it.reach, false)
                     && roles.are_out(it.out)
                     && (!it.is_busy || is_stuck(it.reach.node))
-                    && it.counted.without(voters(seen, now.steps(), |vote| vote.ballot.node == it.reach.node)).is_empty()
+                    && it
+                        .counted
+                        .without(voters(seen, now.steps(), |vote| vote.ballot.node == it.reach.node))
+                        .is_empty()
                     && it.lost == earlier.without(reached).without(it.counted)
                     && it.gained.without(reached.without(earlier)).is_empty()
                     && (!it.is_unchanged || earlier.union(it.counted) == reached.union(it.counted))

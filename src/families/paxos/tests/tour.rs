@@ -215,7 +215,7 @@ fn shown(player: &mut Player, height: f64) -> String {
     let mut view = View::new(1_352.0, height, Lang::En);
     (view.composed, view.has_controls) = (true, true);
     let frame = player.frame(Layouts::Picture, Lang::En);
-    let drawn = format!("{:?}", StageLayout::default().redraw(&frame, None, &view));
+    let drawn = format!("{:?}", StageLayout::default().redraw(&frame, &view));
     let texts = Vec::from_iter(drawn.split("text: \"").skip(1).filter_map(|rest| rest.split('"').next()));
     let beat = player.shot().map(|shot| [shot.caption.action.clone(), shot.caption.outcome.clone()]);
     let step = said(player).why.and_then(|why| player.bench_mut().caption(why.step?, Lang::En));
@@ -422,7 +422,7 @@ fn the_boxes_keep_the_readers_values_on_their_own_run() {
     make(&mut player, crash(3));
     let mut view = View::new(1_340.0, 420.0, Lang::En);
     (view.composed, view.has_controls) = (true, true);
-    let list = StageLayout::default().redraw(&player.frame(Layouts::Picture, Lang::En), None, &view);
+    let list = StageLayout::default().redraw(&player.frame(Layouts::Picture, Lang::En), &view);
     assert_eq!(Vec::from_iter(list.controls.iter().map(|it| &*it.suggestion)), ["pizza", "sushi"]);
 }
 

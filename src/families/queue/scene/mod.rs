@@ -6,14 +6,13 @@ mod messages;
 mod picture;
 mod properties;
 mod reasons;
-mod ribbons;
+mod replicas;
 mod roles;
 mod story;
 
 use lamplight_check::replay::{RunChecker, findings};
 use lamplight_protocol::{NodeId, NodeSet, Standing, Watched};
 use lamplight_scene::facts::{ClusterFactOf, FactOf, Verb};
-use lamplight_scene::grid::Grid;
 use lamplight_scene::model::{Cell, Field, Outline, Prompt, Row, Table, Tone};
 use lamplight_scene::moment::Moment;
 use lamplight_scene::names::{self, Names, Roles};
@@ -117,12 +116,12 @@ impl Portray for Queue {
             "max_in_flight" => word!(lang, "Max records in flight", "最多在途记录数"),
             "delivery" => word!(lang, "Delivery guarantee", "投递语义"),
             "assignor" => word!(lang, "Partition assignor", "分区分配策略"),
-            "heartbeat_us" => word!(lang, "Heartbeat interval, µs", "心跳间隔（µs）"),
-            "session_us" => word!(lang, "Session timeout, µs", "会话超时（µs）"),
-            "replica_lag_us" => word!(lang, "Max replica lag, µs", "副本最大落后时间（µs）"),
-            "flush_us" => word!(lang, "Flush delay, µs", "刷盘延迟（µs）"),
-            "retry_us" => word!(lang, "Producer timeout, µs", "生产者超时（µs）"),
-            "work_us" => word!(lang, "Work per record, µs", "每条记录的处理时长（µs）"),
+            "heartbeat_us" => word!(lang, "Heartbeat interval", "心跳间隔"),
+            "session_us" => word!(lang, "Session timeout", "会话超时"),
+            "replica_lag_us" => word!(lang, "Max replica lag", "副本最大落后时间"),
+            "flush_us" => word!(lang, "Flush delay", "刷盘延迟"),
+            "retry_us" => word!(lang, "Producer timeout", "生产者超时"),
+            "work_us" => word!(lang, "Work per record", "每条记录的处理时长"),
             "auto_offset_reset" => {
                 word!(lang, "Offset reset (auto.offset.reset)", "位移重置（auto.offset.reset）")
             }
@@ -199,10 +198,6 @@ impl Portray for Queue {
             let s = if *count == 1 { "" } else { "s" };
             say!(lang, "{count} record{s} {what}", "{count} 条记录{what}")
         })
-    }
-
-    fn grid(cluster: &Cluster<Self>, lang: Lang) -> Option<Grid> {
-        Some(ribbons::grid(cluster, lang))
     }
 
     fn picture(moment: &Moment<'_, Self>) -> Option<Picture> {

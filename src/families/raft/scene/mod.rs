@@ -154,8 +154,14 @@ impl Portray for Server {
                 SettingValue::Figure(crate::protocol::Options::default().clock_drift_ppm_max.into()),
             ),
         ];
-        let rule_groups = rule_groups::all(lang);
-        SetupForm { omitted, rule_groups, ..SetupForm::default() }
+        let mut form = SetupForm::with_basics(
+            "election_timeout_us_min election_timeout_us_max heartbeat_interval_us pre_vote",
+            "vote_twice skip_log_check_on_vote skip_consistency_check commit_without_majority commit_earlier_term \
+             vote_not_persisted",
+            lang,
+        );
+        form.rule_groups.extend(rule_groups::all(lang));
+        SetupForm { omitted, ..form }
     }
 
     fn option_label(field: &str, lang: Lang) -> Option<&'static str> {

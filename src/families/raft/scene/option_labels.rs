@@ -4,9 +4,9 @@ use lamplight_scene::{Lang, word};
 
 pub(super) fn label(field: &str, lang: Lang) -> Option<&'static str> {
     Some(match field {
-        "election_timeout_us_min" => word!(lang, "Min election timeout, µs", "最短选举超时（µs）"),
-        "election_timeout_us_max" => word!(lang, "Max election timeout, µs", "最长选举超时（µs）"),
-        "heartbeat_interval_us" => word!(lang, "Heartbeat interval, µs", "心跳间隔（µs）"),
+        "election_timeout_us_min" => word!(lang, "Min election timeout", "最短选举超时"),
+        "election_timeout_us_max" => word!(lang, "Max election timeout", "最长选举超时"),
+        "heartbeat_interval_us" => word!(lang, "Heartbeat interval", "心跳间隔"),
         "pre_vote" => word!(lang, "PreVote (poll before an election)", "PreVote（选举前预投票）"),
         "check_quorum" => word!(lang, "CheckQuorum (leader steps down)", "CheckQuorum（失联的领导者退位）"),
         "reads" => word!(lang, "Read policy", "读取策略"),

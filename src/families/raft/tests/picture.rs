@@ -154,7 +154,7 @@ fn the_tally_of_three_voters_labels_its_majority() {
     for width in [360.0, 1_340.0] {
         let mut view = View::new(width, 430.0, Lang::En);
         view.composed = true;
-        let drawn = format!("{:?}", StageLayout::default().redraw(&bench.frame(Lang::En), None, &view));
+        let drawn = format!("{:?}", StageLayout::default().redraw(&bench.frame(Lang::En), &view));
         let has_text = |text: &str| drawn.contains(&format!("text: {text:?}"));
         assert!(has_text("majority") || has_text("← majority"), "{width}: {drawn}");
     }
@@ -170,7 +170,7 @@ fn a_lesson_with_logs_has_lanes_on_a_phone_unless_it_needs_the_ring() {
         let mut view = View::new(375.0, 330.0, Lang::En);
         view.composed = true;
         let frame = bench.frame_with(&parts, Lang::En);
-        let drawn = format!("{:?}", StageLayout::default().redraw(&frame, None, &view));
+        let drawn = format!("{:?}", StageLayout::default().redraw(&frame, &view));
         assert_eq!(drawn.contains("\"crown\"") && drawn.contains("\"lane\""), has_lanes, "{id}");
     }
 }

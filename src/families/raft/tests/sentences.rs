@@ -61,8 +61,12 @@ fn a_finding_is_in_the_language_of_the_reader() {
 
 #[test]
 fn every_rule_has_one_topic() {
-    let mut grouped: Vec<String> =
-        Server::setup_form(Lang::En).rule_groups.into_iter().flat_map(|group| group.fields).collect();
+    let mut grouped: Vec<String> = Server::setup_form(Lang::En)
+        .rule_groups
+        .into_iter()
+        .filter(|it| !it.is_basic)
+        .flat_map(|group| group.fields)
+        .collect();
     let mut names: Vec<&str> = Server::RULES.iter().map(|rule| rule.name).collect();
     grouped.sort_unstable();
     names.sort_unstable();

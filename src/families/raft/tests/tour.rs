@@ -34,7 +34,7 @@ fn each_stop_offers_the_command_box() {
         for (width, height) in [(1_340.0, 430.0), (360.0, 400.0)] {
             let mut view = View::new(width, height, Lang::En);
             (view.composed, view.has_controls) = (true, true);
-            assert_eq!(StageLayout::default().redraw(&frame, None, &view).controls.len(), 1, "stop {stop}");
+            assert_eq!(StageLayout::default().redraw(&frame, &view).controls.len(), 1, "stop {stop}");
         }
     }
 }

@@ -66,13 +66,13 @@ pub(super) fn slider(cluster: &Cluster<Swim>, lang: Lang) -> Slider {
 pub(super) fn option_label(field: &str, lang: Lang) -> Option<&'static str> {
     Some(match field {
         "detector" => word!(lang, "Failure detector", "故障检测器"),
-        "period_us" => word!(lang, "Period, µs", "周期（µs）"),
-        "timeout_us" => word!(lang, "Fixed timeout, µs", "固定超时（µs）"),
+        "period_us" => word!(lang, "Period", "周期"),
+        "timeout_us" => word!(lang, "Fixed timeout", "固定超时"),
         "phi_threshold" => word!(lang, "φ threshold", "φ 阈值"),
         "phi_window" => word!(lang, "φ window, samples", "φ 窗口（样本数）"),
-        "phi_deviation_us_min" => word!(lang, "φ min deviation, µs", "φ 最小标准差（µs）"),
-        "phi_pause_us" => word!(lang, "φ acceptable pause, µs", "φ 可接受停顿（µs）"),
-        "ack_timeout_us" => word!(lang, "Ack timeout, µs", "Ack 超时（µs）"),
+        "phi_deviation_us_min" => word!(lang, "φ min deviation", "φ 最小标准差"),
+        "phi_pause_us" => word!(lang, "φ acceptable pause", "φ 可接受停顿"),
+        "ack_timeout_us" => word!(lang, "Ack timeout", "Ack 超时"),
         "fixed_ack_timeout" => word!(lang, "Fixed Ack timeout", "固定 Ack 超时"),
         "indirect_probes" => word!(lang, "Indirect probes", "间接探测数"),
         "suspicion_periods" => word!(lang, "Suspicion timeout, periods", "怀疑超时（周期数）"),

@@ -1,17 +1,14 @@
 //! The belief matrix: each row is what one node believes, and each column is what is believed about one node.
 
 use lamplight_protocol::NodeId;
-use lamplight_scene::grid::{Grid, GridKey, GridRow, KeyStyle};
 use lamplight_scene::model::{Cell, Row, Table, Tone};
 use lamplight_scene::names::Names;
-use lamplight_scene::{Lang, say, word};
+use lamplight_scene::{Lang, say};
 use lamplight_sim::{Address, Cluster};
 
 use super::words;
 use crate::protocol::{Belief, Options, State, Swim};
 
-/// The stage shows the lists of only this many nodes. The table has all.
-const ROWS_MAX: usize = 16;
 /// Cells have room for a word in clusters up to this size.
 const WORDS_NODES_MAX: usize = 5;
 
@@ -77,44 +74,6 @@ fn cells(id: NodeId, node: Option<&Swim>, options: &Options, lang: Lang) -> Vec<
 
 fn columns(nodes: &[Option<Swim>]) -> Vec<String> {
     (0..).map(NodeId).take(nodes.len()).map(|node| node.to_string()).collect()
-}
-
-pub(super) fn grid(cluster: &Cluster<Swim>, lang: Lang) -> Grid {
-    let options = &cluster.setup().options;
-    let row = |(id, node): (NodeId, &Option<Swim>)| {
-        let mut cells = cells(id, node.as_ref(), options, lang);
-        for (of, cell) in (0..).map(NodeId).zip(&mut cells) {
-            if let Some(cell) = cell.as_mut().filter(|cell| cell.tone == tone(State::Alive))
-                && let Some(phi) = phi(cluster, id, of)
-            {
-                cell.text = format!("φ {phi}");
-            }
-        }
-        GridRow::new(&say!(lang, "{id} sees", "{id} 认为"), cells)
-    };
-    let key = |state, symbol: &str, hint| {
-        GridKey::new(&[symbol, words::state(state, lang)].concat(), hint, KeyStyle::Filled, tone(state))
-    };
-    let mut keys = vec![
-        key(
-            State::Alive,
-            "✓ ",
-            word!(lang, "The row's node lists the column's node as alive", "该行的节点认为该列的节点存活"),
-        ),
-        key(State::Dead, "", word!(lang, "It has marked that node dead", "它已把该节点标记为死亡")),
-    ];
-    if options.detector.probes() {
-        keys.insert(
-            1,
-            key(State::Suspect, "? ", word!(lang, "A probe of that node failed", "对该节点的探测失败")),
-        );
-        keys.push(key(State::Left, "", word!(lang, "That node announced that it left", "该节点已宣布退出")));
-        let hint =
-            word!(lang, "A node's own entry. Numbers are incarnations", "节点自己的条目。数字是 incarnation");
-        keys.push(GridKey::new(word!(lang, "itself", "自身"), hint, KeyStyle::Hollow, Tone::Good));
-    }
-    let rows = (0..).map(NodeId).zip(cluster.nodes()).take(ROWS_MAX).map(row).collect();
-    Grid::new(columns(cluster.nodes()), rows, keys)
 }
 
 pub(super) fn table(nodes: &[Option<Swim>], options: &Options, lang: Lang) -> Table {

@@ -14,7 +14,6 @@ mod words;
 use lamplight_check::replay::{RunChecker, findings};
 use lamplight_protocol::{NodeId, NodeSet, Watched};
 use lamplight_scene::facts::{ClusterFactOf, FactOf, Verb};
-use lamplight_scene::grid::Grid;
 use lamplight_scene::lang::time;
 use lamplight_scene::model::{Field, Prompt, Table, Tone};
 use lamplight_scene::moment::Moment;
@@ -116,10 +115,6 @@ impl Portray for Swim {
             (node, 1) => say!(lang, "{node} is wrongly marked dead", "{node} 被误判为死亡"),
             (_, count) => say!(lang, "{count} nodes are wrongly marked dead", "{count} 个节点被误判为死亡"),
         })
-    }
-
-    fn grid(cluster: &Cluster<Self>, lang: Lang) -> Option<Grid> {
-        Some(matrix::grid(cluster, lang))
     }
 
     fn sliders(cluster: &Cluster<Self>, lang: Lang) -> Vec<Slider> {

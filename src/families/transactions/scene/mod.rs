@@ -83,9 +83,9 @@ impl Portray for Transactions {
             "spare_shards" => word!(lang, "Spare shards among them", "其中的备用分片数"),
             "accounts" => word!(lang, "Accounts", "账户数"),
             "balance" => word!(lang, "Initial balance", "初始余额"),
-            "lock_ttl_us" => word!(lang, "Lock TTL, µs", "锁的 TTL（µs）"),
-            "gc_lifetime_us" => word!(lang, "Lifetime of old versions, µs", "旧版本保留时长（µs）"),
-            "rpc_timeout_us" => word!(lang, "RPC timeout, µs", "RPC 超时（µs）"),
+            "lock_ttl_us" => word!(lang, "Lock TTL", "锁的 TTL"),
+            "gc_lifetime_us" => word!(lang, "Lifetime of old versions", "旧版本保留时长"),
+            "rpc_timeout_us" => word!(lang, "RPC timeout", "RPC 超时"),
             "snapshot_every_entries" => {
                 word!(lang, "Entries between Raft snapshots", "Raft 快照间隔（条目数）")
             }

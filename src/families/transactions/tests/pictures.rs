@@ -19,7 +19,7 @@ fn scenario(name: &str) -> Box<dyn Workbench> {
 fn drawn(bench: &dyn Workbench, selection: Option<Selection>) -> DisplayList {
     let mut view = View::new(1_340.0, 430.0, Lang::En);
     (view.composed, view.selection) = (true, selection);
-    draw::stage(&bench.frame(Lang::En), None, &view)
+    draw::stage(&bench.frame(Lang::En), &view)
 }
 
 fn text(list: &DisplayList) -> String {
@@ -96,7 +96,7 @@ fn a_row_marks_the_records_that_it_leaves_out() {
     bench.seek(1_500);
     let mut view = View::new(335.0, 480.0, Lang::En);
     view.composed = true;
-    let words = text(&draw::stage(&bench.frame(Lang::En), None, &view));
+    let words = text(&draw::stage(&bench.frame(Lang::En), &view));
     assert!(["alice…", "carol…", "63 @20"].iter().all(|word| words.contains(word)), "{words}");
 }
 
@@ -245,7 +245,7 @@ fn open_groups_are_legible() {
         {
             let mut view = View::new(width, 440.0, lang);
             (view.composed, view.selection) = (true, Some(Selection::Party(Address::Node(node))));
-            let list = draw::stage(&bench.frame(lang), None, &view);
+            let list = draw::stage(&bench.frame(lang), &view);
             assert_eq!(defects(&list), Vec::<String>::new(), "{node} at {width} px");
             assert!(width < 1_000.0 || list.height <= 441.0, "{node} needs {} px", list.height);
         }
@@ -266,7 +266,7 @@ fn a_lesson_hides_only_the_keys_and_gateways_that_are_unused() {
     let bare = |bench: &dyn Workbench| {
         let mut view = View::new(790.0, 520.0, Lang::En);
         view.composed = true;
-        text(&draw::stage(&bench.frame_with(&Default::default(), Lang::En), None, &view))
+        text(&draw::stage(&bench.frame_with(&Default::default(), Lang::En), &view))
     };
     let mut bench = scenario("write-conflict");
     advance_to(&mut *bench, &["3 replicas", "100 @0"]);

@@ -152,13 +152,13 @@ pub(super) fn znodes(nodes: &[Option<Zab>], lang: Lang) -> Table {
         let path = paths.get(column)?;
         let znode = server.tree()?.get(path)?;
         Some(Cell {
-            text: format!("{} v{}", super::tree::shorten(&znode.data), znode.stat.version)
+            text: format!("{} v{}", super::znodes::shorten(&znode.data), znode.stat.version)
                 .trim_start()
                 .to_owned(),
             tone: Tone::Era(znode.stat.mzxid.epoch.into()),
             settled: znode.stat.ephemeral_owner.is_none(),
             changed: false,
-            hint: super::tree::znode_hint(path, znode, lang),
+            hint: super::znodes::znode_hint(path, znode, lang),
         })
     })
 }

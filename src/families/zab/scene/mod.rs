@@ -10,21 +10,20 @@ mod picture;
 mod properties;
 mod reasons;
 mod story;
-mod tree;
 mod violations;
+mod znodes;
 
 use lamplight_check::replay::{RunChecker, findings};
 use lamplight_protocol::NodeId;
 use lamplight_scene::facts::{FactOf, Verb};
 use lamplight_scene::model::{Field, Outline, Prompt, Table, Tone};
 use lamplight_scene::moment::Moment;
-use lamplight_scene::names::{Names, Role, Roles};
+use lamplight_scene::names::{Names, Role};
 use lamplight_scene::picture::Picture;
 use lamplight_scene::playback::{Cue, Parties};
 use lamplight_scene::portray::{Face, Portrait, Portray};
 use lamplight_scene::property::Property;
 use lamplight_scene::story::Hints;
-use lamplight_scene::tree::TreeView;
 use lamplight_scene::{Lang, Topic, say, turn, word};
 use lamplight_sim::{Address, Cluster, ClusterSetup};
 use serde_json::{Value, json};
@@ -32,7 +31,6 @@ use serde_json::{Value, json};
 pub use self::headline::Headline;
 pub use self::messages::{face, message_fields, message_text};
 pub use self::reasons::{reason_source, reason_weight};
-pub use self::tree::tree_view;
 use crate::protocol::{
     Answer, Label, Message, Options, Phase, Reason, Record, Request, Server, State, Timer, Violation, Zab,
 };
@@ -113,10 +111,10 @@ impl Portray for Zab {
     fn option_label(field: &str, lang: Lang) -> Option<&'static str> {
         Some(match field {
             "servers" => word!(lang, "Servers (other nodes are applications)", "服务器数（其余节点为应用）"),
-            "tick_us" => word!(lang, "tickTime, µs", "tickTime（µs）"),
+            "tick_us" => word!(lang, "tickTime", "tickTime"),
             "init_limit" => word!(lang, "initLimit, ticks", "initLimit（tick 数）"),
             "sync_limit" => word!(lang, "syncLimit, ticks", "syncLimit（tick 数）"),
-            "session_timeout_us" => word!(lang, "Session timeout, µs", "会话超时（µs）"),
+            "session_timeout_us" => word!(lang, "Session timeout", "会话超时"),
             "committed_log" => word!(lang, "Transactions kept for DIFF", "为 DIFF 保留的事务数"),
             "snapshot_every" => word!(lang, "Transactions between snapshots", "快照间隔（事务数）"),
             "initial_logs" => word!(lang, "Initial log lengths", "初始日志长度"),
@@ -146,11 +144,6 @@ impl Portray for Zab {
 
     fn outline_of(node: NodeId, options: &Options) -> Outline {
         if options.is_server(node) { Outline::Disc } else { Outline::Card }
-    }
-
-    fn tree(cluster: &Cluster<Self>, lang: Lang) -> Option<TreeView> {
-        let names = Roles::<Zab>::new(&cluster.setup().options, lang);
-        Some(tree::named_view(&headline::servers(cluster.nodes()).collect::<Vec<_>>(), &names))
     }
 
     /// The servers are equal peers.

@@ -42,6 +42,8 @@ const say = speaker({
   timing: ["In sample variants of this challenge, the timing differs, but the same moves at the same steps solve them all.", "在这项挑战的抽样题目中，时序各不相同，但在相同的步数做相同的操作都能过关。"],
   nothing: ["Sample variants of this challenge all have the same timing, so students can copy each other's moves.", "这项挑战的抽样题目时序完全相同，学生可以互相照搬操作。"],
   unknown: ["This challenge's solution fails under most seeds, so a student may get no variant.", "这项挑战的参考解法在多数种子下不成立，可能有学生分不到专属题目。"],
+  find: ["Find a challenge", "查找挑战"],
+  noMatch: ["No challenge has these words.", "没有包含这些词的挑战。"],
   challenge: ["Challenge", "挑战"],
   students: ["Names or numbers, one on each line", "姓名或学号，每行一个"],
   site: ["Address of the students' site", "学生站点的网址"],
@@ -132,7 +134,8 @@ function assignmentForm(courses, lang) {
     return options.length ? `<optgroup label="${escape(course[lang].title)}">${options.join("")}</optgroup>` : "";
   });
   return `<form class="assign" hidden ${["key", "working", "done", "many", "twin", "none"].map((key) => `data-${key}="${t(key)}"`).join(" ")}>
-<p><label>${t("challenge")} <select>${groups.join("")}</select></label></p>
+<p><label>${t("find")} <input type="search" data-none="${t("noMatch")}"></label></p>
+<p><label>${t("challenge")} <select required>${groups.join("")}</select></label></p>
 <p class="variety" aria-live="polite"></p>
 <p><label>${t("students")} <textarea rows="5" required spellcheck="false"></textarea></label></p>
 <p><label>${t("site")} <input type="url" required pattern="https?://.+" spellcheck="false"></label></p>

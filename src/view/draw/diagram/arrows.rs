@@ -11,6 +11,9 @@ pub(super) const DENSE: usize = 300;
 /// The fraction of its way that a lost message travels.
 const LOST_AT: f64 = 0.55;
 
+/// The most of its way that a message travels before it is delivered.
+const IN_FLIGHT_MAX: f64 = 0.8;
+
 /// The opacity of the messages that are not part of the followed request.
 const FADED: f64 = 0.14;
 
@@ -108,18 +111,22 @@ impl Diagram<'_> {
 
     /// The end points of a visible arrow. A lost message stops short, and one in flight ends at the cursor.
     pub(super) fn ends(&self, arrow: &Arrow) -> Option<[Point; 2]> {
-        let (top, bottom) = (self.axes.y(arrow.sent_us), self.axes.y(arrow.end_us));
+        let is_in_flight = arrow.received_step.is_none() && !arrow.lost;
+        // Under manual scheduling, a message can be overdue.
+        let end_us = if is_in_flight { arrow.end_us.max(self.now_us) } else { arrow.end_us };
+        let (top, bottom) = (self.axes.y(arrow.sent_us), self.axes.y(end_us));
         if !self.axes.shows(top, bottom) {
             return None;
         }
         let (from, to) = (self.axes.x(arrow.from)?, self.axes.x(arrow.to)?);
         let fraction = if arrow.lost {
             LOST_AT
-        } else if arrow.received_step.is_none() && (arrow.sent_us..arrow.end_us).contains(&self.now_us) {
-            (self.now_us - arrow.sent_us) as f64 / (arrow.end_us - arrow.sent_us) as f64
+        } else if is_in_flight && (arrow.sent_us..end_us).contains(&self.now_us) {
+            (self.now_us - arrow.sent_us) as f64 / (end_us - arrow.sent_us) as f64
         } else {
             1.0
         };
-        Some([(from, top), (from + (to - from) * fraction, top + (bottom - top) * fraction)])
+        let across = if is_in_flight { fraction.min(IN_FLIGHT_MAX) } else { fraction };
+        Some([(from, top), (from + (to - from) * across, top + (bottom - top) * fraction)])
     }
 }

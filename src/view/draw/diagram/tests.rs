@@ -52,6 +52,13 @@ fn only_a_delivered_message_reaches_the_receiver() {
 }
 
 #[test]
+fn an_overdue_message_stops_short_of_its_receiver_at_the_cursor() {
+    let mut data = cluster(2);
+    data.arrows = vec![Arrow { received_step: None, ..arrow(0, 100) }];
+    assert_eq!(paths(&diagram(&data, 150).body(), "arrows"), ["M34 26L194 176"]);
+}
+
+#[test]
 fn arrows_are_batched_and_culled() {
     let mut data = cluster(2);
     data.arrows = (0..1_500).map(|sent_us| arrow(sent_us, sent_us + 10)).collect();

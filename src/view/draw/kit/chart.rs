@@ -1,4 +1,4 @@
-//! Line charts over virtual time, as plain data. `Portray::charts` returns them.
+//! Line charts over virtual time, as plain data.
 
 use serde::{Deserialize, Serialize};
 

@@ -5,15 +5,11 @@ pub mod chart;
 pub mod commentary;
 #[allow(missing_docs, reason = "internal, and most names explain themselves")]
 pub mod control;
-pub mod grid;
 #[allow(missing_docs, reason = "internal, and most names explain themselves")]
 pub mod picture;
 pub mod slider;
-pub mod tiers;
 pub mod timeline;
 #[allow(missing_docs, reason = "internal, and most names explain themselves")]
 pub mod tour;
 #[allow(missing_docs, reason = "internal, and most names explain themselves")]
 pub mod traffic;
-pub mod tree;
-pub mod zone;

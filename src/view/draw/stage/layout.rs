@@ -4,14 +4,9 @@
 //! overlaps. It reserves space regardless of what nodes currently hold, so they stay in place throughout a run.
 
 use std::cell::RefCell;
-use std::rc::Rc;
 
-use super::arrangement::Arrangement;
 use super::composed::{self, Composed};
-use super::grid;
-use super::hash_ring::HashRing;
 use crate::area::Area;
-use crate::circle::Circle;
 use crate::frame::Frame;
 use crate::model::{Outline, Party, Stage};
 use crate::path::{Point, distance};
@@ -21,8 +16,6 @@ use crate::view::View;
 
 /// Larger viewports magnify the stage, so that it is legible on a projector.
 const UNSCALED_MAX: Point = (620.0, 430.0);
-/// Tiers use the space for longer queues and more charts first.
-const TIERS_UNSCALED_MAX: Point = (760.0, 520.0);
 const SCALE_MAX: f64 = 3.0;
 /// Viewport sizes are clamped to this range, in pixels.
 const SIDE_MIN: f64 = 80.0;
@@ -38,8 +31,6 @@ pub(super) const LEGEND_ROW: f64 = 20.0;
 /// The widths and line counts that are tried for a client's caption.
 const CLIENT_CAPTIONS: [(f64, f64); 7] =
     [(130.0, 2.0), (100.0, 2.0), (170.0, 1.0), (76.0, 2.0), (130.0, 1.0), (100.0, 1.0), (76.0, 1.0)];
-/// Captions give way until a hash ring has this radius, which its summary needs.
-const RING_RADIUS_MIN: f64 = 68.0;
 /// Nodes above this unit height have their annex on top, out of the way of messages.
 const UPPER_HALF: f32 = 0.42;
 
@@ -97,21 +88,14 @@ impl Slot {
 struct Inputs {
     parties: Vec<(Address, f32, f32, Outline)>,
     viewport: Point,
-    has_ring: bool,
     has_legend: bool,
-    timeline_rows: usize,
-    grid_rows: usize,
-    has_tree: bool,
-    has_charts: bool,
-    has_tiers: bool,
 }
 
 impl Inputs {
-    fn of(stage: &Stage, has_ring: bool, view: &View) -> Inputs {
+    fn of(stage: &Stage, view: &View) -> Inputs {
         let parties =
             stage.parties.iter().map(|party| (party.address, party.x, party.y, party.outline)).collect();
-        let viewport = (view.width, view.height);
-        Inputs { parties, viewport, has_ring, has_legend: view.legend, ..Inputs::default() }
+        Inputs { parties, viewport: (view.width, view.height), has_legend: view.legend }
     }
 }
 
@@ -121,69 +105,35 @@ pub struct StageLayout {
     inputs: Inputs,
     pub(super) scale: f64,
     pub(super) size: Point,
-    /// The size without the tree, the timeline, the charts and the legend.
+    /// The size without the legend.
     pub(super) room: Point,
-    /// The height of the timeline, or of the grid in its place.
-    pub(super) timeline_height: f64,
-    pub(super) charts_height: f64,
     pub(super) legend_rows: u8,
     pub(super) detail: Detail,
     pub(super) nodes: Vec<Slot>,
     pub(super) clients: Vec<Slot>,
-    pub(super) ring: Option<HashRing>,
-    pub(super) arrangement: Option<Rc<dyn Arrangement>>,
     pub(super) composed: Option<Composed>,
     /// The routes found so far, by sender and receiver.
     pub(super) routes: RefCell<SortedMap<(Address, Address), Vec<Point>>>,
 }
 
 impl StageLayout {
-    /// Lays out a stage, around a hash ring if it has one.
-    pub fn new(stage: &Stage, has_ring: bool, view: &View) -> StageLayout {
-        StageLayout::of(Inputs::of(stage, has_ring, view), stage, view)
-    }
-
-    /// Divides the viewport, without placing any party.
-    fn empty(inputs: Inputs, view: &View) -> StageLayout {
+    fn of_network(inputs: Inputs, stage: &Stage, view: &View) -> StageLayout {
         let (width, height) = (bounded(view.width), bounded(view.height));
-        let unscaled = if inputs.has_tiers { TIERS_UNSCALED_MAX } else { UNSCALED_MAX };
-        let scale = (width / unscaled.0).min(height / unscaled.1).clamp(1.0, SCALE_MAX);
+        let scale = (width / UNSCALED_MAX.0).min(height / UNSCALED_MAX.1).clamp(1.0, SCALE_MAX);
         let size = (width / scale, height / scale);
         let legend_rows = match size {
             _ if !view.legend => 0,
             (..500.0, 280.0..) => 2,
             _ => 1,
         };
-        let timeline_height =
-            timeline_height(inputs.timeline_rows, size.1).max(grid::height(inputs.grid_rows, size.1));
-        let room_width = size.0 - if inputs.has_tree { tree_width(size.0) } else { 0.0 };
-        let charts_height = if inputs.has_charts { charts_height(size.1 - timeline_height) } else { 0.0 };
-        let room = (
-            room_width,
-            size.1 - f64::from(legend_rows) * LEGEND_ROW - 3.0 - timeline_height - charts_height,
-        );
-        StageLayout {
-            inputs,
-            scale,
-            size,
-            room,
-            timeline_height,
-            charts_height,
-            legend_rows,
-            ..StageLayout::default()
-        }
-    }
-
-    fn of(inputs: Inputs, stage: &Stage, view: &View) -> StageLayout {
-        let has_ring = inputs.has_ring;
-        let mut layout = StageLayout::empty(inputs, view);
-        let space = (layout.room.0, layout.size.1 - layout.timeline_height - layout.charts_height);
+        let room = (size.0, size.1 - f64::from(legend_rows) * LEGEND_ROW - 3.0);
+        let mut layout = StageLayout { inputs, scale, size, room, legend_rows, ..StageLayout::default() };
         let (nodes, clients): (Vec<&Party>, Vec<&Party>) =
             stage.parties.iter().partition(|party| party.address.node().is_some());
-        let mut details = details(&nodes, has_ring, space).into_iter().peekable();
+        let mut details = details(&nodes, size).into_iter().peekable();
         while let Some(detail) = details.next() {
             layout.detail = detail;
-            layout.place_nodes(&nodes, has_ring);
+            layout.place_nodes(&nodes);
             if (details.peek().is_none() || layout.nodes_fit()) && layout.place_clients(&clients) {
                 break;
             }
@@ -193,14 +143,7 @@ impl StageLayout {
     }
 
     /// Lays out another moment. Within one run and viewport this rarely changes anything, and the routes are kept.
-    pub fn update(&mut self, stage: &Stage, has_ring: bool, view: &View) {
-        if self.inputs != Inputs::of(stage, has_ring, view) {
-            *self = StageLayout::new(stage, has_ring, view);
-        }
-    }
-
-    /// Like [`StageLayout::update`], and also reserves space for the frame's annotations.
-    pub fn update_for(&mut self, frame: &Frame, has_ring: bool, view: &View) {
+    pub fn update_for(&mut self, frame: &Frame, view: &View) {
         if let Some(picture) = frame.annotations.picture.as_ref().filter(|_| view.composed) {
             let (width, height) = (bounded(view.width), bounded(view.height));
             let scale = (width / composed::UNSCALED_MAX.0).min(height / composed::UNSCALED_MAX.1);
@@ -220,34 +163,17 @@ impl StageLayout {
             };
             return;
         }
-        let timeline_rows = frame.annotations.timeline().map_or(0, |timeline| timeline.rows.len());
-        let has_tree = frame.annotations.tree().is_some();
-        let has_charts = !frame.annotations.charts().is_empty();
-        let has_tiers = !frame.annotations.tiers().is_empty();
-        let inputs = Inputs {
-            timeline_rows,
-            grid_rows: frame.annotations.grid().map_or(0, |grid| grid.rows.len()),
-            has_tree,
-            has_charts,
-            has_tiers,
-            ..Inputs::of(&frame.stage, has_ring, view)
-        };
-        if has_tiers {
-            // Tiers need no search, so nothing is worth keeping.
-            *self = StageLayout::empty(inputs, view);
-            super::tiers::arrange(self, frame, view.lang);
-        } else if self.inputs != inputs || self.scale == 0.0 {
-            *self = StageLayout::of(inputs, &frame.stage, view);
+        let inputs = Inputs::of(&frame.stage, view);
+        if self.inputs != inputs || self.scale == 0.0 {
+            *self = StageLayout::of_network(inputs, &frame.stage, view);
         }
     }
 
-    fn place_nodes(&mut self, nodes: &[&Party], has_ring: bool) {
+    fn place_nodes(&mut self, nodes: &[&Party]) {
         let (detail, (width, height)) = (self.detail, self.room);
-        let reach = if has_ring { 0.3 } else { 0.1 };
         let span = |of: fn(&Party) -> f32| {
             let values = nodes.iter().map(|party| f64::from(of(party)));
-            let (low, high) =
-                values.fold((0.5 - reach, 0.5 + reach), |(low, high), at| (at.min(low), at.max(high)));
+            let (low, high) = values.fold((0.4, 0.6), |(low, high), at| (at.min(low), at.max(high)));
             ((low + high) / 2.0, high - low)
         };
         let ((middle_x, span_x), (middle_y, span_y)) = (span(|party| party.x), span(|party| party.y));
@@ -277,17 +203,9 @@ impl StageLayout {
         };
         self.nodes = nodes.iter().map(slot).collect();
         self.clients.clear();
-        self.ring = has_ring.then(|| {
-            let centre = project(0.5, 0.5);
-            let to_edge = centre.0.min(centre.1).min(width - centre.0).min(height - centre.1);
-            let free =
-                self.occupied().map(|area| area.gap(Area::circle(centre, 0.0))).fold(to_edge, f64::min);
-            HashRing { centre, radius: (free - 15.0).max(8.0), room: self.room }
-        });
     }
 
     fn nodes_fit(&self) -> bool {
-        let is_plain = self.detail.status == Status::Initial;
         let apart = |a: &Slot, b: &Slot| {
             let clears = |a: &Slot, b: &Slot| {
                 a.annex.is_none_or(|annex| {
@@ -296,9 +214,7 @@ impl StageLayout {
             };
             a.body.gap(b.body) >= self.detail.spacing && clears(a, b) && clears(b, a)
         };
-        self.ring.is_none_or(|ring| {
-            ring.radius >= RING_RADIUS_MIN.min(0.28 * self.room.0.min(self.room.1)) || is_plain
-        }) && self.nodes.iter().enumerate().all(|(at, a)| {
+        self.nodes.iter().enumerate().all(|(at, a)| {
             a.areas().all(|area| area.is_within(self.room))
                 && self.nodes.iter().skip(at + 1).all(|b| apart(a, b))
         })
@@ -360,9 +276,7 @@ impl StageLayout {
     }
 
     fn is_free(&self, area: Area, margin: f64) -> bool {
-        let ring = self.ring.map(|ring| Area::circle(ring.centre, ring.radius + 7.0));
-        area.is_within(self.room)
-            && ring.into_iter().chain(self.occupied()).all(|other| other.gap(area) >= margin)
+        area.is_within(self.room) && self.occupied().all(|other| other.gap(area) >= margin)
     }
 
     pub(super) fn occupied(&self) -> impl Iterator<Item = Area> {
@@ -376,9 +290,6 @@ impl StageLayout {
     }
 
     pub(super) fn message_radius(&self) -> f64 {
-        if let Some(arrangement) = &self.arrangement {
-            return arrangement.message_radius();
-        }
         match self.detail.body.half.1 {
             28.0.. => 11.0,
             12.0.. if self.nodes.len() <= DETAILED_NODES_MAX => 8.5,
@@ -386,12 +297,9 @@ impl StageLayout {
         }
     }
 
-    /// The position of the key at a point of the hash ring.
-    pub fn key_at(&self, circle: &Circle, point: Point) -> Option<u64> {
-        match &self.composed {
-            Some(composed) => composed.key_at(point),
-            None => self.ring?.key_at(circle, point),
-        }
+    /// The position of the key at a point of the picture's hash ring.
+    pub fn key_at(&self, point: Point) -> Option<u64> {
+        self.composed.as_ref()?.key_at(point)
     }
 
     /// The nodes on the side of a line that has fewer of them.
@@ -409,7 +317,7 @@ fn bounded(side: f64) -> f64 {
 }
 
 /// The levels of detail to try, richest first.
-fn details(nodes: &[&Party], has_ring: bool, (width, height): Point) -> Vec<Detail> {
+fn details(nodes: &[&Party], (width, height): Point) -> Vec<Detail> {
     let side = width.min(height);
     let disc = |radius: f64| Area::circle((0.0, 0.0), radius);
     let card = |half: Point| Area { centre: (0.0, 0.0), half, corner: half.0.min(half.1) * 0.44 };
@@ -430,12 +338,11 @@ fn details(nodes: &[&Party], has_ring: bool, (width, height): Point) -> Vec<Deta
             add(card((half_width, half_height)), Status::Inside, rows, 2.0 * half_width + 8.0, 12.0);
         }
     } else if is_detailed {
-        let rows = u8::from(!has_ring);
-        for radius in [41.0, 37.0, 34.0].into_iter().filter(|radius| !has_ring && *radius <= side * 0.1) {
-            add(disc(radius), Status::Inside, rows, 112.0, 50.0);
+        for radius in [41.0, 37.0, 34.0].into_iter().filter(|radius| *radius <= side * 0.1) {
+            add(disc(radius), Status::Inside, 1, 112.0, 50.0);
         }
-        let largest = (side * if has_ring { 0.055 } else { 0.07 }).clamp(14.0, 24.0).round();
-        for rows in (0..=rows).rev() {
+        let largest = (side * 0.07).clamp(14.0, 24.0).round();
+        for rows in [1, 0] {
             for (lines, annex_width) in [(1, 124.0), (1, 108.0), (2, 78.0), (1, 62.0)] {
                 for radius in [largest, 14.0] {
                     add(disc(radius), Status::Caption(lines), rows, annex_width, 30.0);
@@ -445,24 +352,9 @@ fn details(nodes: &[&Party], has_ring: bool, (width, height): Point) -> Vec<Deta
     }
     for half in [24.0, 20.0, 17.0, 14.0, 12.0, 9.0, 7.0, 5.0, 3.5, 2.0] {
         let (body, spacing) = if are_cards { (card((half, half)), 0.4) } else { (disc(half), 0.7) };
-        if half <= (side * if has_ring { 0.06 } else { 0.09 }).max(12.0) {
+        if half <= (side * 0.09).max(12.0) {
             add(body, Status::Initial, 0, 0.0, half * spacing);
         }
     }
     details
-}
-
-/// The height that a timeline with this many rows takes from a stage.
-fn timeline_height(rows: usize, stage_height: f64) -> f64 {
-    let row = (stage_height * 0.08).clamp(18.0, 26.0);
-    if rows == 0 { 0.0 } else { (40.0 + rows as f64 * row).min(stage_height * 0.42) }
-}
-
-/// A very low stage has no charts.
-fn charts_height(stage_height: f64) -> f64 {
-    if stage_height < 190.0 { 0.0 } else { (stage_height * 0.33).clamp(80.0, 170.0) }
-}
-
-fn tree_width(stage_width: f64) -> f64 {
-    (stage_width * 0.36).min(190.0)
 }

@@ -96,9 +96,6 @@ fn entries<'a>(layout: &StageLayout, frame: &'a Frame, lang: Lang) -> Vec<(Item,
         .into_iter()
         .map(|message| (Item::group(glyphs::message(message, radius)), &*message.kind))
         .collect();
-    if let Some(arrangement) = &layout.arrangement {
-        entries.splice(0..0, arrangement.legend(frame, lang));
-    }
     let half = layout.detail.body.half.1;
     let any_message = |fate| stage.messages.iter().any(|message| message.fate == fate);
     let any_marker = |test: fn(&Party) -> bool| half >= LABELLED_MIN && stage.parties.iter().any(test);

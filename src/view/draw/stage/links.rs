@@ -31,9 +31,6 @@ impl StageLayout {
         if let Some(composed) = &self.composed {
             return composed.link_at(point, REACH);
         }
-        if let Some(arrangement) = &self.arrangement {
-            return arrangement.link_at(stage, point, REACH);
-        }
         let away = |(from, to): &(&Slot, &Slot)| {
             let (a, b) = (from.body.centre, to.body.centre);
             let dot = (point.0 - a.0) * (b.0 - a.0) + (point.1 - a.1) * (b.1 - a.1);
@@ -51,11 +48,8 @@ pub(super) fn cut_between(stage: &Stage, a: &Slot, b: &Slot) -> Option<Cut> {
 }
 
 pub(super) fn links(layout: &StageLayout, stage: &Stage) -> Vec<Item> {
-    if let Some(arrangement) = &layout.arrangement {
-        return arrangement.links(stage);
-    }
     let (mut open, mut faint) = (Path::default(), Path::default());
-    for (a, b) in layout.mesh().filter(|(a, b)| layout.ring.is_none() && cut_between(stage, a, b).is_none()) {
+    for (a, b) in layout.mesh().filter(|(a, b)| cut_between(stage, a, b).is_none()) {
         open.polyline([a.body.centre, b.body.centre]);
     }
     let mut items = vec![Item::path(open).class("mesh").stroke(Paint::Lane, 1.0)];
@@ -67,12 +61,7 @@ pub(super) fn links(layout: &StageLayout, stage: &Stage) -> Vec<Item> {
             // A one-way cut is marked nearer to the node that no longer receives.
             let shift =
                 if cut.both_ways { 0.0 } else { 0.22 * from.body.gap(to.body) / distance(a, b).max(1.0) };
-            let mut mark = lerp(a, b, 0.5 + shift);
-            if let Some(summary) = layout.ring.map(|ring| ring.summary_area())
-                && distance(mark, summary.centre) < summary.corner
-            {
-                mark = lerp(a, b, 0.5 + (summary.corner + 6.0) / distance(a, b).max(1.0));
-            }
+            let mark = lerp(a, b, 0.5 + shift);
             let line = Item::line(a, b).stroke(Paint::Bad, 1.0).dash(3.0, 5.0).opacity(0.7);
             items.push(Item::group(vec![line, glyphs::cross(5.0).at(mark)]).class("link is-cut"));
         } else if at.is_multiple_of(stride) {

@@ -1,13 +1,9 @@
-//! Lays out the stage: the ring, the coordinator above its participants, the hash ring, tiers, or a family's own positions.
+//! Lays out the stage: a system's own picture, or a plain network of its nodes.
 
 mod accessible_name;
 mod annex;
-mod arrangement;
-mod cards;
 mod composed;
 mod glyphs;
-mod grid;
-pub(crate) mod hash_ring;
 mod layout;
 mod legend;
 mod links;
@@ -15,12 +11,8 @@ mod marks;
 mod messages;
 mod numbers;
 mod parties;
-mod queues;
 mod routes;
 mod screen_time;
-mod tiers;
-mod wires;
-mod zones;
 
 pub use layout::StageLayout;
 
@@ -28,29 +20,28 @@ pub(crate) use self::composed::painted;
 pub(crate) use self::glyphs::alert;
 use super::list::{DisplayList, Layer};
 use super::view::View;
-use crate::circle::Circle;
 use crate::defect::Defect;
 use crate::frame::Frame;
 use crate::kit::picture::Subject;
 use crate::word;
 
 /// Draws one moment of a cluster.
-pub fn stage(frame: &Frame, circle: Option<&Circle>, view: &View) -> DisplayList {
-    StageLayout::default().redraw(frame, circle, view)
+pub fn stage(frame: &Frame, view: &View) -> DisplayList {
+    StageLayout::default().redraw(frame, view)
 }
 
 impl StageLayout {
     /// Lays out a frame and draws it. Message routes are kept from the previous frame where the layout is the same.
-    pub fn redraw(&mut self, frame: &Frame, circle: Option<&Circle>, view: &View) -> DisplayList {
-        self.update_for(frame, circle.is_some(), view);
-        self.draw(frame, circle, view)
+    pub fn redraw(&mut self, frame: &Frame, view: &View) -> DisplayList {
+        self.update_for(frame, view);
+        self.draw(frame, view)
     }
 
     /// Draws the frame that this layout was computed for.
-    pub fn draw(&self, frame: &Frame, circle: Option<&Circle>, view: &View) -> DisplayList {
+    pub fn draw(&self, frame: &Frame, view: &View) -> DisplayList {
         let layers = match &self.composed {
             Some(composed) => composed.layers(frame, view),
-            None => self.network(frame, circle, view),
+            None => self.network(frame, view),
         };
         let label = word!(view.lang, "Cluster: nodes, clients and messages", "集群：节点、客户端与消息");
         let shot = frame.annotations.traffic.shot.as_ref();
@@ -76,44 +67,22 @@ impl StageLayout {
     }
 
     /// The layers of a stage that shows the network.
-    fn network(&self, frame: &Frame, circle: Option<&Circle>, view: &View) -> Vec<Layer> {
+    fn network(&self, frame: &Frame, view: &View) -> Vec<Layer> {
         let stage = &frame.stage;
-        let (mut layers, mut labels) = match (self.ring, circle, &self.arrangement) {
-            (_, _, Some(arrangement)) => (Vec::new(), arrangement.labels()),
-            (Some(ring), Some(circle), _) => {
-                let occupied: Vec<_> = self.occupied().collect();
-                (
-                    ring.layers(circle, &view.known_revisions),
-                    ring.labels(circle, &stage.parties, view, &occupied),
-                )
-            }
-            _ => Default::default(),
-        };
-        if !frame.annotations.zones.is_empty() {
-            let (behind, names) = zones::zones(self, frame);
-            layers.push(Layer::new("zones", behind));
-            labels.extend(names);
-        }
         let mut messages = self.messages(&stage.messages, view);
-        let mut timers = Layer::new("timers", parties::timers(self, stage, circle));
+        let mut timers = Layer::new("timers", parties::timers(self, stage));
         for layer in [&mut messages, &mut timers] {
             screen_time::retime(&mut layer.items, &frame.annotations.traffic);
         }
-        labels.extend(view.partition_line.map(marks::partition_line));
         // Messages are behind all text, so they cannot hide a label even where no free route exists.
-        layers.extend([
+        vec![
             Layer::new("links", links::links(self, stage)),
             Layer::new("quorums", links::quorums(self, stage, &frame.annotations.quorum_names)),
             Layer { animated: true, dense: messages.dense, ..timers },
             messages,
-            Layer::new("parties", parties::parties(self, frame, circle, view)),
-            Layer::new("labels", labels),
+            Layer::new("parties", parties::parties(self, frame, view)),
+            Layer::new("labels", Vec::from_iter(view.partition_line.map(marks::partition_line))),
             Layer::new("legend", legend::legend(self, frame, view.lang)),
-        ]);
-        if let Some(cells) = frame.annotations.grid() {
-            layers.push(Layer::new("grid", grid::grid(self, cells)));
-        }
-        layers.extend(composed::insets::layers(self, frame, view));
-        layers
+        ]
     }
 }

@@ -7,7 +7,6 @@ use super::glyphs::{self, ORIGIN, SMALL, label};
 use super::layout::{StageLayout, Status};
 use super::marks::perimeter;
 use crate::area::Area;
-use crate::circle::Circle;
 use crate::frame::Frame;
 use crate::kit::picture::Label;
 use crate::list::{Font, Item};
@@ -23,15 +22,6 @@ pub(super) const LABELLED_MIN: f64 = 12.0;
 pub(super) const TIMER_MIN: f64 = 7.0;
 /// The least half height of a node with the initial of its role.
 pub(super) const INITIAL_MIN: f64 = 20.0;
-
-/// A running node that appears on the hash ring has the colour of its ranges.
-fn tone(party: &Party, circle: Option<&Circle>) -> Tone {
-    let on_ring = party.address.node().zip(circle).filter(|(node, circle)| {
-        let members = &circle.placed.members;
-        party.up && (members.now.contains(node) || members.then.contains(node))
-    });
-    on_ring.map_or(party.tone, |(node, circle)| circle.placed.tone(node))
-}
 
 /// The party; if it has crashed, with the state that it would recover.
 fn with_durable_state<'a>(party: &'a Party, frame: &Frame, lang: Lang) -> Cow<'a, Party> {
@@ -57,88 +47,75 @@ fn with_durable_state<'a>(party: &'a Party, frame: &Frame, lang: Lang) -> Cow<'a
     })
 }
 
-pub(super) fn parties(
-    layout: &StageLayout,
-    frame: &Frame,
-    circle: Option<&Circle>,
-    view: &View,
-) -> Vec<Item> {
+pub(super) fn parties(layout: &StageLayout, frame: &Frame, view: &View) -> Vec<Item> {
     let cut_off = view.partition_line.map(|line| layout.minority(line)).unwrap_or_default();
     let violator = frame.annotations.violation.as_ref().and_then(|violation| violation.party);
-    let draw = |party: &Party| {
-        let party = &*with_durable_state(party, frame, view.lang);
-        let (address, slot, tone) = (party.address, layout.slot(party.address)?, tone(party, circle));
-        let body = Area { centre: ORIGIN, ..slot.body };
-        let (is_client, violates) = (address.node().is_none(), violator == Some(address));
-        let is_selected = view.selection == Some(Selection::Party(address));
-        let (is_acting, is_pointed) = (view.acting == Some(address), view.highlighted.contains(&address));
+    let draw =
+        |party: &Party| {
+            let party = &*with_durable_state(party, frame, view.lang);
+            let (address, slot, tone) = (party.address, layout.slot(party.address)?, party.tone);
+            let body = Area { centre: ORIGIN, ..slot.body };
+            let (is_client, violates) = (address.node().is_none(), violator == Some(address));
+            let is_selected = view.selection == Some(Selection::Party(address));
+            let (is_acting, is_pointed) = (view.acting == Some(address), view.highlighted.contains(&address));
 
-        let rim =
-            if is_client || layout.arrangement.is_some() { 3.0 } else { (body.half.1 * 0.6).clamp(4.0, 8.5) };
-        let halo = match party.tone {
-            _ if violates => Some((Paint::Bad, 0.45)),
-            Tone::Leader => Some((Paint::Amber, 0.34)),
-            Tone::Contender | Tone::Bad => Some((Paint::line(party.tone), 0.13)),
-            _ => None,
-        };
-        let mut items = Vec::with_capacity(6);
-        items.extend(
-            halo.map(|(paint, opacity)| {
+            let rim = if is_client { 3.0 } else { (body.half.1 * 0.6).clamp(4.0, 8.5) };
+            let halo = match party.tone {
+                _ if violates => Some((Paint::Bad, 0.45)),
+                Tone::Leader => Some((Paint::Amber, 0.34)),
+                Tone::Contender | Tone::Bad => Some((Paint::line(party.tone), 0.13)),
+                _ => None,
+            };
+            let mut items = Vec::with_capacity(6);
+            items.extend(halo.map(|(paint, opacity)| {
                 body.grown(rim - 1.5).item().key("halo").fill(paint).opacity(opacity)
-            }),
-        );
-        let ring = body.grown(rim).item().class("ring");
-        items.push(match () {
-            () if is_selected => ring.stroke(Paint::Ink, 2.0),
-            () if is_pointed => ring.stroke(Paint::Ink, 3.0),
-            () if is_acting => ring.stroke(Paint::Cursor, 2.0),
-            () => ring,
-        });
-        let shape = body.item().class("body").fill(Paint::soft(tone)).stroke(Paint::line(tone), 1.8);
-        items.push(match () {
-            () if cut_off.contains(&address) => shape.stroke(Paint::Bad, 1.8).dash(6.0, 4.0),
-            () if !party.up => shape.dash(3.5, 4.5),
-            () if party.paused => shape.fill(Paint::Soft).dash(10.0, 4.0),
-            () => shape,
-        });
-        let mut description = party.description.clone();
-        if let Some(arrangement) = &layout.arrangement {
-            let (contents, more) = arrangement.contents(party, body, frame, view.lang);
-            items.extend(contents);
-            description += &more;
-        } else if body.half.1 >= LABELLED_MIN {
-            items.extend(inscription(
-                party,
-                frame.annotations.given_name(address),
-                body,
-                layout.detail.status,
-            ));
-            items.extend(annex::annex(party, slot, &layout.detail));
-        }
-        if body.half.1 >= LABELLED_MIN {
-            let badge_has_lock = party.badge.is_some() && layout.detail.rows > 0;
-            items.extend(markers(party, body, Paint::line(tone), badge_has_lock, violates, view.lang));
-        }
-        let mut name = description.clone();
-        if items.iter().any(|item| item.key == "tail") {
-            let cells: Vec<&str> = party.tail.iter().map(|cell| cell.text.as_str()).collect();
-            name += &say!(view.lang, "; log: {}", "；日志：{}", cells.join(", "));
-        }
-        let name = super::accessible_name::spoken(&name, &items);
-        let flags = [
-            (is_client, "is-client"),
-            (!party.up, "is-down"),
-            (party.paused, "is-paused"),
-            (is_selected, "is-selected"),
-            (is_acting, "is-here"),
-            (is_pointed, "is-pointed"),
-        ];
-        let group = Item::group(items)
-            .at(slot.body.centre)
-            .key(address.to_string())
-            .class(glyphs::class("party", tone, &flags));
-        Some(group.target(Selection::Party(address), name, is_selected).tooltip(description))
-    };
+            }));
+            let ring = body.grown(rim).item().class("ring");
+            items.push(match () {
+                () if is_selected => ring.stroke(Paint::Ink, 2.0),
+                () if is_pointed => ring.stroke(Paint::Ink, 3.0),
+                () if is_acting => ring.stroke(Paint::Cursor, 2.0),
+                () => ring,
+            });
+            let shape = body.item().class("body").fill(Paint::soft(tone)).stroke(Paint::line(tone), 1.8);
+            items.push(match () {
+                () if cut_off.contains(&address) => shape.stroke(Paint::Bad, 1.8).dash(6.0, 4.0),
+                () if !party.up => shape.dash(3.5, 4.5),
+                () if party.paused => shape.fill(Paint::Soft).dash(10.0, 4.0),
+                () => shape,
+            });
+            let description = party.description.clone();
+            if body.half.1 >= LABELLED_MIN {
+                items.extend(inscription(
+                    party,
+                    frame.annotations.given_name(address),
+                    body,
+                    layout.detail.status,
+                ));
+                items.extend(annex::annex(party, slot, &layout.detail));
+                let badge_has_lock = party.badge.is_some() && layout.detail.rows > 0;
+                items.extend(markers(party, body, Paint::line(tone), badge_has_lock, violates, view.lang));
+            }
+            let mut name = description.clone();
+            if items.iter().any(|item| item.key == "tail") {
+                let cells: Vec<&str> = party.tail.iter().map(|cell| cell.text.as_str()).collect();
+                name += &say!(view.lang, "; log: {}", "；日志：{}", cells.join(", "));
+            }
+            let name = super::accessible_name::spoken(&name, &items);
+            let flags = [
+                (is_client, "is-client"),
+                (!party.up, "is-down"),
+                (party.paused, "is-paused"),
+                (is_selected, "is-selected"),
+                (is_acting, "is-here"),
+                (is_pointed, "is-pointed"),
+            ];
+            let group = Item::group(items)
+                .at(slot.body.centre)
+                .key(address.to_string())
+                .class(glyphs::class("party", tone, &flags));
+            Some(group.target(Selection::Party(address), name, is_selected).tooltip(description))
+        };
     frame.stage.parties.iter().filter_map(draw).collect()
 }
 
@@ -210,16 +187,12 @@ fn markers(
     items
 }
 
-pub(super) fn timers(layout: &StageLayout, stage: &Stage, circle: Option<&Circle>) -> Vec<Item> {
+pub(super) fn timers(layout: &StageLayout, stage: &Stage) -> Vec<Item> {
     let draw = |party: &Party| {
         let timer = party.timer?;
         let body = layout.slot(party.address).filter(|slot| slot.body.half.1 >= TIMER_MIN)?.body;
-        let (offset, width) = match () {
-            () if layout.arrangement.is_some() => (2.2, 1.5),
-            () if body.half.1 > 17.0 => (4.5, 3.0),
-            () => (3.5, 2.0),
-        };
-        let paint = if party.paused { Paint::Absent } else { Paint::line(tone(party, circle)) };
+        let (offset, width) = if body.half.1 > 17.0 { (4.5, 3.0) } else { (3.5, 2.0) };
+        let paint = if party.paused { Paint::Absent } else { Paint::line(party.tone) };
         let item =
             Item::path(perimeter(body.grown(offset))).key(format!("t{}", party.address)).class("timer");
         Some(item.stroke(paint, width).round().motion(Motion::new(

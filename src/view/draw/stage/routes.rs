@@ -22,9 +22,6 @@ const LENGTH_MIN: f64 = 14.0;
 
 /// The waypoints of a message, from the edge of its sender to the edge of its receiver.
 pub(super) fn route(layout: &StageLayout, from: &Slot, to: &Slot) -> Vec<Point> {
-    if let Some(arrangement) = &layout.arrangement {
-        return arrangement.route(from, to);
-    }
     let radius = layout.message_radius();
     if from.address == to.address {
         let middle = (layout.room.0 / 2.0 + 1.0, layout.room.1 / 2.0);
@@ -111,9 +108,9 @@ impl Link<'_> {
 
     /// The cost of a message at this position. Grazing the box of a text is cheap, because text rarely fills it.
     fn penalty(&self, disc: Area) -> usize {
-        let StageLayout { ring, nodes, clients, .. } = self.layout;
+        let StageLayout { nodes, clients, .. } = self.layout;
         let slots = || nodes.iter().chain(clients);
-        let text = slots().filter_map(|slot| slot.annex).chain(ring.map(|ring| ring.summary_area()));
+        let text = slots().filter_map(|slot| slot.annex);
         let depths = text.map(|area| (-area.gap(disc)).ceil() as usize);
         depths.map(|depth| depth * depth).sum::<usize>()
             + BODY_PENALTY * usize::from(slots().any(|slot| slot.body.gap(disc) < BODY_CLEARANCE))

@@ -82,8 +82,10 @@ impl<P: Portray> Fact<P> for Generic<P> {
                 let clauses = Vec::from_iter(earlier.iter().map(|(command, response)| {
                     let sent = Intervention::Command { client: ClientId(0), command: command.clone() };
                     let command = shortened(P::command_text(command), P::move_label(&sent, plain));
-                    let response =
-                        shortened(narration::answer::<P>(response, &lang), P::answer_outcome(response, plain));
+                    let response = shortened(
+                        narration::answer::<P>(response, &lang),
+                        P::answer_outcome(response, plain),
+                    );
                     say!(lang, "“{command}” was answered ({response})", "“{command}”得到了响应（{response}）")
                 }));
                 let clauses = clauses.join(word!(lang, ", ", "，"));

@@ -107,7 +107,9 @@ impl<'a, P: Portray> Judge<'a, P> {
     }
 
     fn damages_disk(&self) -> bool {
-        self.actions.iter().any(|it| matches!(it, Intervention::LoseDisk { .. } | Intervention::CorruptTail { .. }))
+        self.actions
+            .iter()
+            .any(|it| matches!(it, Intervention::LoseDisk { .. } | Intervention::CorruptTail { .. }))
     }
 
     /// Repairs the faults that a fact blames on a fork, and looks whether the fact is still there.
@@ -298,7 +300,8 @@ impl<'a, P: Portray> Judge<'a, P> {
 
     fn verdict(mut self) -> Verdict {
         let (step, judgment) = self.judgment();
-        let Worded { label, outcome, caption, explanation, parties } = judgment.worded(self.damages_disk(), self.names);
+        let Worded { label, outcome, caption, explanation, parties } =
+            judgment.worded(self.damages_disk(), self.names);
         let request = self.ahead.awaited.as_ref().map(|awaited| awaited.at(step));
         Verdict {
             step,

@@ -146,7 +146,8 @@ impl<P: Portray> Judgment<P> {
             let is_needed = at == 0 || note.kind == Kind::Intact;
             caption.extend(long.filter(fits).or(short.filter(|it| is_needed || fits(it))).map(Span::plain));
         }
-        let unchanged = self.others.iter().find(|it| matches!(it.any().downcast_ref(), Some(Generic::<P>::Unchanged)));
+        let unchanged =
+            self.others.iter().find(|it| matches!(it.any().downcast_ref(), Some(Generic::<P>::Unchanged)));
         let label = unchanged.map_or(about.label, |it| words(it).label);
         Worded {
             label: phrase(names, &|_| label.clone()),

@@ -19,7 +19,9 @@ impl ReplacedRun {
         let last =
             referee.and_then(|referee| Some(referee.label(referee.moves_from(self.own.from).pop()?, lang)));
         let label = match last {
-            Some(last) => say!(lang, "Bring back the run that ended with “{last}”", "找回以“{last}”结束的运行"),
+            Some(last) => {
+                say!(lang, "Bring back the run that ended with “{last}”", "找回以“{last}”结束的运行")
+            }
             None => say!(lang, "Bring back your other setup", "找回你的另一组设置"),
         };
         Button::new(label, Press::BringBack)

@@ -68,7 +68,12 @@ impl Fault {
     }
 
     /// [`Fault::described`] for nodes in different states. `otherwise` is the state of one without a fault.
-    pub fn itemized(nodes: NodeSet, faults: &[Fault], otherwise: &str, names: &dyn Names) -> (String, &'static str) {
+    pub fn itemized(
+        nodes: NodeSet,
+        faults: &[Fault],
+        otherwise: &str,
+        names: &dyn Names,
+    ) -> (String, &'static str) {
         let lang = names.lang();
         let item = |node| {
             let state = match faults.iter().find(|fault| fault.node() == node) {

@@ -71,22 +71,18 @@ impl Setup {
 }
 
 fn option(name: &str, label: Option<&str>, value: &Value, lang: Lang) -> String {
-    let is_duration = name.split('_').any(|word| word == "us");
     let value = match value {
         Value::Bool(true) => word!(lang, "on", "开").to_owned(),
         Value::Bool(false) => word!(lang, "off", "关").to_owned(),
         Value::Null => word!(lang, "none", "无").to_owned(),
         Value::String(choice) => choice.replace('_', " "),
-        Value::Number(number) => match number.as_u64().filter(|_| is_duration) {
+        Value::Number(number) => match number.as_u64().filter(|_| crate::settings::is_duration(name)) {
             Some(us) => crate::lang::time(us, lang),
             None => number.to_string(),
         },
         _ => word!(lang, "custom", "自定义").to_owned(),
     };
-    // The value has its own unit.
     let label = label.unwrap_or(name);
-    let label =
-        [", µs", "（µs"].iter().find_map(|unit| label.split_once(unit)).map_or(label, |(name, _)| name);
     say!(lang, "{label} = {value}", "{label} = {value}")
 }
 

@@ -14,6 +14,8 @@ export interface RuleTopic {
     title: string;
     /** The names of the rules, in display order. */
     rules: string[];
+    /** Whether these are the rules that a class needs. A later topic may name them again. */
+    is_basic: boolean;
 }
 
 /** A word or phrase that a condition can contain. */

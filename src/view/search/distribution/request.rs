@@ -164,6 +164,12 @@ fn form_of(
             None if path == "nodes" => word!(lang, "Nodes", "节点数"),
             None => word!(lang, "Clients", "客户端数"),
         };
+        let is_duration = settings::is_duration(&path);
+        let label = if is_duration {
+            crate::say!(lang, "{label}, µs", "{label}（µs）")
+        } else {
+            label.to_owned()
+        };
         let value = match value {
             SettingValue::Figure(number) => json!(number),
             SettingValue::Switch(is_on) => json!(is_on),

@@ -154,6 +154,7 @@ impl Page {
     async fn repaint_crowd(&mut self, now_ms: f64) {
         let Some(run) = &self.run else { return };
         if self.mode != Mode::Watch
+            && self.shot.annotations.picture.is_none()
             && self.pacing.next_crowd(now_ms)
             && let Some(messages) = run.traffic().await
         {

@@ -453,7 +453,11 @@ impl Page {
     pub(super) async fn refresh_all(&mut self) {
         let lang = self.ui.lang;
         let Some(run) = &self.run else { return };
-        run.set_layouts(if self.mode == Mode::Watch { Layouts::Picture } else { Layouts::Network });
+        run.set_layouts(if self.mode == Mode::Watch {
+            Layouts::Picture
+        } else {
+            Layouts::PictureUnlessLarge
+        });
         run.set_beats((self.mode == Mode::Watch).then_some(lang)).await;
         self.shot.forget_story();
         self.shot.refresh_stage(run, lang).await;
@@ -488,7 +492,7 @@ impl Page {
 
     /// The speed that the reader has chosen for runs. `None` leaves it to the next run's protocol.
     pub(super) fn slowdown(&self) -> Option<u32> {
-        let initial = crate::scene::player::initial_slowdown(self.shot.annotations.shows_load());
+        let initial = crate::scene::player::initial_slowdown(self.shot.annotations.shows_load);
         self.run.as_ref().map(|run| run.state().slowdown).filter(|slowdown| ![0, initial].contains(slowdown))
     }
 

@@ -74,7 +74,7 @@ impl Page {
             parties.map(|party| (party.address, self.shot.name(party.address, ui.lang))).collect::<Names>()
         });
         let normal_slowdown =
-            is_watching.then(|| crate::scene::player::initial_slowdown(self.shot.annotations.shows_load()));
+            is_watching.then(|| crate::scene::player::initial_slowdown(self.shot.annotations.shows_load));
         let transport = html! {
             <Transport ui={ui.clone()} figures={self.shot.figures} tape={self.shot.tape.clone()}
                 branches={self.shot.branches.clone()} deeds={self.shot.deeds.len()} motion={self.motion.clone()}
@@ -194,7 +194,7 @@ impl Page {
         html! {
             <StageView ui={self.ui.clone()} {frame} circle={self.shot.circle.clone().filter(|_| is_clear)} {selection} here={self.shot.here().filter(|_| is_clear)}
                 is_playing={self.shot.figures.playing} motion={self.motion.clone()} colours={self.colours.clone()}
-                composed={self.mode == Mode::Watch} />
+                is_watch={self.mode == Mode::Watch} />
         }
     }
 

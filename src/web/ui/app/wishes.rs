@@ -65,7 +65,8 @@ impl Page {
     /// Pauses while the reader chooses an intervention. If they choose none, playback continues.
     async fn interrupt(&mut self) {
         if let Some(run) = self.run.as_ref().filter(|run| run.is_moving()) {
-            self.resumption = Some(if run.is_playing() { Ask::Player(Command::Play) } else { Ask::Next { forward: true } });
+            self.resumption =
+                Some(if run.is_playing() { Ask::Player(Command::Play) } else { Ask::Next { forward: true } });
         }
         self.command(Command::Pause).await;
     }
@@ -76,7 +77,12 @@ impl Page {
         if !matches!(ask, Ask::DiagramMoved | Ask::Say(_) | Ask::Hush(_)) {
             self.menu = None;
             // A menu can lead to a dialog, which the reader may still cancel.
-            let is_choosing = matches!(ask, Ask::Player(Command::Select(Some(_))) | Ask::Menu(..) | Ask::Dialog(Dialog::Partition | Dialog::Command(_)));
+            let is_choosing = matches!(
+                ask,
+                Ask::Player(Command::Select(Some(_)))
+                    | Ask::Menu(..)
+                    | Ask::Dialog(Dialog::Partition | Dialog::Command(_))
+            );
             let cancels = ask == Ask::Close && (had_menu || self.dialog.is_some());
             if let Some(resumption) = self.resumption.take_if(|_| !is_choosing).filter(|_| cancels) {
                 self.dialog = None;

@@ -8,14 +8,14 @@ use wasm_bindgen::JsCast;
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
-use super::{DialogFrame, on_submit, value};
+use super::{DialogFrame, figures, on_submit, value};
 use crate::scene::Lang;
 use crate::scene::option_group::OptionGroup;
-use crate::scene::settings::{Setting, SettingValue};
+use crate::scene::settings::{Setting, SettingValue, is_duration};
 use crate::ui::ask::{Ask, Ui};
 use crate::ui::option_names::{Labels, with_plain_names};
 use crate::wire::WrongSetting;
-use crate::word;
+use crate::{say, word};
 
 /// What the dialog is drawn from.
 #[derive(Properties, PartialEq)]
@@ -39,57 +39,61 @@ pub(crate) struct SetupProps {
 pub(crate) fn SetupDialog(props: &SetupProps) -> Html {
     let (ui, lang) = (&props.ui, props.ui.lang);
     let known = &props.known;
-    let typed = use_state(BTreeMap::<String, SettingValue>::new);
-    let unreadable = use_state(BTreeMap::<String, String>::new);
+    // The text of each changed field, with its value if it can be read. A number keeps its text, so that "1." stays.
+    let typed = use_state(BTreeMap::<String, (String, Option<SettingValue>)>::new);
+    let changes: Option<Vec<Setting>> = typed
+        .iter()
+        .map(|(path, (_, value))| Some(Setting { path: path.clone(), value: value.clone()? }))
+        .collect();
+    let is_readable = changes.is_some();
     let onsubmit = {
-        let (ui, typed, unreadable) = (ui.clone(), typed.clone(), unreadable.clone());
-        on_submit(move || {
-            if unreadable.is_empty() {
-                let changes = typed.iter();
-                let changes =
-                    changes.map(|(path, value)| Setting { path: path.clone(), value: value.clone() });
-                ui.ask(Ask::Rebuild(changes.collect()));
-            }
-        })
+        let ui = ui.clone();
+        on_submit(move || changes.iter().for_each(|changes| ui.ask(Ask::Rebuild(changes.clone()))))
     };
     let set = {
-        let (typed, unreadable) = (typed.clone(), unreadable.clone());
-        move |path: &str, value: Result<SettingValue, String>| {
-            let (mut good, mut bad) = ((*typed).clone(), (*unreadable).clone());
-            match value {
-                Ok(value) => {
-                    bad.remove(path);
-                    good.insert(path.to_owned(), value);
-                }
-                Err(text) => {
-                    bad.insert(path.to_owned(), text);
-                }
-            }
-            typed.set(good);
-            unreadable.set(bad);
+        let typed = typed.clone();
+        move |path: &str, text: String, value: Option<SettingValue>| {
+            let mut all = (*typed).clone();
+            all.insert(path.to_owned(), (text, value));
+            typed.set(all);
         }
     };
     let field = |setting: &Setting| {
         let path = &setting.path;
-        let value = typed.get(path).unwrap_or(&setting.value);
-        let wrong = match unreadable.get(path) {
-            Some(_) => Some(word!(lang, "Enter an integer.", "请输入整数。").to_owned()),
-            None => problems(&props.wrong, path, &props.labels, lang),
+        let (text, value) = typed.get(path).cloned().unzip();
+        let wrong = match value {
+            Some(None) if is_duration(path) => {
+                Some(word!(lang, "Enter a number of milliseconds.", "请输入毫秒数。").to_owned())
+            }
+            Some(None) => Some(word!(lang, "Enter an integer.", "请输入整数。").to_owned()),
+            _ => problems(&props.wrong, path, &props.labels, lang),
         };
-        let text = unreadable.get(path).cloned();
-        row(path, value, text, wrong, set.clone(), &props.labels)
+        let value = value.flatten().unwrap_or_else(|| setting.value.clone());
+        row(path, &value, text, wrong, set.clone(), &props.labels, lang)
     };
     let is_field = |setting: &Setting, name: &String| setting.path.strip_prefix("options.") == Some(name);
     let is_grouped =
         |setting| props.groups.iter().flat_map(|group| &group.fields).any(|name| is_field(setting, name));
-    let ungrouped = known.iter().filter(|setting| !is_grouped(setting));
+    let basics = props.groups.iter().find(|group| group.is_basic);
+    let (cluster, ungrouped): (Vec<_>, Vec<_>) = known
+        .iter()
+        .filter(|setting| !is_grouped(setting))
+        .partition(|setting| !setting.path.starts_with("options."));
+    let members = |group: &OptionGroup| {
+        Vec::from_iter(
+            group.fields.iter().filter_map(|name| known.iter().find(|setting| is_field(setting, name))),
+        )
+    };
+    let (first, folded) = match basics {
+        Some(basics) => ([cluster, members(basics)].concat(), ungrouped),
+        None => ([cluster, ungrouped].concat(), Vec::new()),
+    };
+    let has_folded_error = props.wrong.iter().any(|wrong| folded.iter().any(|it| it.path == wrong.path));
     let group = |group: &OptionGroup| {
-        let members =
-            group.fields.iter().filter_map(|name| known.iter().find(|setting| is_field(setting, name)));
         html! {
             <fieldset class="settings-group">
                 <legend>{ group.heading.clone() }</legend>
-                <div class="settings">{ for members.map(&field) }</div>
+                <div class="settings">{ for members(group).into_iter().map(&field) }</div>
             </fieldset>
         }
     };
@@ -102,8 +106,14 @@ pub(crate) fn SetupDialog(props: &SetupProps) -> Html {
     html! {
         <DialogFrame ui={ui.clone()} title={word!(lang, "Cluster setup", "集群配置")}>
             <form class="conditions" {onsubmit}>
-                <div class="settings">{ for ungrouped.map(&field) }</div>
-                { for props.groups.iter().map(group) }
+                <div class="settings">{ for first.into_iter().map(&field) }</div>
+                if !folded.is_empty() {
+                    <details class="more-settings" open={has_folded_error}>
+                        <summary>{ say!(lang, "{} more options", "另外 {} 个选项", folded.len()) }</summary>
+                        <div class="settings">{ for folded.into_iter().map(&field) }</div>
+                    </details>
+                }
+                { for props.groups.iter().filter(|it| !it.is_basic).map(group) }
                 for other in others {
                     <p class="wrong" role="alert">{ with_plain_names(&other.text_with_name, &props.labels) }</p>
                 }
@@ -113,7 +123,7 @@ pub(crate) fn SetupDialog(props: &SetupProps) -> Html {
                     "运行将以相同的种子重新开始。网络、磁盘与客户端在“环境”中设置，可随时更改。") }</p>
                 <div class="button-row">
                     <button type="button" class="boxed" onclick={ui.on(Ask::Close)}>{ word!(lang, "Cancel", "取消") }</button>
-                    <button type="submit" class="strong" disabled={!unreadable.is_empty()}>{ word!(lang, "Start the run", "开始运行") }</button>
+                    <button type="submit" class="strong" disabled={!is_readable}>{ word!(lang, "Start the run", "开始运行") }</button>
                 </div>
             </form>
         </DialogFrame>
@@ -132,36 +142,48 @@ fn row(
     value_now: &SettingValue,
     text: Option<String>,
     wrong: Option<String>,
-    set: impl Fn(&str, Result<SettingValue, String>) + 'static,
+    set: impl Fn(&str, String, Option<SettingValue>) + 'static,
     labels: &Labels,
+    lang: Lang,
 ) -> Html {
     let name = path.rsplit('.').next().unwrap_or(path).to_owned();
     let id = format!("setting-{name}");
     let wrong_id = format!("{id}-wrong");
     let described = wrong.is_some().then(|| wrong_id.clone());
-    let path = path.to_owned();
+    let (path, is_time) = (path.to_owned(), is_duration(path));
     let input = match value_now {
         SettingValue::Switch(on) => {
             let onchange = Callback::from(move |event: Event| {
                 let input = event.target().and_then(|target| target.dyn_into::<HtmlInputElement>().ok());
-                set(&path, Ok(SettingValue::Switch(input.is_some_and(|input| input.checked()))));
+                set(
+                    &path,
+                    String::new(),
+                    Some(SettingValue::Switch(input.is_some_and(|input| input.checked()))),
+                );
             });
             html! { <input id={id.clone()} type="checkbox" checked={*on} {onchange} aria-describedby={described} /> }
         }
         SettingValue::Figure(figure) => {
             let oninput = Callback::from(move |event: InputEvent| {
                 let text = value(&event);
-                set(&path, text.trim().parse().map(SettingValue::Figure).map_err(|_| text));
+                let number = match is_time {
+                    true => {
+                        figures::decimal(&text).filter(|ms| *ms >= 0.0).map(|ms| (ms * 1000.0).round() as u64)
+                    }
+                    false => text.trim().parse().ok(),
+                };
+                set(&path, text, number.map(SettingValue::Figure));
             });
-            let shown = text.unwrap_or_else(|| figure.to_string());
+            let shown =
+                text.unwrap_or_else(|| if is_time { figures::ms(*figure) } else { figure.to_string() });
             html! {
-                <input id={id.clone()} type="text" inputmode="numeric" autocomplete="off" value={shown} {oninput}
+                <input id={id.clone()} type="text" inputmode={if is_time { "decimal" } else { "numeric" }} autocomplete="off" value={shown} {oninput}
                     aria-invalid={wrong.is_some().then_some("true")} aria-describedby={described} />
             }
         }
         SettingValue::Word(word) => {
             let oninput = Callback::from(move |event: InputEvent| {
-                set(&path, Ok(SettingValue::Word(value(&event))));
+                set(&path, value(&event), Some(SettingValue::Word(value(&event))));
             });
             html! {
                 <input id={id.clone()} type="text" autocomplete="off" value={word.clone()} {oninput}
@@ -170,15 +192,17 @@ fn row(
         }
     };
     let label = match labels.get(&name) {
+        Some(plain) if is_time => html! { say!(lang, "{plain}, ms", "{plain}（ms）") },
         Some(plain) => html! { plain.clone() },
         None => html! { <code>{ name.replace('_', "_\u{200b}") }</code> },
     };
+    let is_labeled = labels.contains_key(&name);
     let switch = matches!(value_now, SettingValue::Switch(_));
     let code = name.ends_with("query").then_some("is-code");
     html! {
         <div class={classes!("field", switch.then_some("switch"), code)}>
             <label for={id} title={name}>{ label }</label>
-            <span class="field-input">{ input }</span>
+            <span class="field-input">{ input }if is_time && !is_labeled { <span class="unit">{ "ms" }</span> }</span>
             if let Some(wrong) = wrong { <span class="wrong" id={wrong_id}>{ wrong }</span> }
         </div>
     }

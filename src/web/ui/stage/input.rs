@@ -79,7 +79,7 @@ impl Input {
     }
 
     fn key_at(&self, point: Point) -> Option<u64> {
-        self.with(|picture, _| picture.layout.key_at(picture.inputs.circle.as_ref()?, point))
+        self.with(|picture, _| picture.layout.key_at(point))
     }
 
     fn select(&self, selection: Selection) {

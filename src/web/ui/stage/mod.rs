@@ -53,8 +53,8 @@ pub(crate) struct StageProps {
     pub motion: Shared<Motion>,
     /// The colours, for the canvas.
     pub colours: Rc<Colours>,
-    /// Whether to show the system's own picture, which may be taller than the frame.
-    pub composed: bool,
+    /// Whether the picture has its own controls. Inspect has them around it.
+    pub is_watch: bool,
 }
 
 /// The stage.
@@ -70,8 +70,8 @@ pub(crate) fn StageView(props: &StageProps) -> Html {
 
     let mut view = View::new(room.width, room.height, props.ui.lang);
     (view.selection, view.acting) = (props.selection, props.here);
-    view.composed = props.composed;
-    view.has_controls = true;
+    (view.composed, view.has_controls) = (true, props.is_watch);
+    view.moves_messages = props.is_playing && !props.is_watch;
     if let Some(said) =
         props.frame.annotations.commentary.as_ref().filter(|it| !it.caption.is_empty() || it.why.is_some())
     {
@@ -83,7 +83,6 @@ pub(crate) fn StageView(props: &StageProps) -> Html {
     (view.partition_line, view.hovered_key) = (*drag, *hovered_key);
     let inputs = Inputs {
         frame: props.frame.clone(),
-        circle: props.circle.clone(),
         view,
         colours: Rc::clone(&props.colours),
         is_playing: props.is_playing,
@@ -120,14 +119,13 @@ pub(crate) fn StageView(props: &StageProps) -> Html {
         pressed,
         drag,
         hovered_key,
-        is_watch: props.composed,
+        is_watch: props.is_watch,
     });
     html! {
-        <div class={classes!("stage-frame", props.composed.then_some("is-composed"))} ref={input.frame.clone()} onfocusin={on(&input, Input::focus_in)}>
+        <div class={classes!("stage-frame", (props.is_watch || props.frame.annotations.picture.is_some()).then_some("is-composed"))} ref={input.frame.clone()} onfocusin={on(&input, Input::focus_in)}>
             if let Some(circle) = &props.circle {
                 <KeySlider ui={props.ui.clone()} circle={circle.clone()} {selection} node={input.slider.clone()} />
             }
-            <div class="stills" aria-hidden="true" />
             <svg class="stage-back" fill="none" aria-hidden="true" />
             <canvas class="moving is-empty" aria-hidden="true" />
             <svg {class} fill="none" role="listbox" onkeydown={on(&input, Input::key_down)}

@@ -6,7 +6,6 @@ use web_sys::Element;
 
 use super::follow::Follower;
 use super::surface::Surface;
-use crate::scene::circle::Circle;
 use crate::scene::draw::{Frame, StageLayout, View};
 use crate::scene::model::Message;
 use crate::ui::colours::Colours;
@@ -15,7 +14,6 @@ use crate::ui::colours::Colours;
 #[derive(Clone, PartialEq, Default)]
 pub(super) struct Inputs {
     pub frame: Frame,
-    pub circle: Option<Rc<Circle>>,
     pub view: View,
     pub colours: Rc<Colours>,
     pub is_playing: bool,
@@ -43,17 +41,10 @@ impl Picture {
         })
     }
 
-    pub(super) fn show(&mut self, mut inputs: Inputs) {
-        let Inputs { frame, circle, view, colours, is_playing } = &mut inputs;
-        let old = &self.inputs;
-        if *colours == old.colours && (view.width, view.height) == (old.view.width, old.view.height) {
-            view.known_revisions =
-                self.surface.list().layers.iter().filter_map(|layer| layer.revision).collect();
-        }
-        let traffic = self.traffic.take().filter(|_| Rc::ptr_eq(&frame.stage, &old.frame.stage));
-        self.layout.update_for(frame, circle.is_some(), view);
-        let list = self.layout.draw(frame, circle.as_deref(), view);
-        self.surface.show(list, &view.known_revisions, colours, *is_playing);
+    pub(super) fn show(&mut self, inputs: Inputs) {
+        let Inputs { frame, view, colours, is_playing } = &inputs;
+        let traffic = self.traffic.take().filter(|_| Rc::ptr_eq(&frame.stage, &self.inputs.frame.stage));
+        self.surface.show(self.layout.redraw(frame, view), colours, *is_playing);
         self.follower.follow(&self.surface, frame, view);
         self.inputs = inputs;
         if let Some(messages) = traffic {

@@ -1,6 +1,6 @@
 //! Shows a display list, choosing SVG elements or a canvas for each layer.
 //!
-//! From back to front: a canvas per dense still layer, an `<svg>` with the layers behind the first animated one, a canvas
+//! From back to front: an `<svg>` with the layers behind the first animated one, a canvas
 //! for animated layers (while the run plays, or when they are dense), and an `<svg>` with the rest.
 
 use std::rc::Rc;
@@ -14,34 +14,20 @@ use crate::scene::Selection;
 use crate::scene::draw::{DisplayList, Item, Layer};
 use crate::ui::canvas::{Canvas, Sketch};
 use crate::ui::colours::Colours;
-use crate::ui::dom::{self, set_attribute as set};
+use crate::ui::dom::set_attribute as set;
 
 /// For how many frames elements stay after playback starts, until the worker has painted their replacement.
 const HANDOVER_FRAMES: u8 = 3;
 
-enum Plane {
-    Elements(Elements),
-    Still(StillCanvas),
-}
-
-struct StillCanvas(HtmlCanvasElement);
-
-impl Drop for StillCanvas {
-    fn drop(&mut self) {
-        self.0.remove();
-    }
-}
-
 /// The elements that a display list is shown in.
 pub(super) struct Surface {
-    stills: Element,
     back: Element,
     moving: HtmlCanvasElement,
     front: Element,
     /// The canvas `moving`, while any layer is painted on it.
     canvas: Option<Canvas>,
     /// One for each layer of the list.
-    planes: Vec<(&'static str, Plane)>,
+    planes: Vec<(&'static str, Elements)>,
     list: Rc<DisplayList>,
     colours: Rc<Colours>,
     is_playing: bool,
@@ -54,7 +40,6 @@ impl Surface {
     pub(super) fn new(frame: &Element) -> Option<Surface> {
         let find = |selector| frame.query_selector(selector).ok().flatten();
         Some(Surface {
-            stills: find(".stills")?,
             back: find(".stage-back")?,
             moving: find(".moving")?.dyn_into().ok()?,
             front: find(".stage")?,
@@ -72,8 +57,8 @@ impl Surface {
         &self.list
     }
 
-    /// Shows a list. Layers with a `known` revision keep their picture. Call [`Surface::animate`] afterwards.
-    pub(super) fn show(&mut self, list: DisplayList, known: &[u32], colours: &Rc<Colours>, is_playing: bool) {
+    /// Shows a list. Call [`Surface::animate`] afterwards.
+    pub(super) fn show(&mut self, list: DisplayList, colours: &Rc<Colours>, is_playing: bool) {
         let DisplayList { width, height, scale, .. } = list;
         let is_resized = (width, height, scale) != (self.list.width, self.list.height, self.list.scale);
         if is_resized {
@@ -91,16 +76,9 @@ impl Surface {
         }
         (self.list, self.colours, self.is_playing) = (Rc::new(list), Rc::clone(colours), is_playing);
         self.match_planes();
-        for ((index, layer), (_, plane)) in self.list.layers.iter().enumerate().zip(&mut self.planes) {
-            match plane {
-                _ if is_painted(layer, is_playing) => {}
-                _ if layer.revision.is_some_and(|revision| known.contains(&revision)) => {}
-                Plane::Elements(elements) => elements.show(SharedLayer(Rc::clone(&self.list), index)),
-                Plane::Still(StillCanvas(canvas)) => {
-                    let mut sketch = Sketch::new();
-                    sketch.items(&layer.items, self.list.now_us, colours);
-                    Canvas::of(canvas.clone(), width, height, scale).show(sketch);
-                }
+        for ((index, layer), (_, elements)) in self.list.layers.iter().enumerate().zip(&mut self.planes) {
+            if !is_painted(layer, is_playing) {
+                elements.show(SharedLayer(Rc::clone(&self.list), index));
             }
         }
         if !self.list.layers.iter().any(|layer| is_painted(layer, is_playing)) {
@@ -124,15 +102,7 @@ impl Surface {
                 svg = &self.front;
             }
             let known = old.iter().position(|(key, _)| *key == layer.key).map(|at| old.remove(at).1);
-            let plane = known.or_else(|| {
-                if layer.animated || !layer.dense {
-                    return Elements::new(svg, layer.key).map(Plane::Elements);
-                }
-                let canvas = dom::document().create_element("canvas").ok()?;
-                canvas.set_class_name(&format!("{}-canvas", layer.key));
-                self.stills.append_child(&canvas).ok()?.dyn_into().ok().map(StillCanvas).map(Plane::Still)
-            });
-            let Some(plane) = plane else { return };
+            let Some(plane) = known.or_else(|| Elements::new(svg, layer.key)) else { return };
             self.planes.push((layer.key, plane));
         }
     }
@@ -152,8 +122,9 @@ impl Surface {
     pub(super) fn animate(&mut self, time_us: u64) {
         self.handover = self.handover.saturating_sub(1);
         let mut sketch = Sketch::new();
-        for (layer, (_, plane)) in self.list.layers.iter().zip(&mut self.planes) {
-            let (true, Plane::Elements(elements)) = (layer.animated, plane) else { continue };
+        for (layer, (_, elements)) in
+            self.list.layers.iter().zip(&mut self.planes).filter(|(it, _)| it.animated)
+        {
             if is_painted(layer, self.is_playing) {
                 sketch.items(&layer.items, time_us, &self.colours);
                 if self.handover == 0 {
@@ -170,12 +141,9 @@ impl Surface {
     /// The targets that have an element, in keyboard order: the frontmost layer first.
     pub(super) fn targets(&self) -> impl Iterator<Item = (Selection, &Element)> {
         let layers = self.list.layers.iter().zip(&self.planes).rev();
-        let shown = layers.filter_map(|(layer, (_, plane))| match plane {
-            Plane::Elements(elements) if !is_painted(layer, self.is_playing) => Some(elements.targets()),
-            _ => None,
-        });
-        shown
-            .flatten()
+        layers
+            .filter(|(layer, _)| !is_painted(layer, self.is_playing))
+            .flat_map(|(_, (_, elements))| elements.targets())
             .filter_map(|(item, element): (&Item, _)| Some((item.target.as_ref()?.selection, element)))
     }
 

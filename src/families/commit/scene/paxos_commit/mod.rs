@@ -16,7 +16,6 @@ use lamplight_check::replay::{RunChecker, findings};
 use lamplight_protocol::{NodeId, Watched};
 use lamplight_scene::detail::Detail;
 use lamplight_scene::facts::{ClusterFactOf, FactOf, Verb};
-use lamplight_scene::grid::Grid;
 use lamplight_scene::model::{Cell, Field, Outline, Prompt, Table};
 use lamplight_scene::moment::Moment;
 use lamplight_scene::names::is_for_picture;
@@ -85,9 +84,9 @@ impl Portray for PaxosCommit {
     fn option_label(field: &str, lang: Lang) -> Option<&'static str> {
         Some(match field {
             "faults" => word!(lang, "Tolerated acceptor failures, F", "可容忍的接受者故障数 F"),
-            "prepare_timeout_us" => word!(lang, "Prepare timeout, µs", "等待 Prepare 超时（µs）"),
-            "retransmit_us" => word!(lang, "Retry interval, µs", "重试间隔（µs）"),
-            "cleanup_us" => word!(lang, "Cleanup interval, µs", "清理间隔（µs）"),
+            "prepare_timeout_us" => word!(lang, "Prepare timeout", "等待 Prepare 超时"),
+            "retransmit_us" => word!(lang, "Retry interval", "重试间隔"),
+            "cleanup_us" => word!(lang, "Cleanup interval", "清理间隔"),
             "checkpoint_records" => word!(lang, "Log records per checkpoint", "触发检查点的日志记录数"),
             "opening_balance" => word!(lang, "Opening balance", "初始余额"),
             _ => return option_labels::label(field, lang),
@@ -152,10 +151,6 @@ impl Portray for PaxosCommit {
 
     fn outline() -> Outline {
         Outline::Card
-    }
-
-    fn grid(cluster: &Cluster<Self>, lang: Lang) -> Option<Grid> {
-        Some(votes::grid(cluster, lang))
     }
 
     fn role(node: NodeId, nodes: Option<u16>, options: &PaxosCommitOptions, lang: Lang) -> Option<Role> {

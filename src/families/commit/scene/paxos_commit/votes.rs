@@ -1,14 +1,12 @@
-//! The votes per acceptor and instance: a grid for the transaction on the stage, and a table for all stored ones.
+//! The votes per acceptor and instance, as cells and as a table.
 
 use std::fmt::Display;
 
+use lamplight_protocol::NodeId;
 use lamplight_protocol::sorted::SortedSet;
-use lamplight_protocol::{NodeId, NodeSet};
-use lamplight_scene::grid::{Grid, GridKey, GridRow, KeyStyle};
 use lamplight_scene::model::{Cell, Row, Table, Tone};
-use lamplight_scene::names::{Names, Roles};
-use lamplight_scene::{Lang, say, word};
-use lamplight_sim::Cluster;
+use lamplight_scene::names::Names;
+use lamplight_scene::say;
 
 use crate::describe::paxos_commit::vote_name;
 use crate::protocol::paxos_commit::acceptor::Instances;
@@ -53,63 +51,6 @@ pub(super) fn accepted_cell(
         )
     };
     vote_cell(ballot, prepared, settled, hint)
-}
-
-/// One row per acceptor and one column per instance, then the acceptor's promise. The last row is what was chosen.
-pub(super) fn grid(cluster: &Cluster<PaxosCommit>, lang: Lang) -> Grid {
-    let (options, nodes) = (&cluster.setup().options, cluster.setup().nodes);
-    let (watch, names) = (cluster.monitor().focus(), &Roles::in_cluster(cluster.setup(), lang));
-    let sites = watch.map_or_else(NodeSet::default, |watch| watch.txn.participants);
-    let mut columns: Vec<String> =
-        sites.iter().map(|site| say!(lang, "{}'s vote", "{} 的票", names.of(site))).collect();
-    columns.push(say!(lang, "promised", "已承诺"));
-    let mut rows = Vec::new();
-    for acceptor in options.acceptors(nodes).iter() {
-        let name = names.of(acceptor);
-        let mut cells = vec![None; columns.len()];
-        match (cluster.node(acceptor), watch) {
-            (_, None) => {}
-            (None, _) => {
-                let hint = say!(lang, "{name} is down", "{name} 已宕机");
-                cells.fill(cell(say!(lang, "down", "宕机"), Tone::Absent, false, hint));
-            }
-            (Some(node), Some(watch)) => {
-                if let Some(instances) = node.acceptor.transactions.get(&watch.txn.id) {
-                    let accepted = |site| accepted_cell(acceptor, instances, site, &watch.txn.id, names);
-                    cells = sites.iter().map(accepted).collect();
-                    let ballot = instances.promised;
-                    let hint =
-                        say!(lang, "{name} has promised ballot {ballot}", "{name} 已承诺提案 {ballot}");
-                    cells.push(
-                        cell(ballot.to_string(), Tone::Leader, true, hint).filter(|_| ballot.round > 0),
-                    );
-                }
-            }
-        }
-        rows.push(GridRow::new(&name, cells));
-    }
-    let chosen = |site| {
-        let (ballot, prepared) = watch?.chosen(site, options.quorum()).next()?;
-        let (site, vote) = (names.of(site), vote_name(prepared));
-        let hint = say!(
-            lang,
-            "A majority accepted {vote} for {site} in ballot {ballot}",
-            "多数派在提案 {ballot} 中为 {site} 接受了 {vote}"
-        );
-        vote_cell(ballot, prepared, true, hint)
-    };
-    rows.push(GridRow::new(
-        word!(lang, "chosen", "已选定"),
-        sites.iter().map(chosen).chain([None]).collect(),
-    ));
-    let ballot = word!(lang, "The vote, followed by its ballot", "投票，后面是它的提案编号");
-    let pending = word!(lang, "Received, but not yet acknowledged", "已收到，尚未确认");
-    let keys = vec![
-        GridKey::new("P: Prepared", ballot, KeyStyle::Filled, Tone::Good),
-        GridKey::new("A: Aborted", ballot, KeyStyle::Filled, Tone::Bad),
-        GridKey::new(word!(lang, "pending", "待确认"), pending, KeyStyle::Hollow, Tone::Good),
-    ];
-    Grid::new(columns, rows, keys)
 }
 
 /// One row per instance that some acceptor stores, and one column per acceptor.

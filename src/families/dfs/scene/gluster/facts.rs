@@ -4,7 +4,7 @@ use lamplight_scene::facts::{ClusterFactOf, FactKind, FactOf, FactValue};
 use lamplight_scene::model::Field;
 use lamplight_scene::{Lang, meaning, word};
 
-use super::grid::copy_text;
+use super::copies::copy_text;
 use crate::protocol::gluster::{Fop, Gluster, Role};
 use crate::scene::cluster_fact;
 

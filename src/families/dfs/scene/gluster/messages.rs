@@ -6,7 +6,7 @@ use lamplight_scene::names::Names;
 use lamplight_scene::portray::Face;
 use lamplight_scene::{Lang, say};
 
-use super::grid;
+use super::copies;
 use crate::protocol::Word;
 use crate::protocol::gluster::{Fop, Gluster, Message};
 use crate::scene::list;
@@ -25,7 +25,7 @@ pub(super) fn content(message: &Message, names: &dyn Names) -> String {
         }
         Message::Fop(header, _) => header.file.to_string(),
         Message::Reply(_, kind, Some(copy)) => {
-            format!("{}: {}", kind_name(*kind), grid::copy_text(copy, lang))
+            format!("{}: {}", kind_name(*kind), copies::copy_text(copy, lang))
         }
         Message::Reply(header, kind, None) if *kind == Fop::BlockingLock.kind() && header.grant != 0 => {
             say!(lang, "{} queued", "{} 已排队", kind_name(*kind))

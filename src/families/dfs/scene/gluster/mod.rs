@@ -1,8 +1,8 @@
 //! How GlusterFS is drawn and narrated.
 
 mod beats;
+mod copies;
 mod facts;
-mod grid;
 mod messages;
 mod picture;
 mod reasons;
@@ -13,7 +13,6 @@ use lamplight_check::replay::{RunChecker, findings};
 use lamplight_protocol::sorted::SortedSet;
 use lamplight_protocol::{NodeId, Watched};
 use lamplight_scene::facts::{ClusterFactOf, FactOf, Verb};
-use lamplight_scene::grid::Grid;
 use lamplight_scene::model::{Field, Outline, Prompt, Table, Tone};
 use lamplight_scene::moment::Moment;
 use lamplight_scene::names::{self, Names, Roles};
@@ -22,7 +21,6 @@ use lamplight_scene::playback::{Cue, Parties};
 use lamplight_scene::portray::{Face, Portrait, Portray};
 use lamplight_scene::property::Property;
 use lamplight_scene::story::Hints;
-use lamplight_scene::zone::Zone;
 use lamplight_scene::{Lang, Topic, say, word};
 use lamplight_sim::{Address, Cluster, ClusterSetup};
 use serde_json::Value;
@@ -100,9 +98,9 @@ impl Portray for Gluster {
             "replica" => word!(lang, "Bricks per set", "每个副本集的 brick 数"),
             "arbiter" => word!(lang, "Third brick is an arbiter", "第三个 brick 为仲裁 brick"),
             "quorum" => word!(lang, "Client quorum", "客户端法定人数"),
-            "timeout_us" => word!(lang, "Timeout, µs", "超时（µs）"),
+            "timeout_us" => word!(lang, "Timeout", "超时"),
             "blocking_locks" => word!(lang, "Wait on blocking locks", "等待阻塞锁"),
-            "heal_us" => word!(lang, "Self-heal interval, µs", "自愈间隔（µs）"),
+            "heal_us" => word!(lang, "Self-heal interval", "自愈间隔"),
             _ => return None,
         })
     }
@@ -203,16 +201,6 @@ impl Portray for Gluster {
         messages::gist(message, lang)
     }
 
-    fn grid(cluster: &Cluster<Self>, lang: Lang) -> Option<Grid> {
-        Some(grid::grid(cluster, lang))
-    }
-
-    fn zones(cluster: &Cluster<Self>, lang: Lang) -> Vec<Zone> {
-        let options = &cluster.setup().options;
-        let zone = |set: u16| Zone::new(&say!(lang, "set {}", "副本集 {}", set + 1), options.set(set).iter());
-        (0..options.sets(cluster.setup().nodes)).map(zone).collect()
-    }
-
     fn role(node: NodeId, _: Option<u16>, options: &Options, lang: Lang) -> Option<names::Role> {
         Some(roles::role(node, options, lang))
     }
@@ -302,7 +290,7 @@ impl Portray for Gluster {
     fn record_text(record: &Record, lang: Lang) -> String {
         match record {
             Record::VolumeId => say!(lang, "volume ID", "卷 ID"),
-            Record::File(name, copy) => format!("{name}: {}", grid::copy_text(copy, lang)),
+            Record::File(name, copy) => format!("{name}: {}", copies::copy_text(copy, lang)),
         }
     }
 

@@ -2,7 +2,6 @@
 
 mod beats;
 mod facts;
-mod grid;
 mod guarantees;
 mod messages;
 mod picture;
@@ -13,7 +12,6 @@ mod story;
 use lamplight_check::replay::{RunChecker, findings};
 use lamplight_protocol::NodeId;
 use lamplight_scene::facts::{ClusterFactOf, FactOf, Verb};
-use lamplight_scene::grid::Grid;
 use lamplight_scene::lang::plural;
 use lamplight_scene::model::{Field, Outline, Prompt, Table, Tone};
 use lamplight_scene::moment::Moment;
@@ -23,7 +21,6 @@ use lamplight_scene::playback::{Cue, Parties};
 use lamplight_scene::portray::{Face, Portrait, Portray};
 use lamplight_scene::property::Property;
 use lamplight_scene::story::Hints;
-use lamplight_scene::zone::Zone;
 use lamplight_scene::{Lang, Topic, say, word};
 use lamplight_sim::{Address, Cluster, ClusterSetup};
 use serde_json::Value;
@@ -89,11 +86,11 @@ impl Portray for Hdfs {
             "replication" => word!(lang, "Replication factor", "副本因子"),
             "min_replication" => word!(lang, "Min pipeline length", "流水线最小长度"),
             "block_size" => word!(lang, "Block size, bytes", "块大小（字节）"),
-            "heartbeat_us" => word!(lang, "Heartbeat interval, µs", "心跳间隔（µs）"),
-            "timeout_us" => word!(lang, "Timeout, µs", "超时（µs）"),
+            "heartbeat_us" => word!(lang, "Heartbeat interval", "心跳间隔"),
+            "timeout_us" => word!(lang, "Timeout", "超时"),
             "replace_datanode" => word!(lang, "Replace failed DataNodes", "替换故障的 DataNode"),
             "close_without_sync" => word!(lang, "Close without fsync", "关闭时不调用 fsync"),
-            "lease_us" => word!(lang, "Lease soft limit, µs", "租约软限制（µs）"),
+            "lease_us" => word!(lang, "Lease soft limit", "租约软限制"),
             _ => return None,
         })
     }
@@ -155,33 +152,6 @@ impl Portray for Hdfs {
 
     fn message_gist(message: &Message, lang: Lang) -> String {
         messages::gist(message, lang)
-    }
-
-    fn grid(cluster: &Cluster<Self>, lang: Lang) -> Option<Grid> {
-        Some(grid::grid(cluster, lang))
-    }
-
-    fn zones(cluster: &Cluster<Self>, lang: Lang) -> Vec<Zone> {
-        let (options, nodes) = (&cluster.setup().options, cluster.setup().nodes);
-        let zone = |rack: u16| {
-            let members =
-                options.data_nodes(nodes).map(NodeId).filter(|node| options.rack(*node, nodes) == rack);
-            Zone::new(&say!(lang, "rack {}", "机架 {}", rack + 1), members)
-        };
-        (0..options.racks).map(zone).filter(|zone| !zone.nodes.is_empty()).collect()
-    }
-
-    /// The pipeline of the writer with the newest stamp.
-    fn pipeline(cluster: &Cluster<Self>) -> Vec<Address> {
-        let streams = (0..)
-            .map(NodeId)
-            .zip(cluster.nodes())
-            .filter_map(|(id, node)| Some((id, facts::stream(node.as_ref()?)?)));
-        let open = streams.filter(|(_, stream)| !stream.pipeline.is_empty());
-        let newest = open.max_by_key(|(_, stream)| stream.last.map(|block| block.stamp));
-        newest
-            .map(|(id, stream)| [id].iter().chain(&stream.pipeline).copied().map(Address::Node).collect())
-            .unwrap_or_default()
     }
 
     fn role(node: NodeId, _: Option<u16>, options: &Options, lang: Lang) -> Option<names::Role> {

@@ -123,7 +123,9 @@ fn listed(walk: &Walk<'_>, mut ring: KeyRing, hash: Block, side: Vec<Block>) -> 
     let host = |node: NodeId| {
         let ServerStatus { caption, tiles, .. } = walk.status(node);
         let mut cells = Vec::from_iter(tiles.into_iter().filter(|tile| tile.tone != Tone::Absent).map(Some));
-        cells.resize(cells.len().max(1), None);
+        if cells.is_empty() {
+            cells.push(other_keys(walk, node));
+        }
         Host {
             seat: Seat::Member,
             address: node.into(),
@@ -138,6 +140,19 @@ fn listed(walk: &Walk<'_>, mut ring: KeyRing, hash: Block, side: Vec<Block>) -> 
     let list = Block::column([moment.listed(&host)].into_iter().chain(side).collect()).gaps(0, 6);
     // Saved scripts choose parts without naming the clients, so a choice of parts keeps them.
     Block::column(vec![moment.client_lines(), halves(Part::KeyRing(Box::new(ring)).into(), list)]).gaps(0, 4)
+}
+
+/// Without it, a server that lacks the followed key would seem to be empty.
+fn other_keys(walk: &Walk<'_>, node: NodeId) -> Option<Tile> {
+    let (lang, server) = (walk.moment.lang, walk.moment.state(node)?);
+    let text = match server.data().filter(|(place, _)| place.key != walk.place.key).count() {
+        0 => return None,
+        count => Label::or(
+            say!(lang, "{count} other key{}", "另有 {count} 个键{:.0}", plural(count)),
+            format!("+{count}"),
+        ),
+    };
+    Some(Tile::new(text, Fill::Bare, Tone::Plain))
 }
 
 pub(super) struct Walk<'a> {

@@ -22,7 +22,8 @@ impl Loss {
     pub(super) fn of(reach: &Reach<'_>) -> Option<Loss> {
         let mut loss = Loss { keys: 0, disks: NodeSet::EMPTY };
         for (place, versions) in reach.moment.cluster.monitor().keys() {
-            let lost = versions.filter(|it| it.is_acknowledged && reach.holders(place, &it.dot, it.holders).is_empty());
+            let lost = versions
+                .filter(|it| it.is_acknowledged && reach.holders(place, &it.dot, it.holders).is_empty());
             if let Some(disks) = lost.map(|it| it.holders.union(it.lost)).reduce(NodeSet::union) {
                 loss = Loss { keys: loss.keys + 1, disks: loss.disks.union(disks) };
             }

@@ -26,7 +26,8 @@ impl Absent {
         let faults = Fault::among(reach.moment, from, nodes).into_iter();
         self.faults.extend(faults.filter(|fault| !matches!(fault, Fault::LostDisk(_))));
         for id in common(nodes, reach.by(from)).iter() {
-            let awaited = reach.moment.cluster.node(id).and_then(Server::transfer).map(|it| set(&it.awaited()));
+            let awaited =
+                reach.moment.cluster.node(id).and_then(Server::transfer).map(|it| set(&it.awaited()));
             self.sources = self.sources.union(awaited.unwrap_or_default().without(reach.by(id)));
         }
         Absent { nodes: self.nodes.union(nodes), ..self }
@@ -59,7 +60,10 @@ impl Absent {
         let (has, s) = if self.nodes.len() == 1 { ("has", "s") } else { ("have", "") };
         let (subject, state) = match self.faults.is_empty() {
             true if self.sources.is_empty() => {
-                return (listed(self.nodes.iter(), names), say!(lang, "{has} not caught up", "还没有补齐数据"));
+                return (
+                    listed(self.nodes.iter(), names),
+                    say!(lang, "{has} not caught up", "还没有补齐数据"),
+                );
             }
             true => {
                 let state = say!(lang, "still need{s} keys from {sources}", "还在等 {sources} 传来键");
@@ -193,7 +197,8 @@ impl<'a> Reach<'a> {
     /// Visits each key that is on a disk, by position, with the servers that have it.
     pub(super) fn each_key(&self, visit: &mut dyn FnMut(&Place, NodeSet)) {
         for (place, versions) in self.moment.cluster.monitor().keys() {
-            let holders = versions.fold(NodeSet::EMPTY, |all, it| all.union(self.holders(place, &it.dot, it.holders)));
+            let holders =
+                versions.fold(NodeSet::EMPTY, |all, it| all.union(self.holders(place, &it.dot, it.holders)));
             if !holders.is_empty() {
                 visit(place, holders);
             }

@@ -337,10 +337,20 @@ impl Fact<Server> for Response {
                     "作出响应的服务器缺少一次已确认的写入"
                 ));
             }
-            (Response::Read { values, .. }, Reason::ReadAnswered { versions: 2.., .. }) if !values.is_empty() => {
+            (Response::Read { values, .. }, Reason::ReadAnswered { versions: 2.., .. })
+                if !values.is_empty() =>
+            {
                 return only(match values.len() {
-                    1 => say!(lang, "the delete of that key had not seen this value", "删除这个键时没有读到这个值"),
-                    _ => say!(lang, "each was written without reading the others", "写入每个值时都没有读到其他值"),
+                    1 => say!(
+                        lang,
+                        "the delete of that key had not seen this value",
+                        "删除这个键时没有读到这个值"
+                    ),
+                    _ => say!(
+                        lang,
+                        "each was written without reading the others",
+                        "写入每个值时都没有读到其他值"
+                    ),
                 });
             }
             (Response::Read { values, copies }, Reason::ReadAnswered { needed, .. }) => {

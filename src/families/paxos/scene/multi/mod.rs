@@ -22,6 +22,7 @@ use lamplight_scene::model::Prompt;
 use lamplight_scene::model::{Field, Quorum, Table, Tone};
 use lamplight_scene::moment::Moment;
 use lamplight_scene::names::Names;
+use lamplight_scene::option_group::SetupForm;
 use lamplight_scene::picture::Picture;
 use lamplight_scene::playback::{Because, Cue, Decision, Parties};
 use lamplight_scene::portray::{Face, Portrait, Portray, ViolationOf};
@@ -107,6 +108,14 @@ impl Portray for MultiPaxos {
 
     fn elects_leaders() -> bool {
         true
+    }
+
+    fn setup_form(lang: Lang) -> SetupForm {
+        SetupForm::with_basics(
+            "election_timeout_us_min election_timeout_us_max heartbeat_interval_us",
+            "ignore_accepted_value accept_below_promise choose_before_quorum leave_gaps forget_promise_at_restart",
+            lang,
+        )
     }
 
     fn option_label(field: &str, lang: Lang) -> Option<&'static str> {

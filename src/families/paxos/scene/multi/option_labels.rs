@@ -4,9 +4,9 @@ use lamplight_scene::{Lang, word};
 
 pub(super) fn label(field: &str, lang: Lang) -> Option<&'static str> {
     Some(match field {
-        "election_timeout_us_min" => word!(lang, "Min election timeout, µs", "最短选举超时（µs）"),
-        "election_timeout_us_max" => word!(lang, "Max election timeout, µs", "最长选举超时（µs）"),
-        "heartbeat_interval_us" => word!(lang, "Heartbeat interval, µs", "心跳间隔（µs）"),
+        "election_timeout_us_min" => word!(lang, "Min election timeout", "最短选举超时"),
+        "election_timeout_us_max" => word!(lang, "Max election timeout", "最长选举超时"),
+        "heartbeat_interval_us" => word!(lang, "Heartbeat interval", "心跳间隔"),
         "pre_election" => word!(lang, "Pre-election (poll before phase 1)", "预选（阶段一之前先探询）"),
         "check_quorum" => word!(lang, "Leader steps down without a quorum", "领导者失去法定人数时退位"),
         "waiting_max" => word!(lang, "Max pending requests", "待处理的请求上限"),

@@ -25,6 +25,7 @@ use lamplight_scene::model::Prompt;
 use lamplight_scene::model::{Cell, Field, Quorum, Table, Tone};
 use lamplight_scene::moment::Moment;
 use lamplight_scene::names::Names;
+use lamplight_scene::option_group::SetupForm;
 use lamplight_scene::picture::Picture;
 use lamplight_scene::playback::{Because, Cue, Decision, Parties};
 use lamplight_scene::portray::{Face, Portrait, Portray, ViolationOf};
@@ -144,6 +145,15 @@ impl Portray for Synod {
 
     fn summary(lang: Lang) -> &'static str {
         word!(lang, "Agrees on one value among competing proposals.", "从相互竞争的提案中选定一个值。")
+    }
+
+    fn setup_form(lang: Lang) -> SetupForm {
+        SetupForm::with_basics(
+            "phase_1_quorum phase_2_quorum back_off",
+            "ignore_accepted_value adopt_lowest_ballot accept_below_promise choose_before_quorum \
+             forget_promise_at_restart",
+            lang,
+        )
     }
 
     fn option_label(field: &str, lang: Lang) -> Option<&'static str> {

@@ -12,7 +12,7 @@ use lamplight_sim::{Cluster, Intervention};
 use crate::protocol::broker::Replica;
 use crate::protocol::metadata::Partition;
 use crate::protocol::{Append, Command, Entry, Item, Options, Queue};
-use crate::scene::ribbons;
+use crate::scene::replicas;
 
 const COLUMNS_MIN: u64 = 4;
 const COLUMNS_MAX: u64 = 6;
@@ -63,7 +63,7 @@ impl<'a> Shown<'a> {
         let cluster = moment.cluster;
         let options = &cluster.setup().options;
         let columns = columns(cluster);
-        let replica = |node| Some((node, ribbons::replica(cluster, node, number)?));
+        let replica = |node| Some((node, replicas::replica(cluster, node, number)?));
         let replicas: Vec<_> = options.replicas(number).filter_map(replica).collect();
         let end = replicas.iter().map(|(_, replica)| replica.log.end()).max().unwrap_or(0);
         // The window moves half its width at a time, so that tiles mostly stay in place.

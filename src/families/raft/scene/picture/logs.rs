@@ -224,7 +224,9 @@ fn lines(now: &Situation<'_>, window: &Window) -> Vec<Pointer> {
     };
     if subject.is_leader() {
         let text = say!(lang, "committed up to here", "已提交到此处");
-        draw(commit, Tone::Good, Label::or(text, say!(lang, "commit line", "提交线")));
+        if commit > 0 {
+            draw(commit, Tone::Good, Label::or(text, say!(lang, "commit line", "提交线")));
+        }
     } else {
         let label = now.moment.label(|names| {
             let id = names.of(id);

@@ -9,7 +9,7 @@ use super::NARROW_LANES_MAX;
 use super::situation::{Situation, holders, reachable, reaches_quorum};
 use crate::Server;
 use crate::protocol::majority;
-use crate::protocol::{Message, Role};
+use crate::protocol::{Message, Payload, Role};
 
 const VOTE_WIDTH: u16 = 42;
 const NAMED_VOTE_WIDTH: u16 = 64;
@@ -185,7 +185,10 @@ fn count(now: &Situation<'_>, node: &Server) -> Count {
     // Nothing after a joint configuration can commit before it does.
     let is_changing = node.configuration().is_joint() && node.configuration_index() > node.commit_index();
     let index = if is_changing { node.configuration_index() } else { last };
-    let yes = holders(node, index);
+    // The copies of a hidden no-op would read as those of the client's write.
+    let is_hidden =
+        !now.moment.shows("no-ops") && node.log().get(index).is_some_and(|it| it.payload == Payload::NoOp);
+    let yes = if is_hidden { NodeSet::EMPTY } else { holders(node, index) };
     let lacks = |id: &NodeId| now.moment.state(*id).is_some_and(|it| it.log().last_index() < index);
     // An author's cards have no indexes that a title could refer to.
     let title = match super::is_deployed(now.moment) {

@@ -110,8 +110,14 @@ pub(super) fn find_since(made: &Move<'_, Server>, now: &Situation<'_>, facts: &m
             None => {}
         }
     }
-    let has_stayed_up = before.cluster.host(id).map(|it| it.life) == now.moment.cluster.host(id).map(|it| it.life);
-    if has_stayed_up && before.cluster.node(id).is_some_and(|it| it.is_leader() && it.cluster() == leader.cluster() && it.term() < leader.term()) {
+    let has_stayed_up =
+        before.cluster.host(id).map(|it| it.life) == now.moment.cluster.host(id).map(|it| it.life);
+    if has_stayed_up
+        && before
+            .cluster
+            .node(id)
+            .is_some_and(|it| it.is_leader() && it.cluster() == leader.cluster() && it.term() < leader.term())
+    {
         facts.add(Kind::Outcome(State::Done), Leadership::Reelected { node: id, term: leader.term() });
     }
     for node in now.moment.cluster.nodes().iter().flatten().filter(|node| node.id() != id && !node.is_out()) {
@@ -290,7 +296,11 @@ impl Fact<Server> for Leadership {
                 say!(lang, "a majority elected it in term {term}", "多数派在任期 {term} 选出了它")
             }
             (&Leadership::Reelected { node, .. }, Reason::SteppedDown { .. }) if node == at => {
-                say!(lang, "another server's higher term made it step down", "另一台服务器更高的任期迫使它退位")
+                say!(
+                    lang,
+                    "another server's higher term made it step down",
+                    "另一台服务器更高的任期迫使它退位"
+                )
             }
             (&Leadership::Transferred { to }, Reason::ToldToTimeOutNow { leader, .. }) if to == at => {
                 say!(

@@ -157,7 +157,11 @@ impl Fact<Server> for Response {
             // A broken rule can record a confirmation that has not happened.
             _ if *has_bug || node != *server || !matches!(outcome, Outcome::Value(_)) => return None,
             Reason::ReadConfirmed { .. } => {
-                say!(lang, "that is the state at {id}, and a majority confirmed that it leads", "这是 {id} 上的状态，而多数派确认了它是领导者")
+                say!(
+                    lang,
+                    "that is the state at {id}, and a majority confirmed that it leads",
+                    "这是 {id} 上的状态，而多数派确认了它是领导者"
+                )
             }
             Reason::LeaseRead { .. } => say!(
                 lang,

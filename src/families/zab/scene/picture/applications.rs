@@ -96,7 +96,7 @@ fn watch(application: &Application, lang: Lang) -> Option<Tile> {
 }
 
 pub(super) fn event_text(event: &WatchEvent, lang: Lang) -> String {
-    let path = crate::scene::tree::shorten(&event.path);
+    let path = crate::scene::znodes::shorten(&event.path);
     match event.kind {
         EventKind::NodeCreated => say!(lang, "{path} created", "{path} 已创建"),
         EventKind::NodeDeleted => say!(lang, "{path} deleted", "{path} 已删除"),

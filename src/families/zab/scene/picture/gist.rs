@@ -6,7 +6,7 @@ use super::applications::event_text;
 use super::servers::assignment;
 use crate::describe::{resolution_text, result_text};
 use crate::protocol::{Call, ClientPacket, Label, Message, Packet, Request, SyncMode};
-use crate::scene::tree::shorten;
+use crate::scene::znodes::shorten;
 
 pub(crate) fn gist(message: &Message, lang: Lang) -> String {
     match message {

@@ -11,7 +11,7 @@ use lamplight_sim::Address;
 use super::ensemble::Ensemble;
 use super::histories;
 use crate::protocol::{Phase, Question, Server, State};
-use crate::scene::tree::{shorten, znode_hint};
+use crate::scene::znodes::{shorten, znode_hint};
 
 /// With more znodes, the last tile counts the rest.
 const ZNODE_TILES: usize = 3;

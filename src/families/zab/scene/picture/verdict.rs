@@ -6,7 +6,7 @@ use lamplight_scene::say;
 use super::ensemble::{Ensemble, Flaw};
 use crate::protocol::{Change, Phase, Request};
 use crate::scene::headline::{self, Headline};
-use crate::scene::tree::shorten;
+use crate::scene::znodes::shorten;
 
 type Verdict = (String, Tone);
 

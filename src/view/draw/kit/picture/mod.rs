@@ -33,7 +33,6 @@ pub use slots::{Content, Slot, Slots};
 pub use subject::Subject;
 
 use super::timeline::{BarStyle, Timeline};
-use super::tree::TreeView;
 use crate::model::Tone;
 use crate::sim::Address;
 
@@ -264,7 +263,6 @@ pub enum Part {
     Plot(Plot),
     /// Its kinds of bar join the key. The first field is a title.
     Timeline(Label, Timeline),
-    Tree(TreeView),
     KeyRing(Box<key_ring::KeyRing>),
     Buckets(Box<key_ring::Buckets>),
     Bars(key_ring::Bars),

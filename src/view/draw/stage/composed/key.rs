@@ -5,7 +5,7 @@ use super::containers::shown;
 use super::rect::Rect;
 use super::sheet::whole;
 use super::sheet::{Sheet, TEXT, line};
-use super::{small_parts, tiles};
+use super::tiles;
 use crate::kit::picture::{Block, Fill, Label, Part, Picture, PointerShape, Symbol};
 use crate::kit::timeline::BarKind;
 use crate::list::{Anchor, Item, Shape};
@@ -144,14 +144,6 @@ fn entries_of(sheet: &Sheet<'_>, part: &Part) -> Vec<Entry> {
     };
     match part {
         Part::Timeline(_, timeline) => timeline.kinds.iter().map(of_bar).collect(),
-        Part::Tree(tree) => tree
-            .legend
-            .iter()
-            .map(|(marker, meaning)| {
-                let entry = Entry::new("", small_parts::marker(*marker, ORIGIN), 10.0, meaning.as_str());
-                entry.present(tree.rows.iter().any(|row| row.marker == *marker))
-            })
-            .collect(),
         _ => Vec::new(),
     }
 }

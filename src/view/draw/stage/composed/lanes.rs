@@ -474,9 +474,16 @@ fn pointer_labels(sheet: &mut Sheet<'_>, pointers: &[Pointer], columns: &Columns
     };
     let mut taken: Vec<(f64, f64)> = shown().map(|(_, x)| (x - 5.0, x + 5.0)).collect();
     for (pointer, x) in shown() {
-        let places = pointer.label.forms().flat_map(|text| {
-            let width = BOLD.width(text);
-            [(text, x + 8.0, width, Anchor::Start), (text, x - 8.0 - width, width, Anchor::End)]
+        let place = |text: String, anchor| {
+            let width = BOLD.width(&text);
+            (text, if anchor == Anchor::Start { x + 8.0 } else { x - 8.0 - width }, width, anchor)
+        };
+        // A line ends the columns to its left. Above the others, its label would seem to describe those.
+        let places = pointer.label.forms().flat_map(|text| match pointer.shape {
+            PointerShape::Line => {
+                [place(text.to_owned(), Anchor::End), place(format!("← {text}"), Anchor::Start)]
+            }
+            _ => [place(text.to_owned(), Anchor::Start), place(text.to_owned(), Anchor::End)],
         });
         let mut free = places.filter(|(_, left, width, _)| {
             let is_inside = within(*left, strip.x, strip.right() - width) == *left && *width <= strip.width;

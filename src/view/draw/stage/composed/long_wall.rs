@@ -37,14 +37,36 @@ impl Composed {
             return None;
         }
         let machines = sides.map(|side| side.iter().filter_map(|at| self.place(*at)).collect::<Vec<_>>());
-        let straight = self.straight_wall(&machines, links, &is_free);
-        let enclosure = || self.enclosure(&machines, &is_free);
+        // A quorum's outline counts as a part of its members, if the wall then finds a way.
+        let outlines =
+            Vec::from_iter(self.zones.iter().filter(|it| it.class == "region").filter_map(Area::placed));
+        let outlined = machines.each_ref().map(|side| {
+            let own = outlines
+                .iter()
+                .filter(|outline| side.iter().any(|it| it.gap(**outline) < -it.half.0.min(it.half.1)));
+            Vec::from_iter(side.iter().chain(own).copied())
+        });
+        let avoids_outlines = |line: &Route| is_free(line) && outlines.iter().all(|it| !touches(line, *it));
+        let around =
+            (!outlines.is_empty()).then(|| self.wall_between(sides, &outlined, links, &avoids_outlines));
+        around.flatten().or_else(|| self.wall_between(sides, &machines, links, &is_free))
+    }
+
+    fn wall_between(
+        &self,
+        sides: [&[Address]; 2],
+        machines: &[Vec<Area>; 2],
+        links: &[(Cut, Route)],
+        is_free: &dyn Fn(&Route) -> bool,
+    ) -> Option<Route> {
+        let straight = self.straight_wall(machines, links, is_free);
+        let enclosure = || self.enclosure(machines, is_free);
         if sides.iter().map(|side| side.len()).sum::<usize>() > NODES_MAX {
             return straight.or_else(enclosure);
         }
         let within = sides.map(|side| self.routes_within(side));
         let is_clear = |line: &Route| !within.iter().flatten().any(|route| blocks(line, route));
-        let bent = || self.bent_wall(&machines, &within, links).filter(is_clear).filter(is_free);
+        let bent = || self.bent_wall(machines, &within, links).filter(is_clear).filter(|it| is_free(it));
         // Among cards, a slanted wall is short, and does not show whom it separates.
         let has_cards = machines.iter().flatten().any(|machine| !machine.is_circle());
         let is_slanted =

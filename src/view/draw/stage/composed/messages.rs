@@ -10,9 +10,11 @@ use super::routes::{Route, SIDES};
 use super::sheet::{TEXT, line};
 use super::tokens::{CROSS_LEAD, HIT_RADIUS, Placed, described, dot, is_selected, pill_body};
 use crate::area::Area;
-use crate::kit::traffic::{ARRIVED, Obstacle, Stream, Token, TokenLabel, TokenState, Traffic};
+use crate::kit::traffic::{
+    ARRIVED, HALFWAY, Obstacle, Stream, Token, TokenLabel, TokenState, Traffic, Travel,
+};
 use crate::list::{Anchor, Item, Layer, Shape};
-use crate::model::{Cut, Stage, Tone};
+use crate::model::{Cut, Message, Stage, Tone};
 use crate::motion::{Effect, Motion};
 use crate::palette::Paint;
 use crate::path::{Path, Point};
@@ -48,6 +50,21 @@ pub(super) struct Messages {
     pub layer: Layer,
     /// The labels that do not move.
     pub labels: Vec<Area>,
+}
+
+/// Lets each resting message fly from its send time to its due time. One that will be lost gets only halfway.
+pub(super) fn in_virtual_time(traffic: &Traffic, stage: &Stage) -> Traffic {
+    let mut traffic = traffic.clone();
+    for token in traffic.tokens.iter_mut().filter(|it| it.state == TokenState::Flying) {
+        let found = stage.messages.binary_search_by_key(&token.id, |message| message.id).ok();
+        let Some(&Message { sent_us, due_us, .. }) = found.and_then(|at| stage.messages.get(at)) else {
+            continue;
+        };
+        let (to, to_us) =
+            if token.obstacle.is_some() { (HALFWAY, sent_us.midpoint(due_us)) } else { (ARRIVED, due_us) };
+        token.travel = Travel { from: 0, to, from_us: sent_us, to_us };
+    }
+    traffic
 }
 
 impl Composed {
@@ -101,7 +118,7 @@ impl Composed {
         drawn
             .arrows
             .extend(placed.iter().filter(|it| it.wall.is_none()).filter_map(|it| self.gate_on(&it.route)));
-        if traffic.shot.is_some() {
+        if traffic.shot.is_some() || view.moves_messages {
             self.draw_beat(&placed, &traffic.streams, &mut drawn, stage, view);
         } else {
             self.draw_still(&placed, &mut drawn, stage, view);

@@ -19,7 +19,6 @@ mod group;
 mod halves;
 mod hosts;
 mod inputs;
-pub(super) mod insets;
 mod journal;
 mod key;
 mod key_ring;
@@ -252,7 +251,10 @@ impl Composed {
             sheet.has_side_tags |= !marks.is_empty();
             composed.zones.extend(marks);
         }
-        let queued = composed.queued(traffic, &frame.stage);
+        let queued = match view.moves_messages && traffic.shot.is_none() {
+            true => Some(messages::in_virtual_time(traffic, &frame.stage)),
+            false => composed.queued(traffic, &frame.stage),
+        };
         composed.messages =
             composed.draw_messages(queued.as_ref().unwrap_or(traffic), &sheet.lanes, &frame.stage, view);
         composed.messages.layer.items.append(&mut sheet.tokens);

@@ -36,7 +36,16 @@ pub(super) fn draw(sheet: &mut Sheet<'_>, regions: &[Region]) {
             _ => (at == 0) == is_first_left,
         };
         // The second one is larger, so that both outlines show.
-        let across = if sheet.is_wide { 8.0 + 5.0 * at as f64 } else { 2.0 };
+        let across = match (sheet.is_wide, sheet.sides.exist()) {
+            (true, _) => 8.0 + 5.0 * at as f64,
+            (false, is_split) => {
+                if is_split {
+                    0.0
+                } else {
+                    2.0
+                }
+            }
+        };
         let down = if sheet.is_wide { 7.0 } else { 4.0 } + 2.0 * at as f64;
         let side = if is_left { -1.0 } else { 1.0 };
         let order = |run: &Rect| (run.bottom(), side * run.x);
@@ -79,11 +88,19 @@ fn runs(sheet: &Sheet<'_>, members: &[Address]) -> Vec<Rect> {
     let nodes =
         sheet.machines.iter().filter(|machine| machine.addresses.iter().all(|it| it.node().is_some()));
     let mut runs: Vec<Rect> = Vec::new();
-    let mut follows_member = false;
+    let (mut follows_member, mut previous) = (false, None);
     for machine in nodes {
         let rect = Rect::of(machine.area);
         let is_member = machine.addresses.iter().all(|address| members.contains(address));
-        match runs.last_mut().filter(|run| follows_member && run.y < rect.bottom() && rect.y < run.bottom()) {
+        // A partition's wall passes between them, and must not cut the outline.
+        let own = machine.addresses.first().copied();
+        let is_apart =
+            previous.zip(own).is_some_and(|(one, other)| sheet.sides.separate(one, other) == Some(true));
+        previous = own;
+        match runs
+            .last_mut()
+            .filter(|run| follows_member && !is_apart && run.y < rect.bottom() && rect.y < run.bottom())
+        {
             _ if !is_member => {}
             Some(run) => {
                 let (top, bottom) = (run.y.min(rect.y), run.bottom().max(rect.bottom()));

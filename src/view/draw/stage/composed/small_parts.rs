@@ -5,22 +5,17 @@ use super::sheet::{BOLD, LINE, Paragraph, Sheet, TEXT, line, whole};
 use super::tiles::glyph;
 use crate::frame::Frame;
 use crate::kit::picture::{Figure, Glyph, Headline, Label, Queue, Symbol, Text};
-use crate::kit::tree::{Marker, TreeView};
 use crate::list::{Anchor, Font, Item};
 use crate::model::Tone;
 use crate::palette::Paint;
-use crate::path::{Path, Point};
 use crate::say;
 
 pub(super) const FIGURE: Extent = Extent::fixed(26.0);
 pub(super) const QUEUE: Extent = Extent::new(22.0, 30.0);
-pub(super) const TREE: Extent = Extent::new(100.0, 260.0);
 const HEADLINE: Font = Font::bold(15.0);
 /// The least distance between the items of a queue, in one row and in two.
 const PITCH_MIN: f64 = 9.0;
 const STACKED_PITCH_MIN: f64 = 5.5;
-const TREE_ROW: f64 = 20.0;
-const INDENT: f64 = 14.0;
 
 /// Draws the headline at the top of the stage, and returns its height.
 pub(super) fn headline(sheet: &mut Sheet<'_>, headline: &Headline, left: f64, width: f64) -> f64 {
@@ -116,61 +111,5 @@ pub(super) fn queue(sheet: &mut Sheet<'_>, queue: &Queue, mut rect: Rect) {
         sheet.marks.add(Symbol::Worker);
         worker.iter().for_each(|(shape, tone)| sheet.marks.add(Symbol::Glyph(*shape, *tone)));
         sheet.items.extend(worker.map(|(shape, tone)| glyph(shape, tone, place.center(), 5.0)));
-    }
-}
-
-pub(super) fn marker(marker: Marker, center: Point) -> Item {
-    let dot = Item::circle(center, 4.0);
-    match marker {
-        Marker::Solid => dot.fill(Paint::Ink),
-        Marker::Hollow => dot.fill(Paint::Paper).stroke(Paint::Ink, 1.4),
-        Marker::Absent => dot.fill(Paint::Paper).stroke(Paint::Absent, 1.4).dash(2.0, 2.0),
-    }
-}
-
-pub(super) fn tree(sheet: &mut Sheet<'_>, tree: &TreeView, mut rect: Rect) {
-    sheet.occupy(rect);
-    sheet.title(&mut rect, &tree.title.as_str().into());
-    let room = (rect.height / TREE_ROW) as usize;
-    let shown = if tree.rows.len() > room || tree.omitted > 0 {
-        room.saturating_sub(1).min(tree.rows.len())
-    } else {
-        tree.rows.len()
-    };
-    // The height of the last row at each depth, from which the next deeper row hangs.
-    let mut parents: Vec<f64> = Vec::new();
-    for row in tree.rows.iter().take(shown) {
-        let mut strip = rect.take_top(TREE_ROW);
-        if row.is_recent {
-            sheet.push(strip.item(5.0).fill(Paint::Soft));
-        }
-        let depth = usize::from(row.depth.min(5));
-        let (x, y) = (strip.x + 7.0 + INDENT * depth as f64, strip.center().1);
-        parents.truncate(depth);
-        let branch =
-            parents.last().map(|top| Path::through([(x - INDENT, top + 5.0), (x - INDENT, y), (x - 5.0, y)]));
-        sheet.items.extend(branch.map(|path| Item::path(path).stroke(Paint::Absent, 1.0)));
-        parents.push(y);
-        sheet.push(marker(row.marker, (x, y)).tooltip(&row.hint));
-        strip.take_left(x + 9.0 - strip.x);
-        let name = BOLD.fit(&row.name, strip.width);
-        let place = strip.take_left(BOLD.width(&name) + 8.0);
-        let ink = if row.marker == Marker::Absent { Paint::Muted } else { Paint::Ink };
-        sheet.push(line((place.x, y), name, BOLD, Anchor::Start).class("value").fill(ink).tooltip(&row.hint));
-        let observers = row.observers.join(", ");
-        let observers = Label::or(format!("{}: {observers}", tree.observer_label), observers);
-        if let Some(text) = whole(&observers, TEXT, strip.width).filter(|_| !row.observers.is_empty()) {
-            strip.width -= sheet.write(strip, &text.into(), TEXT, Anchor::End, Paint::Contender) + 6.0;
-        }
-        sheet.push(
-            line((strip.x, y), TEXT.fit(&row.value, strip.width), TEXT, Anchor::Start)
-                .class("value")
-                .fill(Paint::Muted),
-        );
-    }
-    let more = tree.rows.len() - shown + tree.omitted as usize;
-    if more > 0 {
-        let text = say!(sheet.view.lang, "and {more} more", "另有 {more} 个");
-        sheet.write(rect.take_top(TREE_ROW), &text.into(), TEXT, Anchor::Start, Paint::Muted);
     }
 }

@@ -7,7 +7,7 @@ use super::{Moment, transaction};
 use crate::protocol::Word;
 use crate::protocol::gluster::changelog::sources;
 use crate::protocol::gluster::{FileCopy, Gluster};
-use crate::scene::gluster::grid::blamed;
+use crate::scene::gluster::copies::blamed;
 
 /// In the order of how much a file deserves to be shown.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]

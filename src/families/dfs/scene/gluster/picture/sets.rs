@@ -9,7 +9,7 @@ use lamplight_sim::Address;
 use super::file::{File, Set};
 use super::{Moment, brick_number, centered, transaction};
 use crate::protocol::gluster::{Gluster, Role, placement_hash};
-use crate::scene::gluster::grid::{blamed, copy_text};
+use crate::scene::gluster::copies::{blamed, copy_text};
 use crate::scene::parts::{padded, slot};
 
 pub(super) fn row(moment: &Moment, sets: &[Set]) -> Block {

@@ -11,6 +11,7 @@ use lamplight_protocol::NodeId;
 use lamplight_scene::model::Tone;
 use lamplight_scene::picture::{Block, Fill, Label, Picture, Symbol};
 use lamplight_scene::{Portray, word};
+use lamplight_sim::{Address, Cluster};
 use racks::Racks;
 
 use crate::protocol::hdfs::{BlockId, Hdfs};
@@ -36,7 +37,7 @@ pub(super) fn picture(moment: &Moment) -> Picture {
     let (text, tone) = headline::headline(moment, &blocks);
     let mut picture = Picture::new(Block::either(wide, narrow)).headline(text, tone, Hdfs::primer(lang));
     if moment.shows("pipeline") && racks.have_cards() {
-        let pipeline = Hdfs::pipeline(moment.cluster);
+        let pipeline = pipeline(moment.cluster);
         picture.links.extend(pipeline.iter().copied().zip(pipeline.iter().copied().skip(1)));
     }
     picture = picture
@@ -61,4 +62,17 @@ fn stamped(moment: &Moment, id: BlockId, stamp: u32) -> Label {
 /// A DataNode's number, from 1.
 fn data_node_number(moment: &Moment, node: NodeId) -> String {
     node.0.saturating_sub(moment.options().writers).to_string()
+}
+
+/// The pipeline of the writer with the newest stamp.
+fn pipeline(cluster: &Cluster<Hdfs>) -> Vec<Address> {
+    let streams = (0..)
+        .map(NodeId)
+        .zip(cluster.nodes())
+        .filter_map(|(id, node)| Some((id, super::facts::stream(node.as_ref()?)?)));
+    let open = streams.filter(|(_, stream)| !stream.pipeline.is_empty());
+    let newest = open.max_by_key(|(_, stream)| stream.last.map(|block| block.stamp));
+    newest
+        .map(|(id, stream)| [id].iter().chain(&stream.pipeline).copied().map(Address::Node).collect())
+        .unwrap_or_default()
 }

@@ -28,6 +28,7 @@ const PROPOSER_WIDTH: u16 = 400;
 const BOX_WIDTH: u16 = 168;
 const ACCEPTOR_WIDTH: u16 = 200;
 const CLIENT_WIDTH: u16 = 96;
+const FOLDED_WIDTH: u16 = 44;
 
 /// The facts that several parts of the picture need.
 struct Decree<'a> {
@@ -174,15 +175,20 @@ fn main_proposers(decree: &Decree) -> Vec<NodeId> {
     decree.proposers.iter().take(2).collect()
 }
 
-/// The cards of the first two proposers, and those of the other nodes.
-fn cards(decree: &Decree, is_wide: bool, has_boxes: bool) -> [Vec<Block>; 2] {
+/// The cards of the first two proposers, and those of the other nodes. A quorum is made of acceptors, so the nodes that are
+/// not acceptors give way first, to a card in the upper row.
+fn cards(decree: &Decree, is_wide: bool, has_boxes: bool) -> ([Vec<Block>; 2], Option<Block>) {
     let main = main_proposers(decree);
     let mut others: Vec<NodeId> = decree.moment.node_ids().filter(|id| !main.contains(id)).collect();
     let most = if is_wide { WIDE_CARDS } else { NARROW_CARDS };
+    let is_crowded = others.len() > most;
+    let folded = Vec::from_iter(others.extract_if(.., |id| is_crowded && !decree.acceptors.contains(*id)));
     let rest = if others.len() > most { others.split_off(most - 1) } else { Vec::new() };
+    let summary = |nodes: &[NodeId]| (!nodes.is_empty()).then(|| nodes::summary(decree, nodes));
     let others = others.iter().map(|id| nodes::card(decree, *id, Form::Small));
     let main = main.iter().map(|id| nodes::card(decree, *id, Form::Large { is_wide, has_box: has_boxes }));
-    [main.collect(), others.chain((!rest.is_empty()).then(|| nodes::summary(decree, &rest))).collect()]
+    let folded = summary(&folded).map(|card| card.width(if is_wide { CLIENT_WIDTH } else { FOLDED_WIDTH }));
+    ([main.collect(), others.chain(summary(&rest)).collect()], folded)
 }
 
 /// The two rows, and room for the quorums' labels.
@@ -193,7 +199,7 @@ fn stacked(decree: &Decree, upper: Block, lower: Block) -> Block {
 
 /// Without a command box in its card, each proposer has its clients beside it.
 fn wide(decree: &Decree, has_boxes: bool) -> Block {
-    let [main, others] = cards(decree, true, has_boxes);
+    let ([main, others], folded) = cards(decree, true, has_boxes);
     let width = PROPOSER_WIDTH + if has_boxes { BOX_WIDTH } else { 0 };
     let mut upper: Vec<Block> = main.into_iter().map(|card| card.width(width)).collect();
     if !has_boxes {
@@ -205,21 +211,25 @@ fn wide(decree: &Decree, has_boxes: bool) -> Block {
         upper.insert(0, beside(0));
         upper.push(beside(1));
     }
+    let upper_gap = if folded.is_some() { 24 } else { 110 };
+    upper.extend(folded);
     let gap = if others.len() <= CARDS_BESIDE_CLIENTS { 130 } else { 44 };
     let lower = others.into_iter().map(|card| card.width(ACCEPTOR_WIDTH)).collect();
-    stacked(decree, Block::row(upper).gaps(110, 0), Block::row(lower).gaps(gap, 0))
+    stacked(decree, Block::row(upper).gaps(upper_gap, 0), Block::row(lower).gaps(gap, 0))
 }
 
 fn narrow(decree: &Decree, has_boxes: bool) -> Block {
-    let [main, others] = cards(decree, false, has_boxes);
+    let ([main, others], folded) = cards(decree, false, has_boxes);
     let mut clients = decree.moment.client_cards(2);
     clients.resize(2, Text::new("").lines(3).block());
     let clients = Block::column(clients).gaps(0, 8).width(44);
     let (is_pair, has_room) = (main.len() == 2, others.len() <= CARDS_BESIDE_CLIENTS);
     // Two proposers send each other messages only if they have other roles too.
     let are_peers = main_proposers(decree).iter().any(|id| decree.acceptors.contains(*id));
-    let (upper, lower) =
-        (Block::row(main).gaps(if are_peers { 28 } else { 8 }, 0), Block::row(others).gaps(4, 0));
+    let (upper, lower) = (
+        Block::row(main.into_iter().chain(folded).collect()).gaps(if are_peers { 28 } else { 8 }, 0),
+        Block::row(others).gaps(4, 0),
+    );
     // The clients join the row that has room.
     match (has_boxes, is_pair) {
         (false, false) => stacked(decree, Block::row(vec![clients, upper]).gaps(80, 0), lower),

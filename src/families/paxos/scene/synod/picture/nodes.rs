@@ -205,9 +205,11 @@ pub(super) fn summary(decree: &Decree, rest: &[NodeId]) -> Block {
     let states = rest.iter().filter_map(|id| decree.moment.state(*id));
     let count = states.filter(|node| node.acceptor().accepted.is_some()).count();
     let card = Card::new(rest.iter().copied().map(Address::Node), others_name(rest.len(), decree.lang));
-    card.style(CardStyle::Supporting)
-        .with(Text::new(say!(decree.lang, "{count} voted", "{count} 个已投票")).lines(2))
-        .block()
+    let card = card.style(CardStyle::Supporting);
+    match rest.iter().any(|id| decree.acceptors.contains(*id)) {
+        true => card.with(Text::new(say!(decree.lang, "{count} voted", "{count} 个已投票")).lines(2)).block(),
+        false => card.block(),
+    }
 }
 
 /// A small card for each client that sends anything.

@@ -164,7 +164,11 @@ impl Stuck {
         let phase = now.cluster.node(id).map(|node| &node.proposer().phase);
         let needed =
             if matches!(phase, Some(Phase::Proposing { .. })) { now.quorums.phase_2 } else { now.needed() };
-        let votes = if let Some(Phase::Proposing { accepted_by, .. }) = phase { *accepted_by } else { NodeSet::EMPTY };
+        let votes = if let Some(Phase::Proposing { accepted_by, .. }) = phase {
+            *accepted_by
+        } else {
+            NodeSet::EMPTY
+        };
         Stuck {
             reach: now.reach(id, needed),
             counted: votes.without(now.reached(id)),
@@ -183,7 +187,9 @@ impl Stuck {
         Stuck {
             lost: earlier.without(reached).without(self.counted),
             gained: reached.without(earlier).without(NodeSet::of(id)),
-            is_unchanged: was_so && earlier.union(self.counted) == reached.union(self.counted) && !made.sends_command(),
+            is_unchanged: was_so
+                && earlier.union(self.counted) == reached.union(self.counted)
+                && !made.sends_command(),
             ..self
         }
     }
@@ -208,7 +214,15 @@ impl Fact<Synod> for Obstacle {
             Obstacle::Lacks(Lack::Proposer { .. }) => {
                 shared::no_proposer(say!(lang, "No ballot can start", "无法发起提案"), lang)
             }
-            Obstacle::Lacks(Lack::Acceptors(Stuck { reach, is_busy, out, counted, lost, gained, is_unchanged })) => {
+            Obstacle::Lacks(Lack::Acceptors(Stuck {
+                reach,
+                is_busy,
+                out,
+                counted,
+                lost,
+                gained,
+                is_unchanged,
+            })) => {
                 let (id, Reach { count, needed, .. }) = (names.of(reach.node), reach);
                 let state = match (is_busy, is_unchanged) {
                     (true, false) => say!(lang, "{id} is stuck", "{id} 卡住了"),
