@@ -241,7 +241,9 @@ impl<P: Portray> Seen<P> {
             Generic::Stands(headline) => *headline == P::headline(&self.now),
             // `check` tries its evidence.
             Generic::Irreparable => true,
-            Generic::Unchanged => self.responses().is_empty(),
+            Generic::Unchanged => self.client.is_none_or(|client| {
+                self.before.clients()[client.index()].done == self.now.clients()[client.index()].done
+            }),
         })
     }
 

@@ -250,7 +250,7 @@ impl<'a, V: Drawn> Trace<'a, V> {
             Ending::Rejected { request, why } => {
                 self.response(request) == Some(&Answer::Refused { why: *why })
             }
-            Ending::Learned { t, bank, outcome } => {
+            Ending::Learned { t, bank, outcome } | Ending::AlsoLearned { t, bank, outcome } => {
                 self.deciders(*t, *outcome).contains(bank) && !is_in_doubt(self.seen.now.node(*bank), *t)
             }
             Ending::Replaced(t) => {

@@ -63,7 +63,7 @@ fn a_second_payment_is_queued_and_the_restart_accounts_for_both() {
     assert!(Drawing::on_phone(&player, Lang::En).says("queued"));
     assert_eq!(
         make(&mut player, restart(1)).text(),
-        "Your payment of 7 committed, because every bank voted yes. Before it, “pay 42” got “T201 committed”."
+        "Your payment of 7 committed, because every bank voted yes. Your earlier “pay 42” was answered (T201 committed)."
     );
     assert_shows(&player, &["Transaction 202 has committed", "counts from 201 after its restart"], &[]);
     player.set_beats(Some(Lang::Zh));
@@ -80,7 +80,8 @@ fn payments_with_different_fates_are_told_apart() {
         pay(&mut player, amount);
     }
     let verdict = make(&mut player, restart(1)).text();
-    let fates = "Before it, “pay 1” got “T201 committed”, “pay 500” got “T202 aborted”.";
+    let fates =
+        "Your earlier “pay 1” was answered (T201 committed) and “pay 500” was answered (T202 aborted).";
     assert!(verdict.starts_with("Your payment of 4 committed") && verdict.ends_with(fates), "{verdict}");
 }
 
@@ -216,7 +217,7 @@ fn the_last_of_two_equal_payments_gets_its_own_fate() {
     pay(&mut player, 40);
     assert_eq!(
         make(&mut player, restart(1)).text(),
-        "Your payment of 40 aborted, because bank A voted no: Alice has only 18. Before it, “pay 40” got “T201 committed”."
+        "Your payment of 40 aborted, because bank A voted no: Alice has only 18. Your earlier “pay 40” was answered (T201 committed)."
     );
 }
 

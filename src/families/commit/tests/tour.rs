@@ -90,7 +90,7 @@ fn a_payment_on_the_fork_tells_the_scripted_restart() {
     play_out(&mut player);
     assert!(said(&player).text().ends_with("Play restarts it."), "{}", said(&player).text());
     let verdict = make(&mut player, Action::Command { client: ClientId(0), command: payment(5) });
-    assert!(verdict.text().ends_with("“pay 30” got “T1 committed”."), "{}", verdict.text());
+    assert!(verdict.text().ends_with("“pay 30” was answered (T1 committed)."), "{}", verdict.text());
     assert!(verdict.lead.starts_with("Meanwhile, as scripted: The coordinator restarts"), "{}", verdict.lead);
 }
 

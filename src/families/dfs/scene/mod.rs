@@ -22,13 +22,12 @@ pub(crate) mod gluster;
 pub(crate) mod hdfs;
 mod parts;
 
-use lamplight_protocol::{NodeId, Participant, wal};
+use lamplight_protocol::{NodeId, Participant};
 use lamplight_scene::facts::{ClusterFactOf, Fact, FactKind, FactName, FactValue};
 use lamplight_scene::lang::Caption;
 use lamplight_scene::model::{Cell, Field, Prompt, Row, Tone};
 use lamplight_scene::names::Names;
 use lamplight_scene::{Lang, word};
-use lamplight_sim::Cluster;
 use serde_json::{Map, Value, json};
 
 fn cell(text: String, tone: Tone, settled: bool, hint: String) -> Cell {

@@ -78,7 +78,7 @@ fn a_crash_after_a_join_moves_no_key_and_its_count_stays() {
 fn a_leave_during_an_outage_gets_its_own_verdict_and_a_true_picture() {
     for (key, down, verdict, rule) in [
         ("banana", 1, "n4 has left", "banana → hash 20 → 20 mod 3 = 2"),
-        ("西瓜", 2, "n4 cannot finish leaving.", "mod 4 = 1, soon mod 3 = 2"),
+        ("西瓜", 2, "n4 cannot finish leaving: it waits for n2", "mod 4 = 1, soon mod 3 = 2"),
     ] {
         let mut player = grown(key);
         make(&mut player, crash(down));

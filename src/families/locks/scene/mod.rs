@@ -94,7 +94,7 @@ impl Portray for Locks {
             "service" => word!(lang, "Lock service", "锁服务"),
             "workers" => word!(lang, "Workers", "工作节点数"),
             "fencing" => word!(lang, "Fencing tokens", "防护令牌"),
-            "ttl_us" => word!(lang, "TTL", "TTL"),
+            "ttl_us" => word!(lang, "TTL", "存活时间 TTL"),
             "work_us" => word!(lang, "Work under the lock", "持锁计算时长"),
             "retry_us" => word!(lang, "Timeout and backoff", "超时与退避"),
             "persistence" => word!(lang, "Redis persistence", "Redis 持久化方式"),

@@ -174,6 +174,14 @@ fn is_true_of_synod(seen: &Seen<Synod>, entry: &Entry<Synod>) -> bool {
                 is_chosen(&seen.before, value) && holders(value) == usize::from(*count)
             }
             Choice::Open(reach) => now.monitor().chosen().is_none() && roles.is_reach(*reach, true),
+            Choice::OutOfReach(needed) => {
+                let has_quorum = |at| {
+                    roles.available(at, proposers).iter().any(|id| roles.reached(at, id).len() >= *needed)
+                };
+                has_quorum(&seen.before) && !has_quorum(now)
+            }
+            Choice::InReach(reach) => roles.is_reach(*reach, true),
+            Choice::Uninformed(id) => now.node(*id).is_some_and(|it| it.chosen().is_none()),
             Choice::IsChosen(value) => is_chosen(now, value),
             Choice::StaysChosen(value) => is_chosen(&seen.before, value),
             Choice::NothingYet => now.monitor().chosen().is_none(),

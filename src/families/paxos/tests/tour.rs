@@ -176,7 +176,10 @@ fn the_move_that_chooses_a_value_says_so_although_the_rival_stays_stuck() {
 #[test]
 fn a_proposer_that_is_only_cut_off_is_stuck_and_not_preempted() {
     let verdict = said(&after_restart_beside(&[0, 2, 3], 7)).text();
-    assert!(verdict.starts_with("“blue” is chosen") && verdict.ends_with("Pat is still stuck."), "{verdict}");
+    assert!(
+        verdict.starts_with("“blue” is chosen") && verdict.contains("Pat is still stuck: it reaches 2 of 5"),
+        "{verdict}"
+    );
 }
 
 #[test]

@@ -281,5 +281,5 @@ fn a_move_that_leaves_the_obstacle_says_so() {
         make(&mut player, crash(node));
     }
     let verdict = make(&mut player, Intervention::Partition { groups: vec![vec![NodeId(4)]] }).text();
-    assert!(verdict.contains("and needs 3. Your move did not change that."), "{verdict}");
+    assert!(verdict.contains("needs 3. Your move did not change that."), "{verdict}");
 }

@@ -156,7 +156,7 @@ fn a_stuck_read_says_why_and_offers_each_restart() {
     assert!(
         play_to_verdict(&mut player, "")
             .text()
-            .starts_with("Your read returns “hello”, because a majority confirmed")
+            .starts_with("Your read returns “hello”, because that is the state at n")
     );
     assert_eq!(moves(&player)[2..], ["crash n1: no leader", "get x: no leader", "restart n1: “hello”"]);
 }
@@ -399,7 +399,7 @@ fn the_verdict_tells_the_responses_to_queued_commands() {
         make(&mut player, Intervention::Command { client: ClientId(0), command: command.to_owned() });
     }
     let verdict = make(&mut player, Intervention::Restart { node: NodeId(0) }).text();
-    let earlier = "Before it, “put color teal” got “done”, “get color” got “teal”.";
+    let earlier = "Your earlier “put color teal” was answered (done) and “get color” was answered (teal).";
     assert!(verdict.starts_with("Your compare-and-set") && verdict.ends_with(earlier), "{verdict}");
 }
 

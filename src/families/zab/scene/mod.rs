@@ -111,7 +111,7 @@ impl Portray for Zab {
     fn option_label(field: &str, lang: Lang) -> Option<&'static str> {
         Some(match field {
             "servers" => word!(lang, "Servers (other nodes are applications)", "服务器数（其余节点为应用）"),
-            "tick_us" => word!(lang, "tickTime", "tickTime"),
+            "tick_us" => word!(lang, "tickTime", "时钟周期 tickTime"),
             "init_limit" => word!(lang, "initLimit, ticks", "initLimit（tick 数）"),
             "sync_limit" => word!(lang, "syncLimit, ticks", "syncLimit（tick 数）"),
             "session_timeout_us" => word!(lang, "Session timeout", "会话超时"),

@@ -7,7 +7,7 @@ use crate::portray::ViolationOf;
 use crate::protocol::ClientId;
 use crate::refusal::named_refusal;
 use crate::sim::Intervention;
-use crate::situation::{Fact, Words};
+use crate::situation::{Fact, Words, joined};
 use crate::{Portray, narration, say, telling, word};
 
 /// A note cuts a longer command or response.
@@ -88,7 +88,7 @@ impl<P: Portray> Fact<P> for Generic<P> {
                     );
                     say!(lang, "“{command}” was answered ({response})", "“{command}”得到了响应（{response}）")
                 }));
-                let clauses = clauses.join(word!(lang, ", ", "，"));
+                let clauses = joined(clauses, lang);
                 Words::note(say!(lang, "Your earlier {clauses}", "你先前的{clauses}"))
             }
             Generic::Unanswered { waited_us } => {

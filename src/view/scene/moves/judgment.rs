@@ -91,7 +91,7 @@ impl<P: Portray> Judgment<P> {
         self.facts().any(|it| it.state() == State::Stuck)
     }
 
-    /// The facts that follow the lead. A reader who has damaged a disk always learns whether the data is safe.
+    /// The facts that follow the lead. A loss is never left out, and a reader who has damaged a disk learns if the data is safe.
     fn notes(&self, has_damaged_disk: bool) -> Vec<&Entry<P>> {
         let reassurance = self.others.iter().find(|it| it.kind == Kind::Intact);
         let is_note = |it: &&Entry<P>| match it.kind {
@@ -102,8 +102,10 @@ impl<P: Portray> Judgment<P> {
         let mut notes = Vec::from_iter(self.others.iter().filter(is_note));
         notes.sort_by_key(|it| Reverse(it.kind == Kind::Message));
         let reassurance = reassurance.filter(|_| notes.is_empty() || has_damaged_disk);
-        notes.truncate(NOTES_MAX - usize::from(reassurance.is_some()));
-        notes.extend(reassurance);
+        let loss = notes.iter().skip(NOTES_MAX).copied().find(|it| it.state() == State::Harmed);
+        let last = reassurance.or(loss);
+        notes.truncate(NOTES_MAX - usize::from(last.is_some()));
+        notes.extend(last);
         notes
     }
 
@@ -135,16 +137,24 @@ impl<P: Portray> Judgment<P> {
                 Span::strong(ended(phrase(names, &|_| as_name(because) + &about.detail))),
             ],
         };
-        for (at, note) in self.notes(has_damaged_disk).into_iter().enumerate() {
-            let Words { sentence, detail, .. } = words(note);
-            let has_detail = note.kind == Kind::Blocked && note.is_new && !detail.is_empty();
-            let long = has_detail.then(|| sentence.clone() + word!(lang, ": ", "：") + &detail);
-            let [long, short] =
-                [long, Some(sentence)].map(|it| Some(word!(lang, " ", "").to_owned() + &ended(whole(&it?))));
-            let used: usize = caption.iter().map(|span| columns(&span.text)).sum();
-            let fits = |text: &String| used + columns(text) <= COLUMNS_MAX;
-            let is_needed = at == 0 || note.kind == Kind::Intact;
-            caption.extend(long.filter(fits).or(short.filter(|it| is_needed || fits(it))).map(Span::plain));
+        let spaced = |text: &str| word!(lang, " ", "").to_owned() + &ended(whole(text));
+        let notes = self.notes(has_damaged_disk).into_iter().map(|it| (it, words(it)));
+        let notes = Vec::from_iter(notes.map(|(note, words)| (note, spaced(&words.sentence), words)));
+        let texts = caption.iter().map(|span| &span.text).chain(notes.iter().map(|(_, short, _)| short));
+        let mut used: usize = texts.map(|text| columns(text)).sum();
+        for (at, (note, short, Words { sentence, detail, .. })) in notes.into_iter().enumerate() {
+            let long = spaced(&(sentence + word!(lang, ": ", "：") + &detail));
+            let with_detail = used + columns(&long) - columns(&short);
+            if note.kind == Kind::Blocked && note.is_new && !detail.is_empty() && with_detail <= COLUMNS_MAX {
+                used = with_detail;
+                caption.push(Span::plain(long));
+            } else if at == 0
+                || used <= COLUMNS_MAX
+                || note.kind == Kind::Intact
+                || note.state() == State::Harmed
+            {
+                caption.push(Span::plain(short));
+            }
         }
         let unchanged =
             self.others.iter().find(|it| matches!(it.any().downcast_ref(), Some(Generic::<P>::Unchanged)));

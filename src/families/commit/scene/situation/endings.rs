@@ -38,6 +38,8 @@ pub enum Ending {
     Rejected { request: Named, why: Refusal },
     /// A bank that was in doubt has applied a decision from before the move.
     Learned { t: TransactionId, bank: NodeId, outcome: Outcome },
+    /// So has another bank.
+    AlsoLearned { t: TransactionId, bank: NodeId, outcome: Outcome },
     /// The transaction that a retry has replaced.
     Replaced(TransactionId),
 }
@@ -165,8 +167,9 @@ pub(super) fn find_others<V: Drawn>(
                 && focus.guesses.iter().all(|guess| guess.site != *bank)
         };
         let was_decided = before.monitor().accounts().get(&t).is_some_and(|it| !it.decided.is_empty());
-        let learner = focus.account.participants.iter().copied().filter(|_| was_decided).find(has_learned);
-        let ending = match (learner, outcome) {
+        let mut learners =
+            focus.account.participants.iter().copied().filter(|_| was_decided).filter(has_learned);
+        let ending = match (learners.next(), outcome) {
             (Some(bank), _) => Ending::Learned { t, bank, outcome },
             // The verdict on a guess names the decision.
             (None, _) if !focus.guesses.is_empty() => return,
@@ -174,6 +177,7 @@ pub(super) fn find_others<V: Drawn>(
             (None, Outcome::Abort) => aborted(now, t, None, focus.abort_cause(now.cluster)),
         };
         add_outcome(ending, facts);
+        learners.for_each(|bank| facts.add(Kind::Noted, Ending::AlsoLearned { t, bank, outcome }));
     }
 }
 
@@ -385,6 +389,7 @@ impl Ending {
             Ending::Committed { t, .. }
             | Ending::Aborted { t, .. }
             | Ending::Learned { t, .. }
+            | Ending::AlsoLearned { t, .. }
             | Ending::Replaced(t) => Some(*t),
             Ending::Rejected { .. } => None,
         }
@@ -430,6 +435,10 @@ impl<V: Drawn> Fact<Node<V>> for Ending {
                     "A decision never changes, so any node that knows it may pass it on. Each {bank} in doubt keeps asking until one does.",
                     "决定一旦作出就不会改变，所以任何知道它的节点都可以转告。存疑的{bank}会不断询问，直到得到答案。"
                 ))
+            }
+            Ending::AlsoLearned { t, bank: id, outcome } => {
+                let (name, t, ended) = (names.of(*id), transaction_name(*t, lang), ended_text(*outcome, lang));
+                Words::note(say!(lang, "{name} has {ended} it too", "{name}也{ended}{t}"))
             }
             Ending::Replaced(t) => {
                 Words::note(say!(lang, "Its earlier attempt, {}, aborted", "先前的那次尝试（{}）已中止", transaction_name(*t, lang)))

@@ -8,7 +8,7 @@ use lamplight_scene::{say, word};
 use lamplight_sim::Intervention;
 
 use super::requests::owner;
-use super::{Obstacle, banks, faults, has_lost_disk};
+use super::{Obstacle, banks, faults, has_lost_disk, obstacles};
 use crate::protocol::{COORDINATOR, Node, Reading, Reason, TransactionId};
 use crate::scenario::{BANK, MONEY};
 use crate::scene::{Drawn, roles};
@@ -76,7 +76,9 @@ pub(super) fn find_since<V: Drawn>(
     if let [Intervention::Restart { node }] = *made.actions
         && faults(now, node, [node]).is_empty()
     {
-        facts.add(Kind::Noted, Standing::Recovered(node));
+        // After an obstacle, the reader would otherwise hear nothing of their restart.
+        let kind = if obstacles::all(now).is_empty() { Kind::Standing } else { Kind::Noted };
+        facts.add(kind, Standing::Recovered(node));
     }
 }
 

@@ -60,7 +60,8 @@ pub enum Response {
 #[derive(PartialEq, Debug)]
 pub struct Copies {
     pub key: Arc<str>,
-    /// The preference list. It is empty with a broken rule, under which a response proves no quorum.
+    /// The preference list. It is empty with a broken rule, under which a response proves no quorum, and if it has
+    /// changed since the move, because the former replicas may have answered.
     pub replicas: Vec<NodeId>,
     /// Whether one of them has a value, or after a write, that write.
     pub is_held: bool,
@@ -83,7 +84,7 @@ pub(super) fn find(made: &Move<'_, Server>, now: &Situation<'_>, facts: &mut Fac
     let place = &Place::of(request.command.key());
     match request.response {
         Some(Answer::Versions { siblings }) => read(made, now, place, siblings, facts),
-        Some(Answer::Written { dot, .. }) => written(request.command, &now.reach, place, dot, facts),
+        Some(Answer::Written { dot, .. }) => written(made, request.command, &now.reach, place, dot, facts),
         Some(Answer::TooManySiblings) => facts.add(Kind::Outcome(State::Refused), Response::TooManySiblings),
         _ if request.is_waiting => {
             waiting(request, &Reach::of(now.reach.moment, Some(request.client)), facts)
@@ -100,10 +101,12 @@ fn having(reach: &Reach<'_>, place: &Place, test: &dyn Fn(&Siblings) -> bool) ->
     those(NodeSet::all(reach.moment.cluster.setup().nodes), &has)
 }
 
-fn copies(reach: &Reach<'_>, place: &Place, holders: NodeSet) -> Copies {
+fn copies(made: &Move<'_, Server>, reach: &Reach<'_>, place: &Place, holders: NodeSet) -> Copies {
     let options = reach.moment.options();
-    let informed = reach.latest.filter(|_| options.break_rules == Default::default());
-    let replicas = informed.map(|node| node.ring().owners(place, options)).unwrap_or_default();
+    let [former, replicas] = [Reach::of(made.before, None).latest, reach.latest]
+        .map(|informed| informed.map(|node| node.ring().owners(place, options)));
+    let is_proof = options.break_rules == Default::default() && (former.is_none() || former == replicas);
+    let replicas = replicas.filter(|_| is_proof).unwrap_or_default();
     let is_held = replicas.iter().any(|id| holders.contains(*id));
     Copies { key: place.key.clone(), replicas, is_held, has_ranges: has_ranges(options.algorithm) }
 }
@@ -149,16 +152,27 @@ fn read(
             facts.blame(Kind::Outcome(State::Refused), Response::Forgotten { key, values }, loss.faults())
         }
         None => {
-            let copies =
-                copies(reach, place, having(reach, place, &|held| held.iter().any(|it| !it.is_deleted)));
+            let copies = copies(
+                made,
+                reach,
+                place,
+                having(reach, place, &|held| held.iter().any(|it| !it.is_deleted)),
+            );
             facts.add(Kind::Outcome(State::Done), Response::Read { values, copies });
         }
     }
 }
 
-fn written(command: &Command, reach: &Reach<'_>, place: &Place, dot: &Dot, facts: &mut Facts<Server>) {
+fn written(
+    made: &Move<'_, Server>,
+    command: &Command,
+    reach: &Reach<'_>,
+    place: &Place,
+    dot: &Dot,
+    facts: &mut Facts<Server>,
+) {
     let holders = having(reach, place, &|held| held.include(dot));
-    let copies = copies(reach, place, holders);
+    let copies = copies(made, reach, place, holders);
     let mut missed = set(&copies.replicas).without(holders).without(reach.by(dot.writer.node));
     let mut add = |fact| facts.add(Kind::Outcome(State::Done), fact);
     add(Response::Written { is_delete: matches!(command, Command::Delete { .. }), copies });
@@ -262,7 +276,8 @@ impl Fact<Server> for Response {
             Response::Written { is_delete, copies } => {
                 let request = if *is_delete { word!(lang, "delete", "删除") } else { word!(lang, "write", "写入") };
                 let sentence = say!(lang, "Your {request} is stored", "你的{request}已保存");
-                copies.explain(Words::new(word!(lang, "written", "已写入"), sentence), lang)
+                let label = if *is_delete { word!(lang, "deleted", "已删除") } else { word!(lang, "written", "已写入") };
+                copies.explain(Words::new(label, sentence), lang)
             }
             Response::TooManySiblings => Words::new(word!(lang, "refused", "被拒绝"), say!(lang, "Your write is refused", "你的写入被拒绝了"))
                 .explained(why_siblings(lang)),

@@ -120,10 +120,12 @@ pub(super) fn find_since(made: &Move<'_, Server>, now: &Situation<'_>, facts: &m
     {
         facts.add(Kind::Outcome(State::Done), Leadership::Reelected { node: id, term: leader.term() });
     }
+    // If the new leader is the one that was cut off, the others have not been away.
+    let former_leader = able_leader(&Situation::of(before)).map_or(id, Server::id);
     for node in now.moment.cluster.nodes().iter().flatten().filter(|node| node.id() != id && !node.is_out()) {
         let (earlier, node_id) = (before.cluster.node(node.id()), node.id());
-        let was_away =
-            made.revived().any(|it| it == node_id) || !Fault::between(before, id, node_id).is_empty();
+        let was_away = made.revived().any(|it| it == node_id)
+            || !Fault::between(before, former_leader, node_id).is_empty();
         if let Some(log) = earlier.filter(|it| it.is_leader() && !node.is_leader()).map(Server::log) {
             facts
                 .add(Kind::Noted, Leadership::SteppedDown { node: node_id, leader: id, term: leader.term() });

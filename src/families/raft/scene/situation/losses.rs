@@ -168,8 +168,8 @@ impl Fact<Server> for Loss {
                     assignment.clone().unwrap_or_else(|| say!(lang, "in entry {index}", "条目 {index}"));
                 let text = say!(
                     lang,
-                    "{id} serves again, but the forced recovery lost the committed write {write}",
-                    "{id} 已恢复服务，但强制恢复丢失了已提交的写入（{write}）"
+                    "{id} serves again, but its new cluster has lost the committed write {write}",
+                    "{id} 已恢复服务，但它的新集群丢失了已提交的写入（{write}）"
                 );
                 Words::new(word!(lang, "write lost", "写入丢失"), text).explained(recovery)
             }

@@ -30,6 +30,9 @@ pub(super) fn consequences(made: &Move<'_, Server>, moment: &Moment<'_, Server>,
     losses::find_since(made, now, is_answered, facts);
     if !is_answered {
         obstacles::find_since(made, now, facts);
+    }
+    // A response to an earlier request does not say what became of an operation or a restart.
+    if !is_answered || made.operation().is_some() || made.revived().next().is_some() {
         leadership::find_since(made, now, facts);
     }
 }

@@ -32,6 +32,12 @@ pub enum Choice {
     },
     /// Nothing is chosen, and nothing is in this proposer's way.
     Open(Reach),
+    /// After the choice, the move has taken the last quorum of this size out of the proposers' reach.
+    OutOfReach(u16),
+    /// After the choice, the move has given a proposer a quorum again.
+    InReach(Reach),
+    /// The move has brought back this proposer, which does not know the chosen value.
+    Uninformed(NodeId),
     /// A note after another fact.
     IsChosen(Value),
     StaysChosen(Value),
@@ -177,6 +183,23 @@ fn preempted(id: NodeId, value: &Value, made: &Move<'_, Synod>, now: &Now<'_>) -
         .filter(|_| is_undisturbed && earlier.wish.as_ref().is_some_and(|it| it != value))
 }
 
+/// Returns whether a move after the choice has changed what a later ballot would need.
+pub(super) fn find_aftermath(made: &Move<'_, Synod>, now: &Now<'_>, facts: &mut Facts<Synod>) -> bool {
+    let with_quorum =
+        |at: &Now<'_>| at.available(at.proposers).iter().find(|id| at.reached(*id).len() >= at.needed());
+    let change = match (with_quorum(&Now::of(made.before)), with_quorum(now)) {
+        (Some(_), None) => Some(Choice::OutOfReach(now.needed())),
+        (None, Some(id)) => Some(Choice::InReach(now.reach(id, now.needed()))),
+        _ => None,
+    };
+    let uninformed = made.revived().find(|id| obstacles::proposers(now).contains(*id));
+    let found = change.into_iter().chain(uninformed.map(Choice::Uninformed));
+    let found = Vec::from_iter(found.filter(|_| held_by_quorum(made.before.cluster).is_some()));
+    let has_any = !found.is_empty();
+    found.into_iter().for_each(|it| facts.add(Kind::Noted, it));
+    has_any
+}
+
 /// How things stand when the move has no result. After another fact, a short note is enough.
 pub(super) fn find_standing(now: &Now<'_>, is_note: bool, facts: &mut Facts<Synod>) {
     match (held_by_quorum(now.cluster).map(|it| it.value.clone()), obstacles::able(now).first()) {
@@ -243,6 +266,31 @@ impl Fact<Synod> for Choice {
                     "No proposer has a value to propose now. One that gets a value does not need every acceptor, but only enough for each phase.",
                     "现在没有提议者有值要提议。提议者拿到值之后，不需要所有接受者，只要每个阶段凑够人数就行。"
                 )),
+            Choice::OutOfReach(needed) => Words::new(word!(lang, "out of reach", "联系不上"), say!(lang, "No new ballot could finish now", "现在新的提案无法完成"))
+                .detail(say!(lang, "no running proposer reaches {needed} acceptors", "没有运行中的提议者能联系到 {needed} 个接受者"))
+                .explained(say!(
+                    lang,
+                    "A ballot needs enough acceptors for each phase. The choice needs no further ballot, because it is on the acceptors' disks.",
+                    "提案的每个阶段都需要足够多的接受者。选定的结果已经在接受者的磁盘上，不再需要新的提案。"
+                )),
+            Choice::InReach(reach) => Words::new(word!(lang, "in reach", "恢复联系"), say!(lang, "A new ballot could finish again", "新的提案又可以完成了"))
+                .detail(reach.clause(&names.of(reach.node), lang))
+                .about([reach.node])
+                .explained(say!(
+                    lang,
+                    "A new ballot cannot change the choice. Its proposer hears of the chosen value in phase 1, and must propose it again.",
+                    "新的提案改变不了选定的结果。提议者会在第一阶段得知这个值，并且只能再次提议它。"
+                )),
+            Choice::Uninformed(node) => {
+                let id = names.of(*node);
+                Words::new(say!(lang, "{id} is back", "{id} 已恢复"), say!(lang, "{id} is back, but does not know the result", "{id} 已恢复，但还不知道结果"))
+                    .about([*node])
+                    .explained(say!(
+                        lang,
+                        "A value can be chosen without any node knowing it. A proposer finds it in phase 1 of its next ballot.",
+                        "一个值可以在没有任何节点知情的情况下被选定。提议者会在下一次提案的第一阶段发现它。"
+                    ))
+            }
             Choice::IsChosen(value) => Words::note(say!(lang, "{} is chosen", "选定的是{}", cited(value))),
             Choice::StaysChosen(value) => Words::note(stays(value)),
             Choice::NothingYet => Words::note(say!(lang, "Nothing is chosen yet", "还没有值被选定")),

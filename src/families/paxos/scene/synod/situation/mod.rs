@@ -52,7 +52,8 @@ pub(super) fn consequences(made: &Move<'_, Synod>, moment: &Moment<'_, Synod>, f
     answer.iter().for_each(|answer| requests::find(made, answer, facts));
     let is_quarantined = shared::find_quarantined(made, now, facts);
     if !has_result && losses::of(now).is_none() {
-        choice::find_standing(now, is_blocked || is_quarantined, facts);
+        let is_note = is_blocked || is_quarantined || choice::find_aftermath(made, now, facts);
+        choice::find_standing(now, is_note, facts);
     }
 }
 
