@@ -148,6 +148,7 @@ export class Figure {
       throw error;
     }
     document.addEventListener("visibilitychange", figure.#onVisibility);
+    figure.#takeover?.anticipate(host);
     return figure;
   }
 

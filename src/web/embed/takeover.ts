@@ -1,6 +1,7 @@
 // A figure that opens with a recording: how it gets its size, and how the engine takes its place.
 
 import { Cluster } from "./cluster.js";
+import { anticipate } from "./prefetch.ts";
 import type { RecordingFile } from "./prepared.ts";
 import { type LiveRun, RecordedRun } from "./recorded-run.ts";
 import { type Recording, unpack } from "./recording.ts";
@@ -34,7 +35,7 @@ export class Takeover {
   readonly #handlers: Handlers;
   #engine: Promise<Engine> | undefined;
   #stageSize = "";
-  #isClosed = false;
+  readonly #life = new AbortController();
 
   /** Resolves to undefined if there is no recording, or it cannot be read. */
   static async open(host: RecordingHost, source: object, handlers: Handlers): Promise<Takeover | undefined> {
@@ -78,9 +79,21 @@ export class Takeover {
 
   /** Starts the download, and tries again after a failure. */
   load(): Promise<Engine> {
+    return this.#download().catch((error: unknown) => {
+      this.#handlers.fail();
+      throw error;
+    });
+  }
+
+  /** Starts it early for a reader who may never need the engine, and so must not hear of a failure. */
+  anticipate(element: HTMLElement): void {
+    const { signal } = this.#life;
+    anticipate(element, () => void (signal.aborted || this.#download().catch(() => undefined)), signal);
+  }
+
+  #download(): Promise<Engine> {
     this.#engine ??= (Cluster.open(this.#source) as Promise<Engine>).catch((error: unknown) => {
       this.#engine = undefined;
-      this.#handlers.fail();
       throw error;
     });
     return this.#engine;
@@ -89,7 +102,7 @@ export class Takeover {
   /** Nothing else may use the figure's run until this resolves. */
   async finish(): Promise<Engine> {
     const engine = await this.load();
-    if (this.isDone || this.#isClosed) return engine;
+    if (this.isDone || this.#life.signal.aborted) return engine;
     await this.run.replayIn(engine);
     this.isDone = true;
     this.#handlers.replace(engine);
@@ -103,7 +116,7 @@ export class Takeover {
   }
 
   close(): void {
-    this.#isClosed = true;
+    this.#life.abort();
     if (!this.isDone) void this.#engine?.then((engine) => engine.close(), () => undefined);
   }
 }

@@ -64,10 +64,37 @@ test.describe("for the first time", () => {
     });
   }
 
-  test("an engine is downloaded only when the visitor intervenes, and the arrow keys change the tab", async ({ page, context }) => {
+  /** Returns a function that lists the protocols whose engines have been requested. */
+  function watchEngines(context) {
     const engines = new Set();
     context.on("request", (request) => engines.add(/engine-([a-z-]+)-[0-9a-f]{16}_bg/.exec(request.url())?.[1]));
-    const downloaded = () => [...engines].filter(Boolean);
+    return () => [...engines].filter(Boolean);
+  }
+  const saveData = (page) => page.addInitScript(() => Object.defineProperty(navigator, "connection", { value: { saveData: true } }));
+
+  test("an idle page downloads the engine of the visible protocol", async ({ page, context }) => {
+    const downloaded = watchEngines(context);
+    await page.goto("./welcome.html");
+    await expect.poll(downloaded).toEqual(["raft"]);
+    await page.getByRole("tab", { name: /^Consistent hashing/ }).click();
+    await expect.poll(downloaded).toEqual(["raft", "consistent-hashing"]);
+  });
+
+  test("the pointer starts the download at a control that needs the engine, and not at Pause", async ({ page, context }) => {
+    const downloaded = watchEngines(context);
+    await saveData(page);
+    await page.goto("./welcome.html");
+    await expect(sentence(page)).toContainText("Three servers");
+    await toggle(page).hover();
+    await expect(sentence(page)).not.toContainText("Three servers");
+    expect(downloaded()).toEqual([]);
+    await figure(page).getByRole("textbox").hover();
+    await expect.poll(downloaded).toEqual(["raft"]);
+  });
+
+  test("a visitor who saves data gets an engine only on intervening, and the arrow keys change the tab", async ({ page, context }) => {
+    const downloaded = watchEngines(context);
+    await saveData(page);
     await page.goto("./welcome.html");
     await expect(sentence(page)).toContainText("Three servers");
     await page.getByRole("tab", { selected: true }).press("ArrowLeft");
@@ -162,7 +189,7 @@ test.describe("for the first time", () => {
     await expect(picker).toHaveValue("hdfs");
     const main = ["Raft", "Single-decree Paxos", "Two-phase commit", "Consistent hashing"];
     await expect(picker.locator("option")).toHaveText([...main, ...titles.filter((title) => !main.includes(title)), "Labs"]);
-    expect(await picker.locator("optgroup").evaluateAll((groups) => groups.map(({ label }) => label))).toEqual(["Start here", ...topics, "Your own code"]);
+    expect(await picker.locator("optgroup").evaluateAll((groups) => groups.map(({ label }) => label))).toEqual([...topics, "Your own code"]);
   });
 
   test("nobody who comes by a link is asked", async ({ page }) => {
