@@ -306,7 +306,7 @@ try {
       watch.disconnect();
 
       const all = (selector) => [...document.querySelectorAll(selector)];
-      const discs = all(".stage .messages .disc");
+      const discs = all(".stage .messages :is(.disc, .token)");
       const trails = all(".stage .messages .trail");
       const timers = all(".stage .timer");
       const lines = all(".narration p, .headline, .transport-figures strong").map((line) => [line, line.textContent]);

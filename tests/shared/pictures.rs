@@ -91,7 +91,8 @@ fn idle_proposers_do_not_displace_an_acceptor() {
 fn a_wall_does_not_cut_the_outline_of_a_quorum() {
     let script = "protocol paxos\nnodes 7\nset options.proposers = [n1, n2]\nset options.acceptors = [n3, n4, n5, n6, n7]\n\
                   n1 proposes tea\nexpect n7 accepted tea\npartition n1 n3 n4 | n2 n5 n6 n7\nsay \"Split.\"";
-    for width in [688.0, 1_340.0] {
+    // A narrower picture has no room for a wall, and labels the sides instead.
+    for width in [1_000.0, 1_340.0] {
         let list = drawn(script, 0, width);
         let items = flattened(&list);
         let wall = items.iter().find(|item| item.class == "wall").and_then(|item| item.outline(0)).unwrap();
@@ -110,11 +111,11 @@ fn a_wall_does_not_cut_the_outline_of_a_quorum() {
         let outlines = Vec::from_iter(items.iter().filter(|item| item.class == "region"));
         assert!(!outlines.is_empty());
         for (x, y) in points {
-            let is_inside = |item: &&&Item| {
+            let is_inside = |item: &&Item| {
                 matches!(item.shape, Shape::Rect { width, height, .. }
                     if (item.at.0..item.at.0 + width).contains(&x) && (item.at.1..item.at.1 + height).contains(&y))
             };
-            assert!(!outlines.iter().any(|it| is_inside(&it)), "({x}, {y}) at {width}");
+            assert!(!outlines.iter().any(|it| is_inside(it)), "({x}, {y}) at {width}");
         }
     }
 }

@@ -32,6 +32,8 @@ pub struct View {
     pub composed: bool,
     /// Whether that picture's messages fly in virtual time while no beat plays. Otherwise they rest.
     pub moves_messages: bool,
+    /// Whether that picture shares the window with other panels, and is magnified from a smaller size on.
+    pub is_panel: bool,
     /// Whether that picture draws its headline, because nothing around it does.
     pub draws_headline: bool,
     /// Whether the host lays native inputs over the list's controls. Otherwise a picture has none.

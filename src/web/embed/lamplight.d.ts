@@ -211,7 +211,7 @@ export class Cluster {
   /** How the run came to a step, or else to its failure. Null if it has no such step, or no failure is found. The cursor stays. */
   story(options?: StoryOptions): Promise<Story | null>;
   exportStory(format: "svg" | "mermaid", options?: StoryOptions): Promise<string | null>;
-  /** The circle of keys as elements of SVG; empty where there is none. */
+  /** The picture with the hash ring, as SVG elements. It is empty if the protocol has no ring. */
   circle(): Promise<string>;
   /** The exact run, as the fragment of a link. */
   link(): Promise<string>;

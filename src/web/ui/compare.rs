@@ -1,7 +1,5 @@
 //! Two branches side by side: where they part, and what differs at the cursor.
 
-use std::rc::Rc;
-
 use wasm_bindgen::JsCast;
 use web_sys::HtmlSelectElement;
 use yew::prelude::*;

@@ -51,8 +51,8 @@ for (const [locale, say] of Object.entries(words)) {
       // The coordinator is down; each participant says for how long it has been in doubt, and its account is locked.
       await expect(page.locator("[data-key=n1]")).toHaveClass(/is-down/);
       for (const node of ["n2", "n3", "n4"]) {
-        await expect(page.locator(`[data-key=${node}]`)).toContainText(say.doubt);
-        await expect(page.locator(`[data-key=${node}] .badge .lock`)).toHaveCount(1);
+        await expect(page.locator(`[data-key=${node}]`)).toHaveAccessibleName(say.doubt);
+        await expect(page.locator(`[data-key=${node}] .lock`)).toHaveCount(1);
       }
       expect(await rows(page, say.votes)).toEqual([
         ["t1.1", "", say.yes, say.yes, say.yes],

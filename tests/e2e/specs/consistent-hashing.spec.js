@@ -11,9 +11,8 @@ const words = {
     protocol: "Consistent hashing",
     ring: "Hash ring: few keys move",
     keys: "Keys on the ring, clockwise",
-    share: "14.2 %",
-    ideal: "ideal 20.0 %",
-    arrived: /17 of 17 in place/,
+    moved: /17\s*of 120 move/,
+    joined: /5 members/,
     loads: "Load per node",
     dashed: "dashed: initial placement",
     change: "Algorithms",
@@ -29,9 +28,8 @@ const words = {
     protocol: "一致性哈希",
     ring: "哈希环：少量键迁移",
     keys: "哈希环上的键，顺时针",
-    share: "14.2 %",
-    ideal: "理想值 20.0 %",
-    arrived: /已就位 17 \/ 17/,
+    moved: /17\s*个迁移（共 120）/,
+    joined: /5 个成员/,
     loads: "各节点的负载",
     dashed: "虚线：初始分布",
     change: "算法对比",
@@ -52,14 +50,11 @@ for (const [locale, say] of Object.entries(words)) {
     test("one node joins and takes its share, and nothing else moves", async ({ page }) => {
       await openPage(page, "./");
       await chooseScenario(page, say.protocol, say.ring);
-      // The circle is there before anything happens, with its four owners beside it.
-      const names = page.locator(".circle-owner");
-      await expect(names).toHaveCount(4);
-      expect((await names.allTextContents()).sort()).toEqual(["n1", "n2", "n3", "n4"]);
-      // What the change moves stands beside what it would move at best, until all of it has arrived.
-      await until(page, "Shift+ArrowRight", ".circle-middle", new RegExp(say.share.replace(".", "\\.")));
-      await expect(page.locator(".circle-middle")).toContainText(say.ideal);
-      await until(page, "ArrowRight", ".circle-middle", say.arrived);
+      // The ring is there before anything happens, with a color for each of its four owners.
+      await expect(page.locator(".stage-frame .ranges")).toHaveCount(4);
+      // The picture counts the keys that the change moves.
+      await until(page, "Shift+ArrowRight", ".stage", say.moved);
+      await until(page, "ArrowRight", ".headline", say.joined);
       await expectNoAxeViolations(page);
 
       // The keyboard goes from key to key, clockwise, and the run stays where it is.
@@ -81,15 +76,14 @@ for (const [locale, say] of Object.entries(words)) {
       await page.keyboard.press("ArrowRight");
       await expect(slider).toHaveAttribute("aria-valuetext", first);
       expect(await page.locator(".narration-step").innerText()).toBe(step);
-      // Its walk is drawn, and the inspector says the same.
+      // The ring marks the key, and the inspector says the same.
       const [name, hash] = first.split(", ");
-      await expect(page.locator(".circle-middle")).toContainText(name);
-      await expect(page.locator(".circle-walk path")).toHaveCount(1);
+      await expect(page.locator(".circle-key")).toHaveCount(1);
       await expect(page.locator(".inspector .fields")).toContainText(name);
       await expect(page.locator(".inspector .fields")).toContainText(hash);
-      // Escape chooses nothing, and the figure is back.
+      // Escape removes the mark.
       await page.keyboard.press("Escape");
-      await expect(page.locator(".circle-middle")).toContainText(say.share);
+      await expect(page.locator(".circle-key")).toHaveCount(0);
 
       // The loads: bars with the mean, and dashed what they were before.
       const loads = await rows(page, say.loads);
@@ -121,8 +115,7 @@ for (const [locale, say] of Object.entries(words)) {
       await page.keyboard.press("Enter");
       await expect(page.locator("tr.is-chosen th")).toHaveText("cart");
       await expect(page.getByRole("slider", { name: say.keys })).toHaveAttribute("aria-valuetext", /^cart, 0x[0-9a-f]{8}, n\d → n\d → n\d$/);
-      // Three replicas: the walk stops three times.
-      await expect(page.locator(".circle-stop")).toHaveCount(3);
+      await expect(page.locator(".stage .replica")).toHaveCount(3);
       const fields = page.locator(".inspector .fields");
       await expect(fields).toContainText(say.quorums);
       await expect(fields).toContainText(say.holds);

@@ -160,9 +160,9 @@ test("the palette and the menus of nodes, links and messages respond to the mous
 
   // The first milestone is an election, so RequestVotes are in flight.
   await click(button(page, "Next milestone"));
-  const message = page.locator(".message.is-flying").first();
+  const message = page.locator(".message.is-flying").last();
   const key = await message.getAttribute("data-key");
-  await message.locator(".disc").click();
+  await message.locator(".token").click();
   await expect(page.locator(".fields")).toContainText("sent in step");
   await choose(key, "Hold", "is held");
   await choose(key, "Release", "is released");
@@ -379,7 +379,15 @@ test("Watch's buttons, menus and panels respond to the mouse", async ({ page }) 
 
 test("a key of the ring is selected by a click on its dot or on its row", async ({ page }) => {
   await openPage(page, "./#consistent-hashing/ring?step=30");
-  const [point, title] = [await firstKey(page), page.locator(".fields h2")];
+  const title = page.locator(".fields h2");
+  // A server covers the first keys.
+  await firstKey(page);
+  for (let number = 11; number <= 71; number += 10) {
+    await page.keyboard.press("PageDown");
+    await expect(page.locator(".circle-slider")).toHaveAttribute("aria-valuenow", String(number));
+  }
+  await settled(page);
+  const [point, pointed] = [await pointIn(page.locator(".circle-key")), await title.innerText()];
   await click(tab(page, "Keys"));
   const row = page.locator(".table-frame .row-name[aria-pressed=false]").first();
   const name = await row.innerText();
@@ -390,7 +398,7 @@ test("a key of the ring is selected by a click on its dot or on its row", async 
   await expect(page.locator(".stage")).toHaveClass(/is-over-key/);
   await expect(title, "hovering selects nothing").toHaveText(`key “${name}”`);
   await page.mouse.click(point.x, point.y);
-  await expect(title).toHaveText("key “user:1”");
+  await expect(title).toHaveText(pointed);
   const empty = await pointIn(page.locator(".stage"), 0.01, 0.01);
   await page.mouse.click(empty.x, empty.y);
   await expect(page.locator(".circle-key")).toHaveCount(0);

@@ -27,8 +27,8 @@ async function read(page, problems) {
     }
     expect(problems, scenario).toEqual([]);
   }
-  // The circle of keys is painted, and the diagram.
-  await expect.poll(async () => (await picture(page, ".circle-canvas")).painted).toBeGreaterThan(500);
+  // The ring is drawn, and the diagram is painted.
+  await expect(page.locator(".stage-frame .ranges").first()).toBeVisible();
   await expect.poll(async () => (await picture(page, ".diagram-frame canvas:not(.diagram-heads)")).painted).toBeGreaterThan(500);
 
   // While a run plays, messages and the diagram are painted anew again and again.

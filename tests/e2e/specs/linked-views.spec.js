@@ -45,10 +45,11 @@ for (const [locale, say] of Object.entries(words)) {
       test("a message that is chosen on the stage is marked in the diagram and told in the inspector", async ({ page }) => {
         await openPage(page, "./");
         await goOn(page, 1);
-        const message = page.locator(".message.is-flying").first();
+        const key = await page.locator(".message.is-flying").first().getAttribute("data-key");
+        const message = page.locator(`.stage [data-key=${key}]`);
         const before = await painted(page, canvas);
         if (by === "key") await message.focus();
-        else await message.locator(".disc").click();
+        else await message.locator(".token").click();
         await expect(message).toHaveAttribute("aria-selected", "true");
         await expect.poll(() => painted(page, canvas)).not.toBe(before);
         await expect(page.locator(".fields dt").getByText(say.sent)).toBeVisible();

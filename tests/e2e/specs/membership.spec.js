@@ -19,8 +19,8 @@ test("a server is removed and added again by keyboard, and the link reopens that
   await command("remove n3");
   await expect(page.getByRole("dialog")).toHaveCount(0);
   await until(page, "Shift+ArrowRight", ".narration p", /joint configuration/);
-  await expect(n3).not.toContainText("non-member");
-  await until(page, "Shift+ArrowRight", ".stage [data-key=n3]", /non-member/);
+  await expect(n3).not.toContainText("outside");
+  await until(page, "Shift+ArrowRight", ".stage [data-key=n3]", /outside/);
   await expect(page.locator(".narration p")).toContainText("n1 commits the configuration");
 
   await command("add n3");

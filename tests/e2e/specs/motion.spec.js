@@ -43,7 +43,7 @@ test("messages are painted during playback, and can be pressed", async ({ page }
     // Of two that lie over each other only the upper one can be pressed.
     const key = await elements(page).evaluateAll((messages) => {
       const isOnTop = (message) => {
-        const box = message.querySelector(".body").getBoundingClientRect();
+        const box = message.querySelector(".token").getBoundingClientRect();
         const top = document.elementFromPoint(box.left + box.width / 2, box.top + box.height / 2);
         return top?.closest("[data-key]") === message;
       };
@@ -53,7 +53,7 @@ test("messages are painted during playback, and can be pressed", async ({ page }
     await chooseItem(page, "Hold");
     const held = page.locator(`.stage [data-key="${key}"].is-held`);
     await expect(held).toHaveCount(1);
-    const disc = await held.locator(".body").boundingBox();
+    const disc = await held.locator(".token").boundingBox();
     const [x, y] = [disc.x + disc.width / 2, disc.y + disc.height / 2];
     await page.evaluate(() => document.activeElement?.blur());
     await page.keyboard.press("Space");

@@ -144,3 +144,27 @@ test.describe("on a phone", () => {
     await expect(page.locator(".stage")).toContainText("猫=汤姆");
   });
 });
+
+for (const width of [375, 800]) {
+  test(`three repairs leave room for the link to the messages at ${width} px`, async ({ page }) => {
+    await page.setViewportSize({ width, height: 650 });
+    await openPage(page, "./?tour=raft&stop=10");
+    await stopTheCluster(page);
+    await expect(page.locator(".offers .repair")).toHaveCount(3);
+    await expect(button(page, "Step through the messages")).toBeInViewport({ ratio: 1 });
+  });
+}
+
+test("the fault buttons do not cover a long headline", async ({ page }) => {
+  await page.setViewportSize({ width: 1100, height: 650 });
+  await openPage(page, "./?tour=raft/figure-8&stop=3");
+  const headline = page.locator(".watch .headline");
+  await expect(headline).toContainText("It must wait for a term 4 entry");
+  const right = await headline.evaluate((it) => {
+    const range = document.createRange();
+    range.selectNodeContents(it);
+    return range.getBoundingClientRect().right;
+  });
+  expect(right).toBeLessThanOrEqual((await page.locator(".fault-buttons").boundingBox()).x);
+  expect(await headline.evaluate((it) => it.scrollWidth <= it.clientWidth && it.scrollHeight <= it.clientHeight + 1)).toBe(true);
+});

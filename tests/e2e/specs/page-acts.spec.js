@@ -1,6 +1,6 @@
 // What one does with pointer: faults, conditions, links that are wrong.
 
-import { addressWritten, expect, goOn, openPage, openRunAgain, settled, stepNow, test } from "../support/lamplight.js";
+import { addressWritten, dragLineBetween, expect, goOn, openPage, openRunAgain, settled, stepNow, test } from "../support/lamplight.js";
 
 const strong = (page) => page.locator(".transport-figures strong");
 
@@ -29,13 +29,8 @@ test("faults are injected by pointer", async ({ page }) => {
 
   await test.step("a line dragged across the stage cuts the network, and one click heals it", async () => {
     await openRunAgain(page);
-    const box = await page.locator(".stage").boundingBox();
-    await page.mouse.move(box.x + 12, box.y + box.height * 0.62);
-    await page.mouse.down();
-    await page.mouse.move(box.x + box.width * 0.5, box.y + box.height * 0.6, { steps: 4 });
-    await page.mouse.move(box.x + box.width - 12, box.y + box.height * 0.6, { steps: 4 });
-    await page.mouse.up();
-    await expect(page.locator(".link.is-cut").first()).toBeVisible();
+    await dragLineBetween(page, "n5", "n4");
+    await expect(page.locator(".link.is-cut")).toHaveCount(1);
     await page.getByRole("button", { name: "Heal", exact: true }).click();
     await expect(page.locator(".link.is-cut")).toHaveCount(0);
   });
@@ -46,7 +41,7 @@ test("faults are injected by pointer", async ({ page }) => {
     await page.getByRole("button", { name: "n1 in group 3" }).click();
     await page.getByRole("button", { name: "Apply partition" }).click();
     await expect(page.getByRole("dialog")).toHaveCount(0);
-    await expect(page.locator(".link.is-cut").first()).toBeVisible();
+    await expect(page.locator(".stage-frame").getByText("cut off", { exact: true })).toHaveCount(2);
   });
 
   await test.step("one connection is cut in one direction, and mended", async () => {

@@ -89,6 +89,8 @@ test("the stage and the shortcuts respond to the keyboard", async ({ page }) => 
     await expect(page.locator("[data-key=n2]")).toHaveAttribute("aria-selected", "true");
     await page.keyboard.press("ArrowUp");
     await page.keyboard.press("ArrowUp");
+    await expect(page.locator("[data-key=c1]")).toBeFocused();
+    await page.keyboard.press("ArrowUp");
     await expect(page.locator(".stage [data-key]").last(), "the list goes round").toBeFocused();
     await expect(page.locator('.stage [tabindex="0"]')).toHaveCount(1);
   });

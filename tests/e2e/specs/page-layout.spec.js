@@ -71,9 +71,10 @@ test.describe("with reduced motion", () => {
     await openPage(page, "./");
     await goOn(page, 1);
     await stepBy(page, "ArrowRight");
-    const discs = () => page.locator(".message .disc").evaluateAll((all) => all.map((disc) => disc.getAttribute("transform")));
-    const before = await discs();
+    const timers = () => page.locator(".stage-frame .timer").evaluateAll((all) => all.map((timer) => timer.outerHTML));
+    const before = await timers();
+    expect(before).not.toEqual([]);
     await addressWritten(page);
-    expect(await discs()).toEqual(before);
+    expect(await timers()).toEqual(before);
   });
 });

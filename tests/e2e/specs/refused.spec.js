@@ -180,15 +180,12 @@ test("a worker that fails later: the page paints itself", async ({ page, problem
   await painter.evaluate(() => reportError(new Error("the worker is gone"))).catch(() => {});
   await expect.poll(() => warned).toBe(true);
   // What was painted before is there, and what comes now.
-  await expect.poll(async () => (await picture(page, ".circle-canvas")).painted).toBeGreaterThan(500);
   const diagram = ".diagram-frame canvas:not(.diagram-heads)";
   await expect.poll(async () => (await picture(page, diagram)).painted).toBeGreaterThan(500);
   await openScenario(page, "raft/calm");
   await page.getByRole("button", { name: "Play", exact: true }).click();
   await expectAnimated(page, ".stage-frame canvas.moving");
   await expectAnimated(page, diagram);
-  // The circle of the scenario before is gone, and what stood in for it, too.
-  await expect(page.locator(".circle-canvas")).toHaveCount(0);
   await chooseMore(page, "Settings …");
   await expect(page.getByRole("dialog")).toContainText("cannot render in a background worker");
   expect(problems).toEqual([]);

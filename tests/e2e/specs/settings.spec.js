@@ -31,8 +31,7 @@ const choice = (page, group, name) => page.getByRole("group", { name: group }).g
 const radio = (page, group, name) => page.getByRole("group", { name: group }).getByRole("radio", { name, exact: true });
 const ground = (page) => page.evaluate(() => getComputedStyle(document.body).backgroundColor);
 const time = (page) => page.locator(".transport-figures > span").nth(1);
-const discs = (page) =>
-  page.locator(".message .disc").evaluateAll((all) => all.map((disc) => disc.getAttribute("transform")));
+const timers = (page) => page.locator(".stage-frame .timer").evaluateAll((all) => all.map((timer) => timer.outerHTML));
 
 for (const [locale, say] of Object.entries(words)) {
   test.describe(locale, () => {
@@ -126,9 +125,9 @@ for (const [locale, say] of Object.entries(words)) {
       await goOn(page, 1);
       for (let steps = 0; steps < 4; steps += 1) {
         await stepBy(page, "ArrowRight");
-        const before = await discs(page);
+        const before = await timers(page);
         await addressWritten(page);
-        expect(await discs(page)).toEqual(before);
+        expect(await timers(page)).toEqual(before);
       }
       await page.reload();
       await expect(page.locator(".stage .party").first()).toBeVisible();
@@ -149,13 +148,12 @@ test.describe("where the system prefers reduced motion", () => {
     await goOn(page, 2);
     let moved = false;
     for (let steps = 0; steps < 12 && !moved; steps += 1) {
-      // Where each message is, frame by frame.
+      // How far each timer has run, frame by frame.
       await page.evaluate(() => {
         window.places = {};
         const look = () => {
-          for (const message of document.querySelectorAll(".message")) {
-            const places = (window.places[message.dataset.key] ??= new Set());
-            places.add(message.querySelector(".disc").getAttribute("transform"));
+          for (const [at, timer] of document.querySelectorAll(".stage-frame .timer").entries()) {
+            (window.places[at] ??= new Set()).add(timer.outerHTML);
           }
           window.looks = requestAnimationFrame(look);
         };

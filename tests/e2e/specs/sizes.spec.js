@@ -49,7 +49,7 @@ function faults() {
   const pressable = "button:enabled, select, input, summary, a[href], [role=slider], [role=tab], [role=option]";
   for (const element of document.querySelectorAll(pressable)) {
     if (element.closest(".visually-hidden") || !element.checkVisibility({ visibilityProperty: true })) continue;
-    const target = element.querySelector(".body, .disc") ?? element;
+    const target = element.querySelector(".body, .token") ?? element;
     const at = () => {
       const box = target.getBoundingClientRect();
       return [box.left + box.width / 2, box.top + box.height / 2, box];
@@ -133,14 +133,14 @@ test("on a projector type and stage are larger, and the presentation view makes 
         const scale = element.ownerSVGElement ? element.getScreenCTM().a : 1;
         return parseFloat(getComputedStyle(element).fontSize) * scale;
       };
-      return { sentence: pixels(".narration p"), name: pixels(".party .name"), figure: pixels(".party .figure") };
+      return { sentence: pixels(".narration p"), name: pixels(".party text") };
     });
   const small = await measure();
   expect(small.sentence).toBeCloseTo(15.26, 1);
   await resize(page, [1920, 1080]);
   const large = await measure();
   expect(large.sentence).toBeGreaterThan(18);
-  expect(large.figure).toBeGreaterThan(14);
+  expect(large.name).toBeGreaterThan(14);
 
   await chooseMore(page, "Presentation");
   await expect(page.getByRole("button", { name: "End presentation" })).toBeVisible();

@@ -2,7 +2,7 @@
 // A protocol's sliders in the workbench and the widget, and the tier layout that they act on.
 
 import { serveDocs } from "../support/docs.js";
-import { addressWritten, chooseItem, chooseScenario, expect, expectNoAxeViolations, openMenu, openPage, openRunAgain, settled, stepNow, test } from "../support/lamplight.js";
+import { addressWritten, chooseItem, chooseScenario, dragLineBetween, expect, expectNoAxeViolations, openMenu, openPage, openRunAgain, settled, stepNow, test } from "../support/lamplight.js";
 
 /** @import { Locator, Page } from "@playwright/test" */
 
@@ -50,7 +50,7 @@ test("sliders and the faster speed appear only with a protocol that has them", {
   await expect(page.locator(".speed select")).toHaveValue("50");
 });
 
-test("sliders and tiers respond to faults and to a drag", { tag: "@balancing" }, async ({ page }) => {
+test("sliders and the picture respond to faults and to a drag", { tag: "@balancing" }, async ({ page }) => {
   test.slow();
   await test.step("a slider is disabled while its node is down", async () => {
     await openPage(page, RUN);
@@ -62,16 +62,10 @@ test("sliders and tiers respond to faults and to a drag", { tag: "@balancing" },
     await expect(rateSlider(page)).toBeEnabled();
   });
 
-  await test.step("a line between two tiers partitions them", async () => {
+  await test.step("a line between the balancer and the servers partitions them", async () => {
     await openRunAgain(page, MOMENT);
-    const balancer = await boxOf(page.locator('.stage [data-key="n2"] > .body'));
-    const server = await boxOf(page.locator('.stage [data-key="n3"] > .body'));
-    const x = (balancer.x + balancer.width + server.x) / 2;
-    await page.mouse.move(x, (await boxOf(page.locator(".stage-frame"))).y + 3);
-    await page.mouse.down();
-    await page.mouse.move(x, balancer.y + balancer.height, { steps: 4 });
-    await page.mouse.up();
-    await expect(page.locator(".stage-frame .link.is-cut")).toHaveCount(3);
+    await dragLineBetween(page, "n2", "n3");
+    await expect(page.locator(".stage-frame .link.is-cut")).toHaveCount(1);
   });
 
   await test.step("a drag during playback is one intervention, and playback continues", async () => {
@@ -91,7 +85,7 @@ test("sliders and tiers respond to faults and to a drag", { tag: "@balancing" },
     await expect.poll(() => stepNow(page)).toBeGreaterThan(released + 10);
     await expect(page.locator(".play")).toHaveAccessibleName(/Pause/);
     await expect(slider).toHaveAttribute("aria-valuetext", `${max}/s`);
-    await expect(page.locator('.stage [data-key="n3"]')).toHaveAccessibleName(/queued: [1-9]/);
+    await expect(page.locator('.stage [data-key="n3"]')).toHaveAccessibleName(/[1-9]\d* queued|queue full/);
   });
 });
 
@@ -122,7 +116,7 @@ test("a burst of keys is one intervention, which a link keeps and a seek undoes"
 test.describe("on a phone, in Chinese and in the dark", () => {
   test.use({ viewport: { width: 375, height: 667 }, locale: "zh-CN", colorScheme: "dark" });
 
-  test("the sliders fit, and the stage keeps a chart", { tag: "@balancing" }, async ({ page }) => {
+  test("the sliders fit, and the stage keeps every server", { tag: "@balancing" }, async ({ page }) => {
     await openPage(page, RUN);
     const sliders = page.getByRole("group", { name: "参数" }).getByRole("slider");
     await expect(sliders).toHaveCount(4);
@@ -133,7 +127,7 @@ test.describe("on a phone, in Chinese and in the dark", () => {
       expect(width).toBeGreaterThanOrEqual(100);
       expect(height).toBeGreaterThanOrEqual(24);
     }
-    await expect(page.locator(".stage-frame .line-chart")).toHaveCount(1);
+    for (const key of ["n3", "n4", "n5"]) await expect(page.locator(`.stage [data-key=${key}] > .body`)).toBeInViewport({ ratio: 1 });
     await settled(page);
     await expectNoAxeViolations(page, ".sliders", undefined);
   });

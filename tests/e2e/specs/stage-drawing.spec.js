@@ -1,34 +1,36 @@
 // The workbench's DOM back end, with the browser's own fonts and hit testing.
 
-import { chooseItem, expect, goOn, openPage, openRunAgain, settled, stepBy, test } from "../support/lamplight.js";
+import { chooseItem, expect, goOn, openMenu, openPage, openRunAgain, openWallMenu, settled, stepBy, test } from "../support/lamplight.js";
 
 test.use({ viewport: { width: 1280, height: 800 }, reducedMotion: "reduce" });
 
 test("the stage names messages, marks violations and opens menus", async ({ page }) => {
-  await test.step("a link has a context menu", async () => {
+  await test.step("a cut link has a context menu", async () => {
     await openPage(page, "./#raft/calm");
-    const [a, b] = await Promise.all(["n2", "n5"].map((key) => page.locator(`[data-key=${key}] > .body`).boundingBox()));
-    await page.mouse.click((a.x + b.x + a.width) / 2, a.y + a.height / 2, { button: "right" });
-    await chooseItem(page, "Cut from n2 to n5");
+    await openMenu(page, "n2");
+    await chooseItem(page, "Links …");
+    await page.getByRole("button", { name: "Only n2 reaches n5" }).click();
+    await page.keyboard.press("Escape");
+    await expect(page.getByRole("dialog")).toHaveCount(0);
     await expect(page.locator(".link.is-cut")).toHaveCount(1);
+    await openWallMenu(page);
+    await chooseItem(page, "Restore the link");
+    await expect(page.locator(".link.is-cut")).toHaveCount(0);
   });
 
-  await test.step("the legend and the tooltip name a message", async () => {
+  await test.step("the tooltip names a message", async () => {
     await openRunAgain(page, "raft/figure-8");
-    const message = page.locator(".message.is-flying .body").last();
-    const legend = page.locator(".stage .legend");
-    while (!(await legend.textContent()).includes("AppendEntries")) await stepBy(page, "ArrowRight");
-    await message.hover({ force: true });
+    const message = page.getByRole("option", { name: /^AppendEntries/ }).last();
+    while ((await message.count()) === 0) await stepBy(page, "ArrowRight");
+    await message.locator(".token").hover({ force: true });
     await expect(page.locator(".stage-frame")).toHaveAttribute("title", /^AppendEntries/);
-    await expect(page.locator("[data-key=n5].is-down .log-cell")).toHaveText(["1", "3"]);
   });
 
   await test.step("a violation is marked until the run is rewound", async () => {
     await openRunAgain(page, "raft/figure-8-broken");
-    const banner = page.locator(".stage .violation");
+    const banner = page.locator(".headline.is-violated");
     while ((await banner.count()) === 0) await stepBy(page, "Shift+ArrowRight");
-    await expect(banner).toHaveText("Violated: Leader Completeness");
-    await expect(page.locator(".headline")).toHaveClass(/is-violated/);
+    await expect(banner).toContainText("Leader Completeness");
     await stepBy(page, "Home");
     await expect(banner).toHaveCount(0);
   });

@@ -263,6 +263,9 @@ export async function expectContrast(page) {
       if (!box?.width) continue;
       const [x, y] = [box.left + box.width / 2, box.top + box.height / 2];
       if (x < 0 || y < 0 || x > innerWidth || y > innerHeight) continue;
+      // A picture that is higher than its frame is scrolled.
+      const frame = element.closest(".stage-frame")?.getBoundingClientRect();
+      if (frame && (y < frame.top || y > frame.bottom)) continue;
       const behind = document.elementsFromPoint(x, y);
       const at = behind.findIndex((part) => part === element || part.contains(element));
       // Something lies over it, or it is scrolled away.
@@ -376,7 +379,7 @@ export async function openMenu(page, key, by = "pointer") {
   await readyForInput(page);
   const item = page.locator(`.stage [data-key="${key}"]`);
   // The box of a message reaches back to where it came from: its disc is what one presses.
-  const place = /^m\d/.test(key) ? item.locator(".disc") : item;
+  const place = /^m\d/.test(key) ? item.locator(".disc, .token") : item;
   if (by === "pointer") await place.click({ button: "right" });
   else {
     await item.focus();
@@ -384,6 +387,26 @@ export async function openMenu(page, key, by = "pointer") {
   }
   // Until then a key is not for the menu.
   await expect(page.getByRole("menuitem").first()).toBeFocused();
+}
+
+/** Drags a line across the whole stage, between a node and one that is drawn lower. */
+export async function dragLineBetween(page, upper, lower) {
+  const boxOf = (selector) => page.locator(selector).boundingBox();
+  const [stage, above, below] = await Promise.all([".stage", `.stage [data-key=${upper}] > .body`, `.stage [data-key=${lower}] > .body`].map(boxOf));
+  const y = (above.y + above.height + below.y) / 2;
+  await page.mouse.move(stage.x + 3, y);
+  await page.mouse.down();
+  await page.mouse.move(stage.x + stage.width - 3, y, { steps: 8 });
+  await page.mouse.up();
+}
+
+/** Opens the menu of the first wall on the stage. */
+export async function openWallMenu(page) {
+  const { x, y } = await page.locator(".stage-frame .wall").first().evaluate((wall) => {
+    const point = wall.getPointAtLength(wall.getTotalLength() / 2).matrixTransform(wall.getScreenCTM());
+    return { x: point.x, y: point.y };
+  });
+  await page.mouse.click(x, y, { button: "right" });
 }
 
 /** Chooses a line of the open menu, by pointer or with the arrow keys. */

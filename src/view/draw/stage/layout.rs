@@ -146,7 +146,8 @@ impl StageLayout {
     pub fn update_for(&mut self, frame: &Frame, view: &View) {
         if let Some(picture) = frame.annotations.picture.as_ref().filter(|_| view.composed) {
             let (width, height) = (bounded(view.width), bounded(view.height));
-            let scale = (width / composed::UNSCALED_MAX.0).min(height / composed::UNSCALED_MAX.1);
+            let unscaled = if view.is_panel { composed::UNSCALED_PANEL_MAX } else { composed::UNSCALED_MAX };
+            let scale = (width / unscaled.0).min(height / unscaled.1);
             let scale = scale.clamp(1.0, SCALE_MAX).min(width / composed::WIDTH_MIN);
             let composed =
                 Composed::new(picture, frame, view, (width / scale, height / scale), self.composed.take());

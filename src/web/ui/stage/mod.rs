@@ -71,7 +71,8 @@ pub(crate) fn StageView(props: &StageProps) -> Html {
     let mut view = View::new(room.width, room.height, props.ui.lang);
     (view.selection, view.acting) = (props.selection, props.here);
     (view.composed, view.has_controls) = (true, props.is_watch);
-    view.moves_messages = props.is_playing && !props.is_watch;
+    view.is_panel = !props.is_watch;
+    view.moves_messages = props.is_playing && view.is_panel;
     if let Some(said) =
         props.frame.annotations.commentary.as_ref().filter(|it| !it.caption.is_empty() || it.why.is_some())
     {

@@ -38,13 +38,8 @@ pub(super) fn draw(sheet: &mut Sheet<'_>, regions: &[Region]) {
         // The second one is larger, so that both outlines show.
         let across = match (sheet.is_wide, sheet.sides.exist()) {
             (true, _) => 8.0 + 5.0 * at as f64,
-            (false, is_split) => {
-                if is_split {
-                    0.0
-                } else {
-                    2.0
-                }
-            }
+            (false, true) => 0.0,
+            (false, false) => 2.0,
         };
         let down = if sheet.is_wide { 7.0 } else { 4.0 } + 2.0 * at as f64;
         let side = if is_left { -1.0 } else { 1.0 };
