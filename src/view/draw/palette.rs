@@ -181,6 +181,11 @@ impl Paint {
         }
     }
 
+    /// The color of text on [`Paint::soft`]. A member's blue has too little contrast there.
+    pub fn on_tint(tone: Tone) -> Paint {
+        if tone == Tone::Member { Paint::Muted } else { Paint::text(tone) }
+    }
+
     /// The colour of text in this tone on the background.
     pub fn text(tone: Tone) -> Paint {
         use Paint::*;

@@ -83,7 +83,7 @@ const BARELY_WIDE_MAX: f64 = 1_000.0;
 const MEDIUM_MIN: f64 = 560.0;
 /// Larger stages magnify the picture, so that it is legible on a projector.
 pub(super) const UNSCALED_MAX: Point = (1_366.0, 470.0);
-pub(super) const UNSCALED_PANEL_MAX: Point = (620.0, 400.0);
+pub(super) const UNSCALED_PANEL_MAX: Point = (620.0, 365.0);
 /// Room for a tag on the top border of a card, and for the mark of the current step below one.
 const TOP_MARGIN: f64 = 8.0;
 const BOTTOM_MARGIN: f64 = 5.0;

@@ -153,9 +153,7 @@ fn inscribe(sheet: &mut Sheet<'_>, peer: &Peer, area: Area, lines: u8) {
             place.take_left(machine::CROSS);
             sheet.push(machine::crash_mark((x - font.width(&label.text) / 2.0 - 2.0, place.center().1)));
         }
-        // A member's blue has too little contrast on its own tint.
-        let paint = if tone == Tone::Member { Paint::Muted } else { Paint::text(tone) };
-        sheet.write(place, label, font, Anchor::Middle, paint);
+        sheet.write(place, label, font, Anchor::Middle, Paint::on_tint(tone));
     }
 }
 

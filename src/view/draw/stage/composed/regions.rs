@@ -130,7 +130,7 @@ fn label(
     let width = BOLD.width(text);
     let place = Rect { x: if is_left { room.x } else { room.right() - width }, width, ..room };
     let item = line((place.x, place.center().1), text, BOLD, Anchor::Start);
-    sheet.push(Item::group(vec![item.class("region-label").fill(Paint::text(region.tone))]).class(REMARK));
+    sheet.push(Item::group(vec![item.class("region-label").fill(Paint::on_tint(region.tone))]).class(REMARK));
     Some(place)
 }
 

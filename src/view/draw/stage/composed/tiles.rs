@@ -40,6 +40,8 @@ pub(crate) fn painted(item: Item, fill: Fill, tone: Tone) -> Item {
         Fill::Solid if matches!(tone, Tone::Owner(_)) => {
             item.fill(Paint::soft(tone)).stroke(Paint::line(tone), 2.5)
         }
+        // The usual gray is too light for the text on it.
+        Fill::Solid if tone == Tone::Absent => item.fill(Paint::Muted),
         Fill::Solid => item.fill(Paint::solid(tone)),
         Fill::Bare => item,
     }
