@@ -253,6 +253,8 @@ fn compare(
     let gained = |(old, new): (&Vec<NodeId>, &Vec<NodeId>)| new.iter().filter(|it| !old.contains(it)).count();
     let moved: usize = before.iter().zip(&after).map(gained).sum();
     let all: usize = after.iter().map(Vec::len).sum();
+    // Both figures are for the final members, so `was` need not be what the picture showed.
+    let former = old.virtual_nodes;
     let (server, copies) = (SERVER.one(names), usize::from(new.replicas));
     (all > 0).then(|| match copies {
         _ if copies >= members.len() => say!(
@@ -262,13 +264,13 @@ fn compare(
         ),
         1 => say!(
             lang,
-            "{lead}, the fullest has {is} times the mean, where it had {was}. The new positions move {moved} of {all} keys.",
-            "{lead}，最满的一台是平均值的 {is} 倍，此前是 {was} 倍。位置变了，{all} 个键中有 {moved} 个随之迁移。"
+            "{lead}, the fullest has {is} times the mean, against {was} with {former}. The new positions move {moved} of {all} keys.",
+            "{lead}，最满的一台是平均值的 {is} 倍，用 {former} 个时是 {was} 倍。位置变了，{all} 个键中有 {moved} 个随之迁移。"
         ),
         _ => say!(
             lang,
-            "{lead}, the fullest has {is} times the mean, where it had {was}. The new positions move {moved} of {all} copies.",
-            "{lead}，最满的一台是平均值的 {is} 倍，此前是 {was} 倍。位置变了，{all} 个副本中有 {moved} 个随之迁移。"
+            "{lead}, the fullest has {is} times the mean, against {was} with {former}. The new positions move {moved} of {all} copies.",
+            "{lead}，最满的一台是平均值的 {is} 倍，用 {former} 个时是 {was} 倍。位置变了，{all} 个副本中有 {moved} 个随之迁移。"
         ),
     })
 }

@@ -118,7 +118,7 @@ fn another_spare_or_the_slider_gets_its_verdict_and_the_tour_goes_on() {
     let verdict = drag(&mut dragged, 200);
     assert!(
         verdict.starts_with(
-            "With 200 virtual nodes per server, the fullest has 1.03 times the mean, where it had 1.86."
+            "With 200 virtual nodes per server, the fullest has 1.03 times the mean, against 1.86 with 1."
         ),
         "{verdict}"
     );

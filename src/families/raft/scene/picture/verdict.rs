@@ -259,7 +259,7 @@ fn rival(now: &Situation<'_>, leader: &Server) -> Option<Verdict> {
     } else if rival.is_leader() {
         let text = say!(
             lang,
-            "{id} leads term {term}, but {other} still acts as leader.",
+            "{id} leads term {term}, but {other} has not stepped down.",
             "{id} 是任期 {term} 的领导者，但 {other} 仍自认为是领导者。"
         );
         (text, Tone::Contender)

@@ -169,11 +169,10 @@ impl Fact<Server> for Leadership {
                     ))
             }
             Leadership::Deposed(nodes) => {
-                let (old, acts) =
-                    (listed(nodes.iter(), names), if nodes.len() == 1 { "acts" } else { "act" });
+                let (old, has) = (listed(nodes.iter(), names), if nodes.len() == 1 { "has" } else { "have" });
                 let text = say!(
                     lang,
-                    "{old} still {acts} as leader, but can commit nothing",
+                    "{old} {has} not stepped down, but can commit nothing",
                     "{old} 仍以领导者自居，但什么也提交不了"
                 );
                 Words::new(word!(lang, "old leader", "旧领导者"), text).about(nodes.iter())
