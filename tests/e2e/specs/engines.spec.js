@@ -28,7 +28,7 @@ async function read(page, problems) {
     expect(problems, scenario).toEqual([]);
   }
   // The ring is drawn, and the diagram is painted.
-  await expect(page.locator(".stage-frame .ranges").first()).toBeVisible();
+  await expect.poll(() => page.evaluate(() => document.querySelectorAll(".stage-frame .ranges").length)).toBeGreaterThan(1);
   await expect.poll(async () => (await picture(page, ".diagram-frame canvas:not(.diagram-heads)")).painted).toBeGreaterThan(500);
 
   // While a run plays, messages and the diagram are painted anew again and again.
