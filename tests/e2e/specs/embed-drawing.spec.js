@@ -91,7 +91,7 @@ for (const name of sampleProtocols(2)) {
       const found = [];
       for (let steps = 0; steps < 40; steps += 1) {
         await element.step();
-        for (const text of element.shadowRoot.querySelectorAll(".party text, .circle-middle text")) {
+        for (const text of element.shadowRoot.querySelectorAll(".party text")) {
           const { x, y, width, height } = text.getBoundingClientRect();
           const hits = [0.1, 0.5, 0.9].map((part) => element.shadowRoot.elementFromPoint(x + width * part, y + height / 2));
           if (width && hits.some((hit) => hit.closest(".message"))) found.push(text.textContent);

@@ -126,6 +126,7 @@ for (const [locale, say] of Object.entries(words)) {
       for (let steps = 0; steps < 4; steps += 1) {
         await stepBy(page, "ArrowRight");
         const before = await timers(page);
+        expect(before).not.toEqual([]);
         await addressWritten(page);
         expect(await timers(page)).toEqual(before);
       }

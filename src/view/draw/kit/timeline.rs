@@ -1,4 +1,4 @@
-//! A chart of the recent past with one row per node, as plain data. `Portray::timeline` returns it.
+//! A chart of the recent past with one row per node, as plain data.
 
 use serde::{Deserialize, Serialize};
 
