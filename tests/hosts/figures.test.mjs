@@ -57,6 +57,29 @@ test("figures warns about a repeated stop, and prints the steps between stops", 
   assert.match(stdout, /a\.md:7: Again\.\n[^]*\d+ {2}.*vote[^]*a\.md:9: Elected\./);
 });
 
+test("figures draws only what has changed, with the same files and warnings", () => {
+  const script = (caption) => `protocol raft\nnodes 3\nsay "Start."\nsay "${caption}"\n`;
+  const folder = project({ "a.md": fence("", script("Again.")), "b.md": fence("", script("Once more.")) });
+  const prepare = () => {
+    rmSync(join(folder, "out"), { recursive: true, force: true });
+    const { stdout, stderr } = lamplight(folder, FIGURES);
+    const files = filesIn(join(folder, "out")).map((name) => [name, readFileSync(join(folder, "out", name))]);
+    return { drawn: stdout.match(/(?<=Drawing the figure in )\S+md/g), stderr, files };
+  };
+  const first = prepare();
+  assert.deepEqual(first.drawn, ["a.md", "b.md"]);
+  assert.deepEqual(prepare(), { ...first, drawn: null });
+
+  project({ "a.md": `A new line.\n${fence("", script("Again."))}`, "b.md": fence("", script("Edited.")) }, folder);
+  const edited = prepare();
+  assert.deepEqual(edited.drawn, ["b.md"]);
+  assert.deepEqual([first, edited].map(({ stderr }) => /a\.md:(\d+)/.exec(stderr)[1]), ["6", "7"]);
+  assert.match(readFileSync(join(folder, "out/stills.json"), "utf8"), /Edited\./);
+
+  for (const name of filesIn(join(folder, ".cache"))) project({ [join(".cache", name)]: "damaged" }, folder);
+  assert.deepEqual(prepare(), { ...edited, drawn: ["a.md", "b.md"] });
+});
+
 test("figures warns about a label that a long name cuts off, with its stop and the width", () => {
   const script = (name) => `protocol two-phase-commit\nformat 2\nnodes 3\nname n2 "${name}"\nsay n2 "Start."\n`;
   const warnings = (name) => lamplight(project({ "a.md": fence("", script(name)) }), FIGURES).stderr;

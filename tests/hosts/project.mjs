@@ -19,7 +19,7 @@ export function project(files, folder = temporary()) {
 }
 
 export function lamplight(cwd, args, status = 0, locale = "en_US.UTF-8") {
-  const result = spawnSync(process.execPath, [COMMAND, ...args], { cwd, encoding: "utf8", env: { ...process.env, LC_ALL: locale } });
+  const result = spawnSync(process.execPath, [COMMAND, ...args], { cwd, encoding: "utf8", env: { ...process.env, LC_ALL: locale, XDG_CACHE_HOME: join(cwd, ".cache") } });
   assert.equal(result.status, status, result.stderr);
   return result;
 }

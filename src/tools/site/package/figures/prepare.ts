@@ -6,18 +6,19 @@ import type { Desired } from "../../../../web/embed/desired.ts";
 import { posterKey, recordingKey, textKey } from "../../../../web/embed/prepared.ts";
 import { isTour, scriptProtocol } from "../../../../web/embed/script-source.ts";
 import { message } from "../npx/messages.mjs";
+import { Cache } from "./cache.ts";
 import { type Problems, type Text, checkAttributes, checkRun, checkText } from "./check.ts";
 import { isDraft } from "./drafts.ts";
 import type { Found } from "./found.ts";
-import { isFile, located, readText, reason } from "./input.ts";
+import { type Location, isFile, located, readText, reason } from "./input.ts";
 import { Output } from "./output.ts";
 import { figuresIn, findSource, pagesIn } from "./pages.ts";
-import { drawGuidedPosters, drawPosters } from "./posters.ts";
+import { type Span, drawGuidedPosters, drawPosters } from "./posters.ts";
 import { record, showsOnlyStops } from "./record.ts";
 import { type Run, openRun, stopsOf, withoutComments } from "./runs.ts";
 import { sizesOf, stageHeights } from "./stage-heights.ts";
 import { stillOf } from "./still.ts";
-import { pictureDefects, repeatedStops, stepsAndStops } from "./stops.ts";
+import { at, stepsAndStops, stopWarnings } from "./stops.ts";
 
 class Site {
   readonly problems: Problems;
@@ -26,8 +27,12 @@ class Site {
   /** The directories that may become the site's root. */
   readonly #roots: string[];
   readonly #printsSteps: boolean;
+  readonly #cache: Cache;
+  /** The figure that is being checked, until the author has been told that it is drawn. */
+  #unannounced?: Location;
 
-  constructor(roots: string[], printsSteps: boolean, problems: Problems) {
+  constructor(roots: string[], printsSteps: boolean, problems: Problems, cache: Cache) {
+    this.#cache = cache;
     this.problems = problems;
     this.#roots = roots;
     this.#printsSteps = printsSteps;
@@ -36,10 +41,20 @@ class Site {
   async addPage(path: string, figures: Found[]): Promise<void> {
     for (const found of figures) {
       this.count += 1;
-      const at = { path, line: found.line };
-      const warn = (text: string) => void this.problems.warnings.add(located(at, text));
-      await this.#addFigure(found, path, warn).catch((error) => this.problems.errors.add(located(at, reason(error))));
+      const location = { path, line: found.line };
+      this.#unannounced = location;
+      const warn = (text: string) => void this.problems.warnings.add(located(location, text));
+      await this.#addFigure(found, path, warn).catch((error) => this.problems.errors.add(located(location, reason(error))));
     }
+  }
+
+  /** Drawing takes seconds, so the author sees each figure that is not in the cache. */
+  #drawn<Result>(inputs: unknown[], draw: () => Promise<Result>): Promise<Result> {
+    return this.#cache.get(inputs, () => {
+      if (this.#unannounced) console.log(message("drawing", this.#unannounced.path, String(this.#unannounced.line)));
+      this.#unannounced = undefined;
+      return draw();
+    });
   }
 
   async #addFigure(found: Found, path: string, warn: (text: string) => void): Promise<void> {
@@ -64,7 +79,8 @@ class Site {
     try {
       const span = await checkRun(run, desired, scriptEnd);
       if (file && scriptEnd !== undefined) {
-        for (const text of [...(await repeatedStops(run, file)), ...(await pictureDefects(run, file))]) this.problems.warnings.add(text);
+        const warnings = await this.#drawn(["warnings", desired], () => stopWarnings(run));
+        for (const [line, text] of warnings) this.problems.warnings.add(located(at(file, line), text));
         if (this.#printsSteps) console.log((await stepsAndStops(run, file)).join("\n"));
       }
       this.output.protocols.add(run.state().place.protocol);
@@ -74,11 +90,8 @@ class Site {
       for (const variant of variants) {
         await this.#addOpening(variant, hasStops, found, published?.text ?? "");
         if (found.hasImage || desired.poster) continue;
-        const warnOfStill = (text: string) => void (variant === desired && warn(message("stillPoster", text)));
-        // A guided figure moves by its recording. Its poster is for a stage that no recording suits.
-        const isAtFirstStop = hasStops && !variant.start && variant.drawing !== "network";
-        const moving = hasStops ? { from: span.from } : span;
-        await this.#addPosters(run, variant, () => (isAtFirstStop ? drawGuidedPosters(run, variant.controls === "faults") : drawPosters(run, moving, variant.drawing, warnOfStill)));
+        const refusals = await this.#addPosters(run, variant, hasStops, span);
+        if (variant === desired) refusals.forEach((text) => warn(message("stillPoster", text)));
       }
       const { recordings, posters } = this.output.prepared;
       const files = variants.flatMap((variant) => [...(recordings.get(recordingKey(variant)) ?? []), ...(posters.get(posterKey(variant)) ?? [])]);
@@ -121,32 +134,38 @@ class Site {
     if (!hasStops && !isFence) return;
     const { recordings } = this.output.prepared;
     const key = recordingKey(desired);
-    const hasFaults = desired.controls === "faults";
-    const run = await openRun(desired.run, desired.run.lang);
-    try {
-      const heights = hasStops ? await stageHeights(run, { hasFaults, isTour: isTour(desired.run.file) }) : undefined;
-      if (heights && showsOnlyStops(desired) && !recordings.has(key)) {
-        const recorded = await record(run, sizesOf(heights), { hasFaults, hasLink: Boolean(desired.site) });
-        if (recorded.length) recordings.set(key, recorded.map(({ bytes, ...size }) => ({ ...size, path: this.output.add(bytes, "bin") })));
-      }
-      if (isFence && inline) this.output.addStill(inline.text, { script: published, attributes: Object.fromEntries(attributes) }, desired.run.lang, await stillOf(run, desired, heights));
-    } finally {
-      run.close();
-    }
+    const { recorded, still } = await this.#drawn(["opening", desired, isFence], () => drawOpening(desired, hasStops, Boolean(isFence)));
+    if (recorded.length && !recordings.has(key)) recordings.set(key, recorded.map(({ bytes, ...size }) => ({ ...size, path: this.output.add(bytes, "bin") })));
+    if (still && inline) this.output.addStill(inline.text, { script: published, attributes: Object.fromEntries(attributes) }, desired.run.lang, still);
   }
 
-  async #addPosters(run: Run, desired: Desired, draw: () => ReturnType<typeof drawPosters>): Promise<void> {
+  /** Returns why a poster is not animated. */
+  async #addPosters(run: Run, desired: Desired, hasStops: boolean, span: Span): Promise<string[]> {
     const { posters } = this.output.prepared;
     const key = posterKey(desired);
-    if (posters.has(key)) return;
-    await run.speak(desired.run.lang);
-    posters.set(key, (await draw()).map(({ svg, ...poster }) => ({ ...poster, path: this.output.add(svg, "svg") })));
+    if (posters.has(key)) return [];
+    const { drawn, refusals } = await this.#drawn(["posters", desired], async () => {
+      await run.speak(desired.run.lang);
+      const refusals: string[] = [];
+      // A guided figure moves by its recording. Its poster is for a stage that no recording suits.
+      if (hasStops && !desired.start && desired.drawing !== "network") return { drawn: await drawGuidedPosters(run, desired.controls === "faults"), refusals };
+      return { drawn: await drawPosters(run, hasStops ? { from: span.from } : span, desired.drawing, (text) => void refusals.push(text)), refusals };
+    });
+    posters.set(key, drawn.map(({ svg, ...poster }) => ({ ...poster, path: this.output.add(svg, "svg") })));
+    return refusals;
   }
 }
 
-/** Rewrites one line of a terminal. A log gets nothing. */
-function showProgress(text: string): void {
-  if (process.stderr.isTTY) process.stderr.write(`\r\x1b[K${text.slice(0, (process.stderr.columns || 80) - 12)}`);
+async function drawOpening(desired: Desired, hasStops: boolean, isFence: boolean) {
+  const hasFaults = desired.controls === "faults";
+  const run = await openRun(desired.run, desired.run.lang);
+  try {
+    const heights = hasStops ? await stageHeights(run, { hasFaults, isTour: isTour(desired.run.file) }) : undefined;
+    const recorded = heights && showsOnlyStops(desired) ? await record(run, sizesOf(heights), { hasFaults, hasLink: Boolean(desired.site) }) : [];
+    return { recorded, still: isFence ? await stillOf(run, desired, heights) : undefined };
+  } finally {
+    run.close();
+  }
 }
 
 /** Prints the warnings. Throws one error that lists every mistake. */
@@ -156,13 +175,12 @@ export async function prepareFigures(docs: string[], out: string, printsSteps = 
   const roots = [dirname(out), ...docs.map((path) => (isFile(path) ? dirname(path) : path))];
   const problems: Problems = { errors: new Set(), warnings: new Set() };
   const { errors, warnings } = problems;
-  const site = new Site(roots, printsSteps, problems);
+  const cache = new Cache();
+  const site = new Site(roots, printsSteps, problems, cache);
   // A draft is checked like any page, but `out` is published.
-  const drafts = new Site(roots, printsSteps, problems);
+  const drafts = new Site(roots, printsSteps, problems, cache);
   const seen = new Set<string>();
-  const pages = docs.flatMap((path) => pagesIn(path, seen));
-  for (const [index, page] of pages.entries()) {
-    if (!printsSteps) showProgress(message("progress", String(index + 1), String(pages.length), page));
+  for (const page of docs.flatMap((path) => pagesIn(path, seen))) {
     try {
       const figures = figuresIn(page);
       if (figures.length) await (isDraft(page) ? drafts : site).addPage(page, figures);
@@ -170,7 +188,7 @@ export async function prepareFigures(docs: string[], out: string, printsSteps = 
       errors.add(reason(error));
     }
   }
-  showProgress("");
+  cache.removeUnused();
   for (const text of warnings) console.error(message("warning", text));
   const count = site.count + drafts.count;
   // A wrong directory must not remove the posters of an earlier run.

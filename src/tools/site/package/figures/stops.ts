@@ -10,19 +10,18 @@ const SIZE = { width: 688, height: 360 };
 /** A longer way between two stops is listed up to this many steps. */
 const STEPS_MAX = 200;
 
-const at = (script: Location, line: number) => ({ ...script, line: script.line + line - 1 });
+export const at = (script: Location, line: number) => ({ ...script, line: script.line + line - 1 });
 
-/** An action only starts something, so a `say` right after one often has the picture of the stop before. */
-export async function repeatedStops(run: Run, script: Location): Promise<string[]> {
+/** A line of the script, and what is wrong there. */
+export type Warning = [line: number, text: string];
+
+/** The stops that repeat a picture, and what is cut off, covered or missing on a phone, in a docs column or on a wide page. */
+export async function stopWarnings(run: Run): Promise<Warning[]> {
   const stills: Still[] = JSON.parse(await run.draw({ picture: "stills", ...SIZE }));
+  // An action only starts something, so a `say` right after one often has the picture of the stop before.
   const repeated = (await stopsOf(run)).filter((_, index) => index > 0 && stills[index]?.svg === stills[index - 1]?.svg);
-  return repeated.map(({ line }) => located(at(script, line), message("sameStop")));
-}
-
-/** What is cut off, covered or missing in a stop's picture, on a phone, in a docs column or on a wide page. */
-export async function pictureDefects(run: Run, script: Location): Promise<string[]> {
-  const warnings: [line: number, text: string][] = JSON.parse(await run.draw({ picture: "warnings" }));
-  return warnings.map(([line, text]) => located(at(script, line), text));
+  const defects: Warning[] = JSON.parse(await run.draw({ picture: "warnings" }));
+  return [...repeated.map(({ line }): Warning => [line, message("sameStop")]), ...defects];
 }
 
 /** Each stop of the first run, after a sentence for each step that leads to it. */
