@@ -69,6 +69,7 @@ fn the_commit_line_does_not_label_the_entries_after_it() {
 fn a_tally_does_not_count_a_hidden_no_op() {
     let list = drawn(include_str!("../field/figures/gateway.lamp"), 1, 688.0);
     assert_eq!(texts(&list).iter().filter(|text| **text == "Node 2").count(), 1, "only its card names it");
+    assert!(!texts(&list).contains(&"copies"), "an empty tally would deny that the no-op has copies");
 }
 
 #[test]

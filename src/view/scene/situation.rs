@@ -73,6 +73,8 @@ pub enum Kind {
     Noted,
     /// How things stand. It is told if the move has changed nothing.
     Standing,
+    /// The engine gives it to a standing that follows a response, which would otherwise be all that is told of a fault.
+    Aftermath,
     /// A reassurance. It is told if nothing is lost, and the verdict has no other note or the move damages a disk.
     Intact,
 }
@@ -125,7 +127,7 @@ impl<P: Portray> Entry<P> {
             Kind::Blocked => 3,
             Kind::Message => 4,
             Kind::Noted => 5,
-            Kind::Standing => 6,
+            Kind::Standing | Kind::Aftermath => 6,
             Kind::Intact => 8,
         }
     }
@@ -148,6 +150,20 @@ impl<P: Portray> Facts<P> {
         let mut facts = Facts::none();
         P::situation(moment, &mut facts);
         facts
+    }
+
+    /// Makes a note of how things stand, unless something more important than a note follows the request's outcome.
+    pub(crate) fn tell_standing(&mut self) {
+        let is_major = |it: &&Entry<P>| match it.kind {
+            Kind::Holds => it.is_new,
+            Kind::Noted | Kind::Standing | Kind::Intact => false,
+            _ => true,
+        };
+        if self.entries.iter().filter(is_major).count() == 1
+            && let Some(standing) = self.entries.iter_mut().find(|it| it.kind == Kind::Standing)
+        {
+            standing.kind = Kind::Aftermath;
+        }
     }
 
     pub fn add(&mut self, kind: Kind, fact: impl Fact<P>) {
@@ -201,6 +217,18 @@ impl<P: Portray> Move<'_, P> {
     /// Whether it sends a command itself.
     pub fn sends_command(&self) -> bool {
         self.actions.iter().any(|action| matches!(action, Intervention::Command { .. }))
+    }
+
+    /// Whether the end of the reader's request is all that came of it. A response does not say what a fault, a repair or an
+    /// operation has changed.
+    pub fn ends_with_request(&self) -> bool {
+        self.has_ended_request()
+            && self.actions.iter().all(|it| matches!(it, Intervention::Command { .. }) || it.event().is_some())
+    }
+
+    /// Whether the reader's client has got its response, or has given up.
+    pub fn has_ended_request(&self) -> bool {
+        self.request.as_ref().is_some_and(|request| !request.is_waiting)
     }
 
     /// The nodes that it restarts or resumes.

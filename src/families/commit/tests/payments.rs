@@ -63,7 +63,7 @@ fn a_second_payment_is_queued_and_the_restart_accounts_for_both() {
     assert!(Drawing::on_phone(&player, Lang::En).says("queued"));
     assert_eq!(
         make(&mut player, restart(1)).text(),
-        "Your payment of 7 committed, because every bank voted yes. Your earlier “pay 42” was answered (T201 committed)."
+        "Your payment of 7 committed, because every bank voted yes. Your earlier “pay 42” was answered (T201 committed). The coordinator has recovered."
     );
     assert_shows(&player, &["Transaction 202 has committed", "counts from 201 after its restart"], &[]);
     player.set_beats(Some(Lang::Zh));
@@ -217,7 +217,7 @@ fn the_last_of_two_equal_payments_gets_its_own_fate() {
     pay(&mut player, 40);
     assert_eq!(
         make(&mut player, restart(1)).text(),
-        "Your payment of 40 aborted, because bank A voted no: Alice has only 18. Your earlier “pay 40” was answered (T201 committed)."
+        "Your payment of 40 aborted, because bank A voted no: Alice has only 18. Your earlier “pay 40” was answered (T201 committed). The coordinator has recovered."
     );
 }
 

@@ -10,7 +10,7 @@ use lamplight_paxos::{MultiPaxos, PROTOCOLS, Synod};
 use lamplight_protocol::{ClientId, NodeId, NodeSet};
 use lamplight_scene::detail::Detail;
 use lamplight_scene::situation::{Entry, NothingLost};
-use lamplight_scene::{Action, Portray};
+use lamplight_scene::{Action, Lang, Portray};
 use lamplight_sim::Cluster;
 use lamplight_sim::random::Stream;
 use lamplight_testkit::moves::{Monkey, make};
@@ -424,4 +424,21 @@ fn a_repair_follows_the_readers_command_and_not_the_last_one_of_a_workload() {
 fn a_log_that_is_stuck_names_the_acceptor_that_runs_without_its_disk() {
     let verdict = after_two_crashes(0, [Action::LoseDisk { node: NodeId(1) }, restart(2)]);
     assert!(verdict.ends_with("Quinn may not vote after losing data."), "{verdict}");
+}
+
+#[test]
+fn a_move_after_the_choice_says_what_a_new_ballot_could_do() {
+    let text = "protocol paxos\nnodes 3\nc1 propose tea\nexpect c1 was answered\nwait 100ms\nsay \"Go.\"";
+    let mut player = Script { protocols: PROTOCOLS, text }.player_at(0);
+    let verdicts = [crash(2), crash(3), restart(3)].map(|it| make(&mut player, it).text());
+    let starts = ["“tea” stays chosen", "No new ballot could finish now", "A new ballot could finish again"];
+    assert!(verdicts.iter().zip(starts).all(|(verdict, start)| verdict.starts_with(start)), "{verdicts:#?}");
+}
+
+#[test]
+fn the_headline_names_every_proposer_that_is_stuck() {
+    let text = "protocol paxos\nnodes 5\nclients 2\ncrash n3\ncrash n4\ncrash n5\nc1 propose tea\nc2 propose coffee\nwait 100ms\nsay \"Go.\"";
+    let player = Script { protocols: PROTOCOLS, text }.player_at(0);
+    let frame = player.bench().frame(Lang::En);
+    assert_eq!(frame.annotations.headline(&frame.stage), "No value is chosen, and n1 and n2 are stuck.");
 }

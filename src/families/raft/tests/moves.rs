@@ -5,6 +5,7 @@ use lamplight_protocol::{NodeId, NodeSet};
 use lamplight_raft::protocol::{Answer, Index, Reason, Role, Tally};
 use lamplight_raft::scene::situation::{Leadership, Loss, Obstacle, Response};
 use lamplight_raft::{PROTOCOLS, Server};
+use lamplight_scene::Lang;
 use lamplight_scene::detail::Detail;
 use lamplight_scene::situation::{Entry, Fault, NothingLost};
 use lamplight_sim::random::Stream;
@@ -282,4 +283,17 @@ fn a_move_that_leaves_the_obstacle_says_so() {
     }
     let verdict = make(&mut player, Intervention::Partition { groups: vec![vec![NodeId(4)]] }).text();
     assert!(verdict.contains("needs 3. Your move did not change that."), "{verdict}");
+}
+
+#[test]
+fn a_response_is_followed_by_what_a_fault_or_a_repair_has_left() {
+    let mut player = Script { protocols: PROTOCOLS, text: LED_BY_N1 }.player_at(0);
+    player.apply(lamplight_scene::Command::Act(send("put x 1")), Lang::En).unwrap();
+    let crashed = make(&mut player, crash(2)).text();
+    assert!(crashed.ends_with("n1 still leads: it reaches 4 of 5 servers, and needs only 3."), "{crashed}");
+
+    make(&mut player, Intervention::Partition { groups: vec![vec![NodeId(2), NodeId(3)]] });
+    make(&mut player, send("put x 2"));
+    let healed = make(&mut player, Intervention::Heal).text();
+    assert!(healed.starts_with("Your write") && healed.contains("lead"), "{healed}");
 }

@@ -145,7 +145,8 @@ impl<P: Portray> Judgment<P> {
         for (at, (note, short, Words { sentence, detail, .. })) in notes.into_iter().enumerate() {
             let long = spaced(&(sentence + word!(lang, ": ", "：") + &detail));
             let with_detail = used + columns(&long) - columns(&short);
-            if note.kind == Kind::Blocked && note.is_new && !detail.is_empty() && with_detail <= COLUMNS_MAX {
+            let needs_detail = note.kind == Kind::Aftermath || (note.kind == Kind::Blocked && note.is_new);
+            if needs_detail && !detail.is_empty() && with_detail <= COLUMNS_MAX {
                 used = with_detail;
                 caption.push(Span::plain(long));
             } else if at == 0

@@ -70,16 +70,15 @@ pub(super) fn of(moment: &Moment<'_, Server>, facts: &mut Facts<Server>) {
 pub(super) fn consequences(made: &Move<'_, Server>, moment: &Moment<'_, Server>, facts: &mut Facts<Server>) {
     let now = &Situation::of(moment);
     requests::find(made, now, facts);
-    let is_answered = made.request.as_ref().is_some_and(|request| !request.is_waiting);
-    // A response to an earlier request does not say what became of an operation or a restart.
-    if is_answered && made.operation().is_none() && made.revived().next().is_none() {
+    if made.ends_with_request() {
         return;
     }
     changes::find_since(made, now, facts);
-    if let Some(available) = availability::available(now).filter(|_| made.request.is_none()) {
+    let is_waiting = made.request.as_ref().is_some_and(|request| request.is_waiting);
+    if let Some(available) = availability::available(now).filter(|_| !is_waiting) {
         facts.add(Kind::Standing, available);
     }
-    if now.loss.is_none() && !is_answered {
+    if now.loss.is_none() {
         facts.add(Kind::Intact, NothingLost);
     }
 }

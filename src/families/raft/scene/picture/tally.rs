@@ -79,10 +79,9 @@ fn blank() -> Block {
 
 fn tallies(now: &Situation<'_>, node: &Server) -> Vec<Block> {
     let configuration = node.configuration();
-    let count = count(now, node);
-    if !now.moment.shows(count.part) && count.lost.is_empty() {
+    let Some(count) = count(now, node).filter(|it| now.moment.shows(it.part) || !it.lost.is_empty()) else {
         return vec![blank()];
-    }
+    };
     let heading = |title: &str| {
         let named =
             now.moment.label(|names| say!(now.lang, "{}: {title}", "{}：{title}", names.of(node.id())));
@@ -129,7 +128,8 @@ fn has_just_won_pre_vote(now: &Situation<'_>, node: &Server) -> bool {
         && (node.holds_ordinary_campaign() || is_asking())
 }
 
-fn count(now: &Situation<'_>, node: &Server) -> Count {
+/// `None` for the copies of a hidden no-op, which would read as those of the client's write.
+fn count(now: &Situation<'_>, node: &Server) -> Option<Count> {
     let lang = now.lang;
     let term = node.term();
     let last = node.log().last_index();
@@ -148,7 +148,7 @@ fn count(now: &Situation<'_>, node: &Server) -> Count {
         word!(lang, "votes", "选票")
     };
     if let Some(votes) = node.votes() {
-        return Count { no: votes.refused, ..of("votes", votes_title, Tone::Contender, votes.granted) };
+        return Some(Count { no: votes.refused, ..of("votes", votes_title, Tone::Contender, votes.granted) });
     }
     if now.moment.shows("votes")
         && !node.is_ready()
@@ -169,33 +169,33 @@ fn count(now: &Situation<'_>, node: &Server) -> Count {
         if let Some(yes) =
             [voters.without(in_flight), voters].into_iter().find(|yes| node.configuration().is_quorum(*yes))
         {
-            return of("votes", votes_title, Tone::Contender, yes);
+            return Some(of("votes", votes_title, Tone::Contender, yes));
         }
     }
     let counts_copies = node.commit_index() != last && now.moment.shows("copies");
     if let Some(acknowledged) =
         node.read_acknowledgements().filter(|_| !counts_copies && now.moment.shows("reads"))
     {
-        return of("reads", word!(lang, "still leader?", "仍是领导者？"), Tone::Good, acknowledged);
+        return Some(of("reads", word!(lang, "still leader?", "仍是领导者？"), Tone::Good, acknowledged));
     }
     // The acknowledgments of an entry that is long committed would suggest that the next one can commit too.
     if node.commit_index() == last && !reaches_quorum(now, node) {
-        return of("copies", word!(lang, "contacts", "可达节点"), Tone::Good, reachable(now, node));
+        return Some(of("copies", word!(lang, "contacts", "可达节点"), Tone::Good, reachable(now, node)));
     }
     // Nothing after a joint configuration can commit before it does.
     let is_changing = node.configuration().is_joint() && node.configuration_index() > node.commit_index();
     let index = if is_changing { node.configuration_index() } else { last };
-    // The copies of a hidden no-op would read as those of the client's write.
-    let is_hidden =
-        !now.moment.shows("no-ops") && node.log().get(index).is_some_and(|it| it.payload == Payload::NoOp);
-    let yes = if is_hidden { NodeSet::EMPTY } else { holders(node, index) };
+    if !now.moment.shows("no-ops") && node.log().get(index).is_some_and(|it| it.payload == Payload::NoOp) {
+        return None;
+    }
+    let yes = holders(node, index);
     let lacks = |id: &NodeId| now.moment.state(*id).is_some_and(|it| it.log().last_index() < index);
     // An author's cards have no indexes that a title could refer to.
     let title = match super::is_deployed(now.moment) {
         true => say!(lang, "copies", "副本"),
         false => say!(lang, "acks for entry {index}", "条目 {index} 的确认"),
     };
-    Count { lost: yes.iter().filter(lacks).collect(), ..of("copies", &title, Tone::Good, yes) }
+    Some(Count { lost: yes.iter().filter(lacks).collect(), ..of("copies", &title, Tone::Good, yes) })
 }
 
 /// Grants fill it from the left, and refusals from the right.

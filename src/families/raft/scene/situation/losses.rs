@@ -91,7 +91,7 @@ impl Loss {
 pub(super) fn find_since(
     made: &Move<'_, Server>,
     now: &Situation<'_>,
-    is_answered: bool,
+    is_told: bool,
     facts: &mut Facts<Server>,
 ) {
     let hazard = |cluster| Server::hazard(cluster, Lang::En).is_some();
@@ -101,7 +101,7 @@ pub(super) fn find_since(
             let loss = Loss::by_recovery(now).filter(|_| !hazard(made.before.cluster));
             loss.into_iter().for_each(|loss| facts.add(Kind::Lost, loss));
         }
-        _ if is_answered => {}
+        _ if is_told => {}
         (false, Some(node)) => facts.add(Kind::Intact, Loss::OnlyDisk(node)),
         (false, None) => facts.add(Kind::Intact, NothingLost),
     }

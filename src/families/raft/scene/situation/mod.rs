@@ -26,13 +26,10 @@ pub(super) fn of(moment: &Moment<'_, Server>, facts: &mut Facts<Server>) {
 
 pub(super) fn consequences(made: &Move<'_, Server>, moment: &Moment<'_, Server>, facts: &mut Facts<Server>) {
     let now = &Situation::of(moment);
-    let is_answered = requests::find(made, now, facts);
-    losses::find_since(made, now, is_answered, facts);
-    if !is_answered {
+    let is_told = requests::find(made, now, facts) && made.ends_with_request();
+    losses::find_since(made, now, is_told, facts);
+    if !is_told {
         obstacles::find_since(made, now, facts);
-    }
-    // A response to an earlier request does not say what became of an operation or a restart.
-    if !is_answered || made.operation().is_some() || made.revived().next().is_some() {
         leadership::find_since(made, now, facts);
     }
 }

@@ -47,11 +47,11 @@ fn is_in_step(made: &Move<'_, MultiPaxos>, now: &Now<'_>, leader: &Leading) -> b
 pub(super) fn find(
     made: &Move<'_, MultiPaxos>,
     now: &Now<'_>,
-    is_answered: bool,
+    is_told: bool,
     facts: &mut Facts<MultiPaxos>,
 ) {
-    let Some(leader) = able_leader(now).filter(|leader| is_answered || is_in_step(made, now, leader)) else {
-        return if !is_answered {
+    let Some(leader) = able_leader(now).filter(|leader| is_told || is_in_step(made, now, leader)) else {
+        return if !is_told {
             facts.leave_open()
         };
     };
@@ -64,7 +64,7 @@ pub(super) fn find(
         }
     }
     shared::find_quarantined(made, now, facts);
-    if is_answered {
+    if is_told {
         return;
     }
     let due = before.cluster.node(id).map_or(0, MultiPaxos::applied);

@@ -53,11 +53,11 @@ pub(super) fn consequences(
     facts: &mut Facts<MultiPaxos>,
 ) {
     let now = &Now::of(moment);
-    let is_answered = requests::find(made, now, facts);
-    if is_answered || !obstacles::find_since(made, now, facts) {
-        leadership::find(made, now, is_answered, facts);
+    let is_told = requests::find(made, now, facts) && made.ends_with_request();
+    if is_told || !obstacles::find_since(made, now, facts) {
+        leadership::find(made, now, is_told, facts);
     }
-    if !is_answered {
+    if !is_told {
         facts.add(Kind::Intact, NothingLost);
     }
 }

@@ -84,7 +84,7 @@ impl Fact<MultiPaxos> for Served {
                 if self.command.is_read() && node == self.server && count >= self.needed =>
             {
                 let (id, quorum) = (names.of(node), quorum_word(self.needed, self.acceptors, lang));
-                Some(Cause::new(say!(lang, "a {quorum} confirmed that {id} still leads", "{quorum}确认了 {id} 仍是领导者")).explained(say!(
+                Some(Cause::new(say!(lang, "a {quorum} confirmed that {id} leads", "{quorum}确认了 {id} 是领导者")).explained(say!(
                     lang,
                     "A leader can be replaced without knowing it, and its data would then be stale. So it answers a read only once enough acceptors confirm that they have promised no higher ballot.",
                     "领导者可能已被取代而不自知，那样它的数据就过期了。所以只有足够多的接受者确认没有承诺过更大的编号，它才答复读请求。"

@@ -8,7 +8,8 @@ use lamplight_scene::{say, situation};
 use super::Decree;
 use crate::protocol::synod::{Phase, Proposal};
 use crate::scene::picture::{cited, duel_note, quorum_note, quoted};
-use crate::scene::synod::situation::Obstacle;
+use crate::scene::situation::some;
+use crate::scene::synod::situation::all_stuck;
 
 pub(super) fn headline(decree: &Decree) -> (String, Tone) {
     let lang = decree.lang;
@@ -16,8 +17,12 @@ pub(super) fn headline(decree: &Decree) -> (String, Tone) {
         return loss;
     }
     let Some(chosen) = decree.chosen else {
-        if let Some(obstacle) = Obstacle::of_all(decree.moment) {
-            return situation::stated(&obstacle, decree.moment);
+        if let Some(stuck) = all_stuck(decree.moment) {
+            let text = sentence(decree.moment.names(), &|names| {
+                let (ids, is) = (some(stuck, names), if stuck.len() == 1 { "is" } else { "are" });
+                say!(lang, "No value is chosen, and {ids} {is} stuck.", "尚未选定任何值，{ids} 卡住了。")
+            });
+            return (text, Tone::Bad);
         }
         let holders = |proposal| {
             let states = decree.acceptors.iter().filter_map(|id| decree.moment.state(id));

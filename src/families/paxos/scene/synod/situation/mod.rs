@@ -11,8 +11,10 @@ use lamplight_scene::situation::{Facts, Move};
 
 pub use self::choice::{Choice, Chosen, Occasion};
 pub use self::losses::Loss;
+pub(super) use self::obstacles::all_stuck;
 pub use self::obstacles::{Lack, Obstacle, Stuck};
 pub use self::requests::Response;
+use super::held_by_quorum;
 use crate::protocol::synod::{Options, Reason, Synod};
 use crate::protocol::{Ballot, Quorums};
 use crate::scene::situation::{self as shared, Paxos};
@@ -47,11 +49,13 @@ pub(super) fn consequences(made: &Move<'_, Synod>, moment: &Moment<'_, Synod>, f
     if answer.is_none() && obstacles::find_work(made, now, facts) {
         return;
     }
-    let has_result = choice::find(made, now, answer.as_ref(), facts) || answer.is_some();
-    let is_blocked = obstacles::find(made, now, has_result, facts);
+    let has_choice = choice::find(made, now, answer.as_ref(), facts);
+    let is_blocked = obstacles::find(made, now, has_choice || answer.is_some(), facts);
     answer.iter().for_each(|answer| requests::find(made, answer, facts));
     let is_quarantined = shared::find_quarantined(made, now, facts);
-    if !has_result && losses::of(now).is_none() {
+    // With a rule broken, a client can get a value that no quorum holds.
+    let is_told = answer.is_some() && (made.ends_with_request() || held_by_quorum(now.cluster).is_none());
+    if !has_choice && !is_told && losses::of(now).is_none() {
         let is_note = is_blocked || is_quarantined || choice::find_aftermath(made, now, facts);
         choice::find_standing(now, is_note, facts);
     }

@@ -1,7 +1,6 @@
 //! What keeps a proposer from finishing.
 
 use lamplight_protocol::{ClientId, NodeId, NodeSet};
-use lamplight_scene::model::Tone;
 use lamplight_scene::moment::Moment;
 use lamplight_scene::names::Names;
 use lamplight_scene::say;
@@ -129,8 +128,7 @@ pub(super) fn find(
     has_result: bool,
     facts: &mut Facts<Synod>,
 ) -> bool {
-    let is_answered = made.request.as_ref().is_some_and(|request| !request.is_waiting);
-    let (waiting, stuck) = (waiting(made, now).filter(|_| !is_answered), stuck(now));
+    let (waiting, stuck) = (waiting(made, now).filter(|_| !made.has_ended_request()), stuck(now));
     let blocked = if has_result && waiting.is_none() { stuck } else { blocked(now) };
     let client = made.request.as_ref().map(|request| request.client).or(waiting.map(|(client, _)| client));
     let asked =
@@ -195,13 +193,10 @@ impl Stuck {
     }
 }
 
-impl Obstacle {
-    /// For the headline while nothing is chosen, if every proposer that is at work is stuck.
-    pub(in crate::scene::synod) fn of_all(moment: &Moment<'_, Synod>) -> Option<Obstacle> {
-        let now = &Now::of(moment);
-        let id = busy(now, able(now)).is_empty().then(|| stuck(now).first()).flatten()?;
-        Some(Obstacle::Lacks(Lack::Acceptors(Stuck::of(id, now))))
-    }
+/// The proposers that are at work, if every one of them is stuck.
+pub(in crate::scene::synod) fn all_stuck(moment: &Moment<'_, Synod>) -> Option<NodeSet> {
+    let now = &Now::of(moment);
+    busy(now, able(now)).is_empty().then(|| stuck(now)).filter(|stuck| !stuck.is_empty())
 }
 
 impl Fact<Synod> for Obstacle {
@@ -252,9 +247,7 @@ impl Fact<Synod> for Obstacle {
                         some(out, names)
                     ),
                 };
-                let headline =
-                    say!(lang, "No value is chosen, and {id} is stuck.", "尚未选定任何值，{id} 卡住了。");
-                shared::no_quorum(sentence, detail, lang).about([reach.node]).headline(headline, Tone::Bad)
+                shared::no_quorum(sentence, detail, lang).about([reach.node])
             }
             Obstacle::AlsoStuck(nodes) => {
                 let (ids, is) = (some(nodes, names), if nodes.len() == 1 { "is" } else { "are" });
