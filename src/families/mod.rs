@@ -6,10 +6,10 @@ macro_rules! each_protocol {
         [
             $f::<lamplight_raft::Server>(),
             $f::<lamplight_paxos::Synod>(),
-            $f::<lamplight_paxos::MultiPaxos>(),
             $f::<lamplight_commit::TwoPhaseCommit>(),
-            $f::<lamplight_commit::ThreePhaseCommit>(),
             $f::<lamplight_hashing::Server>(),
+            $f::<lamplight_paxos::MultiPaxos>(),
+            $f::<lamplight_commit::ThreePhaseCommit>(),
             $f::<lamplight_commit::PaxosCommit>(),
             #[cfg(feature = "zab")]
             $f::<lamplight_zab::Zab>(),

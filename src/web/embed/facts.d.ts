@@ -37,10 +37,6 @@ export interface KnownNodeFacts {
   chosen: string | null;
   promised_by: string[];
   accepted_by: string[];
-  applied: number;
-  last_slot: number;
-  trimmed: number;
-  in_flight: number;
   state: "working" | "worked" | "preparing" | "prepared" | "pre-committed" | "committing" | "joining" | "member" | "left" | "rbw" | "rwr" | "rur" | "finalized" | null;
   phase: "working" | "initiating" | "one-phase" | "voting" | "pre-committing" | "deciding-commit" | "deciding-abort" | "completing-commit" | "completing-abort" | "asking" | "election" | "discovery" | "synchronization" | "broadcast" | "idle" | "acquiring" | "backoff" | "reading" | "writing" | "unconfirmed" | "lookup" | "read" | "lock" | "pre-op" | "write" | "post-op" | "starting" | "open" | "prewriting" | "prewritten" | "committing" | "committed" | "read-only" | "aborted" | "unknown" | null;
   open: string[];
@@ -68,6 +64,10 @@ export interface KnownNodeFacts {
   suspects: string[];
   coordinates: number;
   coordinated: number;
+  applied: number;
+  last_slot: number;
+  trimmed: number;
+  in_flight: number;
   acceptor: boolean;
   leading: string[];
   decided: "commit" | "abort" | null;

@@ -1025,10 +1025,10 @@ export interface Place {
 export type Protocol =
   | "raft"
   | "paxos"
-  | "multi-paxos"
   | "two-phase-commit"
-  | "three-phase-commit"
   | "consistent-hashing"
+  | "multi-paxos"
+  | "three-phase-commit"
   | "paxos-commit"
   | "zab"
   | "locks"

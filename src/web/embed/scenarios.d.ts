@@ -56,18 +56,6 @@ export type ScenarioId =
   | "paxos/minority"
   | "paxos/flexible"
   | "paxos/flexible-broken"
-  | "multi-paxos/calm"
-  | "multi-paxos/gap"
-  | "multi-paxos/leader-crash"
-  | "multi-paxos/minority"
-  | "multi-paxos/duel"
-  | "multi-paxos/duel-back-off"
-  | "multi-paxos/flexible"
-  | "multi-paxos/flexible-broken"
-  | "multi-paxos/catch-up"
-  | "multi-paxos/chain"
-  | "multi-paxos/chain-no-pre-election"
-  | "multi-paxos/deaf-leader"
   | "two-phase-commit/commit"
   | "two-phase-commit/no-vote"
   | "two-phase-commit/vote-timeout"
@@ -83,14 +71,6 @@ export type ScenarioId =
   | "two-phase-commit/deadlock"
   | "two-phase-commit/heuristic-decision"
   | "two-phase-commit/heuristic-damage"
-  | "three-phase-commit/commit"
-  | "three-phase-commit/where-two-phase-blocks"
-  | "three-phase-commit/committable"
-  | "three-phase-commit/half-told"
-  | "three-phase-commit/half-told-and-gone"
-  | "three-phase-commit/partition"
-  | "three-phase-commit/late"
-  | "three-phase-commit/total-failure"
   | "consistent-hashing/join"
   | "consistent-hashing/dies-during-the-move"
   | "consistent-hashing/ring"
@@ -113,6 +93,26 @@ export type ScenarioId =
   | "consistent-hashing/replica-down"
   | "consistent-hashing/fruit"
   | "consistent-hashing/groceries"
+  | "multi-paxos/calm"
+  | "multi-paxos/gap"
+  | "multi-paxos/leader-crash"
+  | "multi-paxos/minority"
+  | "multi-paxos/duel"
+  | "multi-paxos/duel-back-off"
+  | "multi-paxos/flexible"
+  | "multi-paxos/flexible-broken"
+  | "multi-paxos/catch-up"
+  | "multi-paxos/chain"
+  | "multi-paxos/chain-no-pre-election"
+  | "multi-paxos/deaf-leader"
+  | "three-phase-commit/commit"
+  | "three-phase-commit/where-two-phase-blocks"
+  | "three-phase-commit/committable"
+  | "three-phase-commit/half-told"
+  | "three-phase-commit/half-told-and-gone"
+  | "three-phase-commit/partition"
+  | "three-phase-commit/late"
+  | "three-phase-commit/total-failure"
   | "paxos-commit/commit"
   | "paxos-commit/where-two-phase-blocks"
   | "paxos-commit/one-acceptor"
@@ -458,23 +458,6 @@ export interface Settings {
   [path: `options.proposers.${number}`]: number;
   "options.records_max"?: number;
   "options.resend_us"?: number;
-  "options.break_rules.apply_over_gaps"?: boolean;
-  "options.break_rules.confirm_by_older_round"?: boolean;
-  "options.break_rules.count_acceptance_of_older_ballot"?: boolean;
-  "options.break_rules.count_trimmed_promise"?: boolean;
-  "options.break_rules.lead_unheard"?: boolean;
-  "options.break_rules.leave_gaps"?: boolean;
-  "options.break_rules.read_before_inherited"?: boolean;
-  "options.break_rules.read_without_confirmation"?: boolean;
-  "options.break_rules.reuse_ballot_after_restart"?: boolean;
-  "options.break_rules.trim_accepted"?: boolean;
-  "options.break_rules.trim_promise"?: boolean;
-  "options.catch_up_slots_max"?: number;
-  "options.kept_slots"?: number;
-  "options.pre_election"?: boolean;
-  "options.snapshot_every_slots"?: number;
-  "options.waiting_max"?: number;
-  "options.window_slots"?: number;
   "options.break_rules.abort_alone_while_in_doubt"?: boolean;
   "options.break_rules.abort_at_recovery"?: boolean;
   "options.break_rules.abort_though_some_are_committable"?: boolean;
@@ -540,9 +523,6 @@ export interface Settings {
   "options.resources.retransmit_us"?: number;
   "options.resources.work_timeout_us"?: number;
   "options.vote_timeout_us"?: number;
-  "options.answer_timeout_us"?: number;
-  "options.latency_us_max"?: number;
-  "options.sync_us_max"?: number;
   "options.algorithm"?: "modulo" | "ring" | "ketama" | "ketama-libmemcached" | "bounded-loads" | "rendezvous" | "jump" | "maglev" | "multi-probe" | "anchor";
   "options.anti_entropy_interval_us"?: number;
   "options.break_rules.acknowledged_before_durable"?: boolean;
@@ -605,6 +585,26 @@ export interface Settings {
   "options.virtual_nodes"?: number;
   [path: `options.weights.${number}`]: number;
   "options.write_quorum"?: number;
+  "options.break_rules.apply_over_gaps"?: boolean;
+  "options.break_rules.confirm_by_older_round"?: boolean;
+  "options.break_rules.count_acceptance_of_older_ballot"?: boolean;
+  "options.break_rules.count_trimmed_promise"?: boolean;
+  "options.break_rules.lead_unheard"?: boolean;
+  "options.break_rules.leave_gaps"?: boolean;
+  "options.break_rules.read_before_inherited"?: boolean;
+  "options.break_rules.read_without_confirmation"?: boolean;
+  "options.break_rules.reuse_ballot_after_restart"?: boolean;
+  "options.break_rules.trim_accepted"?: boolean;
+  "options.break_rules.trim_promise"?: boolean;
+  "options.catch_up_slots_max"?: number;
+  "options.kept_slots"?: number;
+  "options.pre_election"?: boolean;
+  "options.snapshot_every_slots"?: number;
+  "options.waiting_max"?: number;
+  "options.window_slots"?: number;
+  "options.answer_timeout_us"?: number;
+  "options.latency_us_max"?: number;
+  "options.sync_us_max"?: number;
   [path: `options.balances.${number}.at.key`]: string;
   [path: `options.balances.${number}.at.site`]: number;
   [path: `options.balances.${number}.balance`]: number;
@@ -867,7 +867,7 @@ export interface Settings {
 }
 
 /** A scenario file as an object. */
-export type ScenarioFile = RaftFile | PaxosFile | MultiPaxosFile | TwoPhaseCommitFile | ThreePhaseCommitFile | ConsistentHashingFile | PaxosCommitFile | ZabFile | LocksFile | SwimFile | QueueFile | HdfsFile | GlusterFile | BalancingFile | CacheFile | MonitoringFile | TransactionsFile;
+export type ScenarioFile = RaftFile | PaxosFile | TwoPhaseCommitFile | ConsistentHashingFile | MultiPaxosFile | ThreePhaseCommitFile | PaxosCommitFile | ZabFile | LocksFile | SwimFile | QueueFile | HdfsFile | GlusterFile | BalancingFile | CacheFile | MonitoringFile | TransactionsFile;
 
 export interface RaftFile {
   $schema?: string;
@@ -1059,71 +1059,6 @@ export interface PaxosFile {
   };
 }
 
-export interface MultiPaxosFile {
-  $schema?: string;
-  cursor?: number;
-  description?: string;
-  fingerprint?: {
-    hash: number;
-    steps: number;
-  };
-  format: number;
-  /**
-   * @maxItems 10000
-   */
-  interventions?: {
-    act: InterventionWithMultiPaxosOperation;
-    skipped?: boolean;
-    step: number;
-    target?: string;
-  }[];
-  preset?:
-    | "calm"
-    | "gap"
-    | "leader-crash"
-    | "minority"
-    | "duel"
-    | "duel-back-off"
-    | "flexible"
-    | "flexible-broken"
-    | "catch-up"
-    | "chain"
-    | "chain-no-pre-election"
-    | "deaf-leader"
-    | "multi-paxos/calm"
-    | "multi-paxos/gap"
-    | "multi-paxos/leader-crash"
-    | "multi-paxos/minority"
-    | "multi-paxos/duel"
-    | "multi-paxos/duel-back-off"
-    | "multi-paxos/flexible"
-    | "multi-paxos/flexible-broken"
-    | "multi-paxos/catch-up"
-    | "multi-paxos/chain"
-    | "multi-paxos/chain-no-pre-election"
-    | "multi-paxos/deaf-leader";
-  protocol: "multi-paxos";
-  seed?: number | null;
-  setup?: {
-    chaos?: Chaos | null;
-    client?: ClientOptions;
-    clients?: number;
-    disk?: DiskOptions;
-    network?: LinkOptions;
-    nodes?: number;
-    options?: MultiPaxosOptions;
-    /**
-     * @maxItems 10000
-     */
-    script?: {
-      act: InterventionWithMultiPaxosOperation;
-      at_us: number;
-      from_leader?: boolean;
-    }[];
-    workload?: Workload | null;
-  };
-}
-
 export interface TwoPhaseCommitFile {
   $schema?: string;
   cursor?: number;
@@ -1188,63 +1123,6 @@ export interface TwoPhaseCommitFile {
      */
     script?: {
       act: InterventionWithTwoPhaseOperation;
-      at_us: number;
-      from_leader?: boolean;
-    }[];
-    workload?: Workload | null;
-  };
-}
-
-export interface ThreePhaseCommitFile {
-  $schema?: string;
-  cursor?: number;
-  description?: string;
-  fingerprint?: {
-    hash: number;
-    steps: number;
-  };
-  format: number;
-  /**
-   * @maxItems 10000
-   */
-  interventions?: {
-    act: InterventionWithCommitOperation;
-    skipped?: boolean;
-    step: number;
-    target?: string;
-  }[];
-  preset?:
-    | "commit"
-    | "where-two-phase-blocks"
-    | "committable"
-    | "half-told"
-    | "half-told-and-gone"
-    | "partition"
-    | "late"
-    | "total-failure"
-    | "three-phase-commit/commit"
-    | "three-phase-commit/where-two-phase-blocks"
-    | "three-phase-commit/committable"
-    | "three-phase-commit/half-told"
-    | "three-phase-commit/half-told-and-gone"
-    | "three-phase-commit/partition"
-    | "three-phase-commit/late"
-    | "three-phase-commit/total-failure";
-  protocol: "three-phase-commit";
-  seed?: number | null;
-  setup?: {
-    chaos?: Chaos | null;
-    client?: ClientOptions;
-    clients?: number;
-    disk?: DiskOptions;
-    network?: LinkOptions;
-    nodes?: number;
-    options?: ThreePhaseOptions;
-    /**
-     * @maxItems 10000
-     */
-    script?: {
-      act: InterventionWithCommitOperation;
       at_us: number;
       from_leader?: boolean;
     }[];
@@ -1330,6 +1208,128 @@ export interface ConsistentHashingFile {
      */
     script?: {
       act: InterventionWithStoreOperation;
+      at_us: number;
+      from_leader?: boolean;
+    }[];
+    workload?: Workload | null;
+  };
+}
+
+export interface MultiPaxosFile {
+  $schema?: string;
+  cursor?: number;
+  description?: string;
+  fingerprint?: {
+    hash: number;
+    steps: number;
+  };
+  format: number;
+  /**
+   * @maxItems 10000
+   */
+  interventions?: {
+    act: InterventionWithMultiPaxosOperation;
+    skipped?: boolean;
+    step: number;
+    target?: string;
+  }[];
+  preset?:
+    | "calm"
+    | "gap"
+    | "leader-crash"
+    | "minority"
+    | "duel"
+    | "duel-back-off"
+    | "flexible"
+    | "flexible-broken"
+    | "catch-up"
+    | "chain"
+    | "chain-no-pre-election"
+    | "deaf-leader"
+    | "multi-paxos/calm"
+    | "multi-paxos/gap"
+    | "multi-paxos/leader-crash"
+    | "multi-paxos/minority"
+    | "multi-paxos/duel"
+    | "multi-paxos/duel-back-off"
+    | "multi-paxos/flexible"
+    | "multi-paxos/flexible-broken"
+    | "multi-paxos/catch-up"
+    | "multi-paxos/chain"
+    | "multi-paxos/chain-no-pre-election"
+    | "multi-paxos/deaf-leader";
+  protocol: "multi-paxos";
+  seed?: number | null;
+  setup?: {
+    chaos?: Chaos | null;
+    client?: ClientOptions;
+    clients?: number;
+    disk?: DiskOptions;
+    network?: LinkOptions;
+    nodes?: number;
+    options?: MultiPaxosOptions;
+    /**
+     * @maxItems 10000
+     */
+    script?: {
+      act: InterventionWithMultiPaxosOperation;
+      at_us: number;
+      from_leader?: boolean;
+    }[];
+    workload?: Workload | null;
+  };
+}
+
+export interface ThreePhaseCommitFile {
+  $schema?: string;
+  cursor?: number;
+  description?: string;
+  fingerprint?: {
+    hash: number;
+    steps: number;
+  };
+  format: number;
+  /**
+   * @maxItems 10000
+   */
+  interventions?: {
+    act: InterventionWithCommitOperation;
+    skipped?: boolean;
+    step: number;
+    target?: string;
+  }[];
+  preset?:
+    | "commit"
+    | "where-two-phase-blocks"
+    | "committable"
+    | "half-told"
+    | "half-told-and-gone"
+    | "partition"
+    | "late"
+    | "total-failure"
+    | "three-phase-commit/commit"
+    | "three-phase-commit/where-two-phase-blocks"
+    | "three-phase-commit/committable"
+    | "three-phase-commit/half-told"
+    | "three-phase-commit/half-told-and-gone"
+    | "three-phase-commit/partition"
+    | "three-phase-commit/late"
+    | "three-phase-commit/total-failure";
+  protocol: "three-phase-commit";
+  seed?: number | null;
+  setup?: {
+    chaos?: Chaos | null;
+    client?: ClientOptions;
+    clients?: number;
+    disk?: DiskOptions;
+    network?: LinkOptions;
+    nodes?: number;
+    options?: ThreePhaseOptions;
+    /**
+     * @maxItems 10000
+     */
+    script?: {
+      act: InterventionWithCommitOperation;
       at_us: number;
       from_leader?: boolean;
     }[];
