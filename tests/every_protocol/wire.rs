@@ -1,10 +1,12 @@
 //! What a page sees through the wire is what the run is, for each protocol.
 
+use lamplight::scene::registry::PROTOCOLS;
 use lamplight::scene::{catalogue, open};
+use lamplight_scene::draw::{self, View};
 use lamplight_scene::workbench::Layouts;
 use lamplight_scene::{Command, Lang, Player, Selection};
 use lamplight_sim::Address;
-use lamplight_wire::PanelsWanted;
+use lamplight_wire::{PanelsWanted, Viewport};
 
 use super::common::{now, open_in, remote};
 
@@ -26,7 +28,6 @@ fn what_is_seen_through_the_wire_is_what_the_run_is() {
             let cursor = bench.cursor();
             assert_eq!(remote.state().cursor, cursor, "{}", card.id);
             assert_eq!(now(remote.stage(lang)), Some(bench.stage(lang)), "{}", card.id);
-            assert_eq!(now(remote.traffic()), Some(bench.traffic()));
             assert_eq!(now(remote.told(true, lang)).unwrap().sentence, bench.sentence(cursor, lang));
             assert_eq!(now(remote.metrics()), Some(bench.metrics()));
             assert_eq!(now(remote.conditions()), bench.conditions());
@@ -68,17 +69,36 @@ fn what_is_seen_through_the_wire_is_what_the_run_is() {
 }
 
 #[test]
-fn a_frame_has_only_what_its_layout_shows() {
-    let remote = remote();
-    open_in(&remote, "protocol raft\nnodes 13\ncrash n1\nwait 1s");
-    let mut parts = Vec::new();
-    for (step, layouts) in [(40, Layouts::Both), (41, Layouts::Picture), (42, Layouts::PictureUnlessLarge)] {
-        remote.set_layouts(layouts);
-        now(remote.apply(Command::SeekTo(step), false, true, Lang::En)).unwrap();
-        // The first came with the reply to the command, and the second is asked for.
-        let [frame, again] = [(); 2].map(|()| now(remote.frame(Lang::En)).unwrap());
-        assert_eq!(frame, again);
-        parts.push((frame.annotations.picture.is_some(), !frame.annotations.durable.is_empty()));
+fn a_display_list_crosses_the_wire_unchanged() {
+    let large = "protocol raft\nnodes 13\ncrash n1\nwait 1s".to_owned();
+    let first_scenarios = PROTOCOLS.iter().map(|protocol| protocol.scenarios(Lang::En).remove(0).id);
+    for source in first_scenarios.chain([large.clone()]) {
+        for is_panel in [false, true] {
+            let remote = remote();
+            remote.set_viewport(Viewport { size: (900.0, 450.0), is_panel, ..Viewport::default() });
+            open_in(&remote, &source);
+            now(remote.apply(Command::SeekTo(60), false, true, Lang::En)).unwrap();
+            // The first came with the reply to the command, and the second is asked for.
+            let [shown, again] = [(); 2].map(|()| now(remote.shown(Lang::En)).unwrap());
+            assert_eq!(shown, again, "{source}");
+            assert_eq!(shown.is_picture, !(is_panel && source == large), "{source}");
+
+            let mut run = open(&source).ok().unwrap();
+            let cursor = run.seek(remote.state().cursor);
+            let mut view = View::new(900.0, 450.0, Lang::En);
+            (view.composed, view.is_panel, view.has_controls) = (true, is_panel, !is_panel);
+            view.acting = run.sentence(cursor, Lang::En).and_then(|sentence| sentence.address);
+            let layouts = if is_panel { Layouts::PictureUnlessLarge } else { Layouts::Picture };
+            assert_eq!(*shown.list, draw::stage(&run.frame_for(layouts, Lang::En), &view), "{source}");
+            let messages = now(remote.traffic()).unwrap();
+            assert!(
+                shown
+                    .list
+                    .layers
+                    .iter()
+                    .any(|it| it.key == messages.key && it.items.len() == messages.items.len()),
+                "{source}"
+            );
+        }
     }
-    assert_eq!(parts, [(true, true), (true, false), (false, true)]);
 }

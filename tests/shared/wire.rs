@@ -5,9 +5,10 @@ use std::rc::Rc;
 
 use proptest::prelude::*;
 
+use lamplight_scene::draw::View;
 use lamplight_scene::settings::{Setting, SettingValue};
 use lamplight_scene::workbench::Layouts;
-use lamplight_scene::{Command, Lang, Selection};
+use lamplight_scene::{Command, Lang, Selection, Workbench, svg};
 use lamplight_sim::{Address, Intervention, Unsynced};
 use lamplight_wire::*;
 
@@ -245,19 +246,21 @@ impl Carrier for Says {
 /// One request of each kind, with figures far out of range: each takes little time even so.
 fn requests() -> Vec<Request> {
     let lang = Lang::Zh;
-    let layouts = lamplight_scene::workbench::Layouts::Both;
+    let viewport = Viewport { size: (700.0, 400.0), ..Viewport::default() };
     vec![
         Request::Command {
             command: Command::Select(Some(Selection::Step(7))),
             glides: true,
             hurries: true,
-            layouts,
+            viewport,
             lang,
         },
-        Request::Command { command: Command::Step(-1), glides: true, hurries: true, layouts, lang },
+        Request::Command { command: Command::Step(-1), glides: true, hurries: true, viewport, lang },
         Request::Tick { elapsed_us: 16_000 },
-        Request::Stage { layouts, lang },
+        Request::Stage { viewport, lang },
         Request::Traffic,
+        Request::Hit((10.0, 10.0)),
+        Request::Split((0.0, 0.0), (700.0, 400.0)),
         Request::Sentence { with_tape: true, lang },
         Request::Panels(PanelsWanted {
             circle: true,
@@ -267,7 +270,7 @@ fn requests() -> Vec<Request> {
             inspect: vec![Selection::Key(u64::MAX)],
             lang,
         }),
-        Request::Compare { other: u32::MAX, lang },
+        Request::Compare { other: u32::MAX, sizes: [(700.0, 400.0); 2], lang },
         Request::Why { step: u32::MAX, steps_max: None, with_cone: true, with_source: true, lang },
         Request::TimeLookups { shown: u32::MAX, lang },
         Request::Metrics,
@@ -318,8 +321,9 @@ fn a_million_inputs_are_errors_or_requests_and_never_a_panic() {
         }
         if let Ok(request) = Request::decode(&bytes) {
             good += 1;
-            // What was read can be written, and is read as the same again.
-            assert_eq!(Request::decode(&Request::encode(&request)), Ok(request));
+            // What was read can be written, and is read as the same again. A NaN equals itself only as text.
+            let again = Request::decode(&request.encode()).unwrap();
+            assert!(again == request || format!("{again:?}") == format!("{request:?}"), "{request:?}");
         }
     }
     assert!(good > 10_000, "most inputs are so wrong that they test nothing: {good}");
@@ -332,7 +336,8 @@ proptest! {
         let remote = Remote::new(Box::new(Says(bytes)));
         now(remote.told(true, Lang::En));
         now(remote.panels(PanelsWanted::default()));
-        now(remote.compare(1, Lang::En));
+        now(remote.compare(1, [(700.0, 400.0); 2], Lang::En));
+        now(remote.shown(Lang::En));
         now(remote.space_time(0, 1, 1));
     }
 
@@ -369,7 +374,6 @@ fn a_script_goes_on_until_a_condition_holds_and_reads_facts() {
 #[test]
 fn a_comparison_has_the_picture_that_each_branch_shows_by_itself() {
     let (remote, lang) = (remote(), Lang::En);
-    remote.set_layouts(Layouts::Picture);
     open_in(&remote, "raft/calm");
     let apply = |command| now(remote.apply(command, false, true, lang)).unwrap();
     apply(Command::SeekTo(100));
@@ -377,14 +381,34 @@ fn a_comparison_has_the_picture_that_each_branch_shows_by_itself() {
     let node = lamplight_protocol::NodeId(1);
     apply(Command::Act(Intervention::Crash { node, unsynced: Unsynced::Kept, unsent: 0 }));
     apply(Command::SeekTo(60));
-    let (comparison, [here, there]) = now(remote.compare(0, lang)).unwrap().unwrap();
-    assert_eq!(Some(&here), now(remote.frame(lang)).as_ref());
+    let (comparison, [here, there]) = now(remote.compare(0, [(700.0, 400.0); 2], lang)).unwrap().unwrap();
+    let mut view = View::new(700.0, 400.0, lang);
+    view.composed = true;
+    let drawn = |run: &dyn Workbench| svg::inline(&run.frame_for(Layouts::Picture, lang), &view);
+    assert_eq!(here.svg, drawn(&*open(&now(remote.link())).ok().unwrap()));
 
     let mut original = open("raft/calm").ok().unwrap();
     original.seek(200);
     original.seek(original.cursor_at(comparison.at_us));
-    assert_eq!(there, original.frame_for(Layouts::Picture, lang));
-    assert_ne!(here.annotations.picture, there.annotations.picture);
+    assert_eq!(there.svg, drawn(&*original));
+    assert_ne!(here.svg, there.svg);
+}
+
+#[test]
+fn a_line_across_the_stage_makes_a_partition_whose_wall_can_be_hit() {
+    let (remote, lang) = (remote(), Lang::En);
+    remote.set_viewport(Viewport { size: (1_340.0, 420.0), ..Viewport::default() });
+    open_in(&remote, "raft/calm?step=40");
+    now(remote.shown(lang)).unwrap();
+    assert_eq!(now(remote.split((-5.0, 0.0), (-5.0, 420.0))), None);
+    let hits_wall = || {
+        (0..134)
+            .any(|x| (0..42).any(|y| now(remote.hit((f64::from(10 * x), f64::from(10 * y)))).is_partition))
+    };
+    assert!(!hits_wall());
+    let split = now(remote.split((0.0, 170.0), (1_340.0, 170.0))).unwrap();
+    now(remote.apply(split, false, true, lang)).unwrap();
+    assert!(!now(remote.shown(lang)).unwrap().stage.cuts.is_empty() && hits_wall());
 }
 
 #[test]

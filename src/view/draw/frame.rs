@@ -13,7 +13,7 @@ use crate::protocol::NodeId;
 use crate::sim::Address;
 
 /// Everything that is drawn of one moment.
-#[derive(Clone, PartialEq, Eq, Debug, Default, Serialize, Deserialize)]
+#[derive(Clone, PartialEq, Eq, Debug, Default)]
 #[non_exhaustive]
 pub struct Frame {
     /// Nodes, clients, links and messages.
@@ -30,7 +30,7 @@ impl Frame {
 }
 
 /// The first invariant violation, the current hazard, the durable state of crashed nodes, and the protocol's own views.
-#[derive(Clone, PartialEq, Eq, Debug, Default, Serialize, Deserialize)]
+#[derive(Clone, PartialEq, Eq, Debug, Default)]
 #[non_exhaustive]
 pub struct Annotations {
     pub violation: Option<Violation>,
@@ -103,7 +103,7 @@ impl Annotations {
     }
 }
 
-#[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
+#[derive(Clone, PartialEq, Eq, Debug)]
 pub struct Violation {
     pub invariant: String,
     /// The party whose step violated it.
@@ -111,7 +111,7 @@ pub struct Violation {
 }
 
 /// What a crashed node would recover from its disk.
-#[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
+#[derive(Clone, PartialEq, Eq, Debug)]
 pub struct Durable {
     pub node: NodeId,
     pub figure: String,

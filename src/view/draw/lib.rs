@@ -31,6 +31,7 @@ mod scale;
 mod selection;
 pub mod slide;
 pub mod sort;
+mod sparse;
 mod stage;
 pub mod story;
 #[allow(missing_docs, reason = "internal, and most names explain themselves")]

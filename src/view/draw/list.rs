@@ -2,15 +2,16 @@
 
 use std::borrow::Cow;
 
-use serde::Serialize;
+use serde::{Deserialize, Deserializer, Serialize, Serializer};
 
 use super::motion::{Effect, Motion};
 use super::palette::Paint;
 use super::path::{Path, Point, snap};
 use crate::Selection;
+use crate::sparse::{is_default, serialize_sparsely};
 
 /// A picture made of primitives.
-#[derive(Clone, PartialEq, Debug, Default, Serialize)]
+#[derive(Clone, PartialEq, Debug, Default, Deserialize)]
 #[non_exhaustive]
 pub struct DisplayList {
     /// The width in units.
@@ -26,12 +27,9 @@ pub struct DisplayList {
     /// The layers, back to front.
     pub layers: Vec<Layer>,
     /// The scales that its charts need for their own values.
-    #[serde(skip_serializing_if = "Vec::is_empty")]
     pub scales: Vec<crate::Scale>,
     /// The inputs that a host lays over it.
-    #[serde(skip_serializing_if = "Vec::is_empty")]
     pub controls: Vec<crate::kit::control::Control>,
-    #[serde(skip_serializing_if = "Vec::is_empty")]
     /// Where the host places its input fields.
     pub inputs: Vec<crate::kit::control::PlacedInput>,
 }
@@ -49,16 +47,14 @@ impl DisplayList {
 }
 
 /// Items that change together.
-#[derive(Clone, PartialEq, Debug, Default, Serialize)]
+#[derive(Clone, PartialEq, Debug, Default, Deserialize)]
 #[non_exhaustive]
 pub struct Layer {
     /// Identifies the layer within its list.
-    pub key: &'static str,
+    pub key: Cow<'static, str>,
     /// Whether the items move. A back end may paint such a layer on a canvas.
-    #[serde(skip_serializing_if = "is_default")]
     pub animated: bool,
     /// Whether there are too many items to give each a DOM element cheaply.
-    #[serde(skip_serializing_if = "is_default")]
     pub dense: bool,
     /// The items, back to front.
     pub items: Vec<Item>,
@@ -67,43 +63,36 @@ pub struct Layer {
 impl Layer {
     /// A still layer.
     pub fn new(key: &'static str, items: Vec<Item>) -> Layer {
-        Layer { key, items, ..Layer::default() }
+        Layer { key: key.into(), items, ..Layer::default() }
     }
 }
 
 /// A primitive with its position, style and behaviour.
-#[derive(Clone, PartialEq, Debug, Serialize)]
+#[derive(Clone, PartialEq, Debug, Deserialize)]
 #[non_exhaustive]
 pub struct Item {
     /// Identifies the item among its siblings from one list to the next. Items without a key are matched in order.
-    #[serde(skip_serializing_if = "str::is_empty")]
     pub key: Cow<'static, str>,
     /// Space-separated names for tests and tools. They carry no styling, except that a DOM back end shows keyboard focus
     /// by stroking the `ring` of a target.
-    #[serde(skip_serializing_if = "str::is_empty")]
     pub class: Cow<'static, str>,
     /// The item's origin, relative to that of its parent.
-    #[serde(skip_serializing_if = "is_default")]
     pub at: Point,
     /// What is drawn.
     pub shape: Shape,
     /// How it is painted. Groups have no style.
-    #[serde(skip_serializing_if = "is_default")]
     pub style: Style,
     /// What clicking it selects. Only top-level items have a target.
-    #[serde(skip_serializing_if = "Option::is_none")]
     pub target: Option<Target>,
     /// Plain text to show on hover.
-    #[serde(skip_serializing_if = "str::is_empty")]
     pub tooltip: String,
     /// How it moves.
-    #[serde(skip_serializing_if = "Option::is_none")]
     pub motion: Option<Motion>,
 }
 
 /// A drawing primitive.
-#[derive(Clone, PartialEq, Debug, Serialize)]
-#[serde(tag = "type", rename_all = "snake_case")]
+#[derive(Clone, PartialEq, Debug, Serialize, Deserialize)]
+#[serde(remote = "Self")]
 #[non_exhaustive]
 pub enum Shape {
     /// A rectangle whose top left corner is the origin.
@@ -142,7 +131,7 @@ pub enum Shape {
 }
 
 /// The horizontal alignment of text, named as in SVG.
-#[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize)]
+#[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
 pub enum Anchor {
     /// The text starts at the origin.
@@ -154,7 +143,7 @@ pub enum Anchor {
 }
 
 /// A size and weight of the host's sans-serif typeface.
-#[derive(Clone, Copy, PartialEq, Debug, Serialize)]
+#[derive(Clone, Copy, PartialEq, Debug, Serialize, Deserialize)]
 #[non_exhaustive]
 pub struct Font {
     /// The size in units.
@@ -176,31 +165,25 @@ impl Font {
 }
 
 /// How a primitive is painted. The default paints nothing.
-#[derive(Clone, Copy, PartialEq, Debug, Default, Serialize)]
+#[derive(Clone, Copy, PartialEq, Debug, Default, Deserialize)]
 #[non_exhaustive]
 pub struct Style {
     /// The colour of the interior, or of text.
-    #[serde(skip_serializing_if = "Option::is_none")]
     pub fill: Option<Paint>,
     /// The colour of the outline.
-    #[serde(skip_serializing_if = "Option::is_none")]
     pub stroke: Option<Paint>,
     /// The width of the outline.
-    #[serde(skip_serializing_if = "is_default")]
     pub width: f64,
     /// The lengths of a dash and a gap.
-    #[serde(skip_serializing_if = "Option::is_none")]
     pub dash: Option<(f64, f64)>,
     /// Whether lines have round caps.
-    #[serde(skip_serializing_if = "is_default")]
     pub round: bool,
     /// The opacity, if it is below 1.
-    #[serde(skip_serializing_if = "Option::is_none")]
     pub opacity: Option<f64>,
 }
 
 /// Makes an item selectable.
-#[derive(Clone, PartialEq, Debug, Serialize)]
+#[derive(Clone, PartialEq, Debug, Serialize, Deserialize)]
 #[non_exhaustive]
 pub struct Target {
     /// What the item represents.
@@ -211,8 +194,44 @@ pub struct Target {
     pub selected: bool,
 }
 
-fn is_default<T: Default + PartialEq>(value: &T) -> bool {
-    *value == T::default()
+serialize_sparsely!(DisplayList {
+    width, height, scale, label, now_us, layers,
+    scales unless Vec::is_empty, controls unless Vec::is_empty, inputs unless Vec::is_empty,
+});
+serialize_sparsely!(Layer { key, animated unless is_default, dense unless is_default, items });
+serialize_sparsely!(Item {
+    key unless is_default, class unless is_default, at unless is_default, shape, style unless is_default,
+    target unless Option::is_none, tooltip unless String::is_empty, motion unless Option::is_none,
+});
+serialize_sparsely!(Style {
+    fill unless is_default, stroke unless is_default, width unless is_default, dash unless is_default,
+    round unless is_default, opacity unless is_default,
+});
+
+/// A shape in JSON.
+#[derive(Serialize)]
+#[serde(remote = "Shape", tag = "type", rename_all = "snake_case")]
+enum TaggedShape {
+    Rect { width: f64, height: f64, radius: f64 },
+    Circle { radius: f64 },
+    Path { d: Path },
+    Text { text: String, font: Font, anchor: Anchor },
+    Group { items: Vec<Item> },
+}
+
+impl Serialize for Shape {
+    fn serialize<S: Serializer>(&self, serializer: S) -> Result<S::Ok, S::Error> {
+        match serializer.is_human_readable() {
+            true => TaggedShape::serialize(self, serializer),
+            false => Shape::serialize(self, serializer),
+        }
+    }
+}
+
+impl<'de> Deserialize<'de> for Shape {
+    fn deserialize<D: Deserializer<'de>>(deserializer: D) -> Result<Shape, D::Error> {
+        Shape::deserialize(deserializer)
+    }
 }
 
 impl Item {

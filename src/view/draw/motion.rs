@@ -1,12 +1,13 @@
 //! Animation as a function of time, so that a back end draws frames without asking the engine. The clock is
 //! virtual time, or screen time while a beat is shown.
 
-use serde::Serialize;
+use serde::{Deserialize, Serialize};
 
 use super::path::{Path, Point, lerp, snap};
+use super::sparse::serialize_sparsely;
 
 /// What a [`Motion`] animates.
-#[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize)]
+#[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
 #[non_exhaustive]
 pub enum Effect {
@@ -19,7 +20,7 @@ pub enum Effect {
 }
 
 /// An animation between two times. Outside that interval it holds its first or last state.
-#[derive(Clone, PartialEq, Debug, Serialize)]
+#[derive(Clone, PartialEq, Debug, Deserialize)]
 #[non_exhaustive]
 pub struct Motion {
     /// What is animated.
@@ -31,12 +32,12 @@ pub struct Motion {
     /// The end time in µs.
     pub to_us: u64,
     /// The progress at the start and at the end, if not 0 and 1.
-    #[serde(skip_serializing_if = "Option::is_none")]
     pub(crate) span: Option<(f64, f64)>,
     /// The progress at the start of an animation that repeats forever.
-    #[serde(skip_serializing_if = "Option::is_none")]
     pub(crate) phase: Option<f64>,
 }
+
+serialize_sparsely!(Motion { effect, points, from_us, to_us, span unless Option::is_none, phase unless Option::is_none });
 
 impl Motion {
     /// An animation along these waypoints.

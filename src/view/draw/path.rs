@@ -3,7 +3,7 @@
 use std::f64::consts::TAU;
 use std::fmt::{self, Display, Formatter};
 
-use serde::{Serialize, Serializer};
+use serde::{Deserialize, Serialize, Serializer};
 
 use crate::turn;
 
@@ -48,7 +48,7 @@ impl Display for Pair {
 }
 
 /// One drawing command of a [`Path`].
-#[derive(Clone, Copy, PartialEq, Debug)]
+#[derive(Clone, Copy, PartialEq, Debug, Serialize, Deserialize)]
 #[non_exhaustive]
 pub enum Segment {
     /// Starts a subpath.
@@ -70,8 +70,8 @@ pub enum Segment {
     Square(Point, f64),
 }
 
-/// An outline. It displays and serializes as SVG path data.
-#[derive(Clone, PartialEq, Debug, Default)]
+/// An outline. Its text and its JSON are SVG path data.
+#[derive(Clone, PartialEq, Debug, Default, Deserialize)]
 pub struct Path(Vec<Segment>);
 
 impl Path {
@@ -173,6 +173,10 @@ impl Display for Path {
 
 impl Serialize for Path {
     fn serialize<S: Serializer>(&self, serializer: S) -> Result<S::Ok, S::Error> {
-        serializer.collect_str(self)
+        if serializer.is_human_readable() {
+            serializer.collect_str(self)
+        } else {
+            self.0.serialize(serializer)
+        }
     }
 }

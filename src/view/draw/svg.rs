@@ -52,7 +52,7 @@ pub fn elements(list: &DisplayList, theme: Theme) -> String {
     let mut svg = String::new();
     // Writing to a string cannot fail.
     let _ = list.layers.iter().filter(|layer| !layer.items.is_empty()).try_for_each(|layer| {
-        writeln!(svg, r#"<g class="{}">"#, escape(layer.key))?;
+        writeln!(svg, r#"<g class="{}">"#, escape(&layer.key))?;
         layer.items.iter().try_for_each(|item| write_item(&mut svg, item, list.now_us, theme))?;
         writeln!(svg, "</g>")
     });

@@ -521,6 +521,11 @@ impl<P: Portray> Workbench for OpenRun<P> {
         self.history.recording().map_or(0, |recording| recording.time_at(cursor))
     }
 
+    fn actor(&self, cursor: u32) -> Option<Address> {
+        let step = self.history.recording()?.info(cursor.checked_sub(1)?)?;
+        step.party.filter(|_| self.previews.latest_at(cursor).is_none())
+    }
+
     fn milestone_behind(&self) -> Option<u32> {
         let recording = self.history.recording()?;
         (0..self.history.cursor().saturating_sub(1))

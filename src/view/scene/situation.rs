@@ -223,7 +223,10 @@ impl<P: Portray> Move<'_, P> {
     /// operation has changed.
     pub fn ends_with_request(&self) -> bool {
         self.has_ended_request()
-            && self.actions.iter().all(|it| matches!(it, Intervention::Command { .. }) || it.event().is_some())
+            && self
+                .actions
+                .iter()
+                .all(|it| matches!(it, Intervention::Command { .. }) || it.event().is_some())
     }
 
     /// Whether the reader's client has got its response, or has given up.

@@ -27,7 +27,7 @@ pub use lamplight_draw::Selection;
 pub use lamplight_scenario::plan::Action;
 
 /// The layouts that a frame will be drawn in.
-#[derive(Clone, Copy, PartialEq, Eq, Debug, Default, serde::Serialize, serde::Deserialize)]
+#[derive(Clone, Copy, PartialEq, Eq, Debug, Default)]
 pub enum Layouts {
     /// Either of the two.
     #[default]
@@ -184,6 +184,9 @@ pub trait Workbench {
 
     /// The time of the recorded step before this cursor position; 0 at the start.
     fn time_at(&self, cursor: u32) -> u64;
+
+    /// The party that took the step before this cursor position, unless the caption is about the reader's adjustment.
+    fn actor(&self, cursor: u32) -> Option<Address>;
 
     /// When the step after the cursor comes, recorded or not. A timer that turns out to be cancelled may make it later.
     fn next_us(&self) -> Option<u64>;

@@ -7,10 +7,9 @@ use std::rc::Rc;
 use serde::{Deserialize, Serialize};
 
 use crate::scene::circle::{Circle, Placed};
-use crate::scene::compare::Comparison;
 
-/// How many placements both ends remember: those of two branches side by side, before and after a step.
-const REMEMBERED_MAX: usize = 4;
+/// How many placements both ends remember: those before and after a step.
+const REMEMBERED_MAX: usize = 2;
 
 /// A circle on the wire.
 #[derive(Clone, Debug, Serialize, Deserialize)]
@@ -30,9 +29,6 @@ impl PartialEq for CircleUpdate {
             && self.requests == other.requests
     }
 }
-
-/// A comparison with its circles as they cross the wire.
-pub(super) type Compared = (Comparison, [Option<CircleUpdate>; 2]);
 
 /// What both ends remember. They see the same updates in the same order, so they remember the same.
 #[derive(Debug, Default)]
@@ -62,18 +58,6 @@ impl Placements {
         };
         let Circle { arrived, sums, requests, .. } = circle.clone();
         CircleUpdate { number, placed, arrived, sums, requests }
-    }
-
-    /// Both circles of a comparison, which leaves them behind: the engine's end.
-    pub(crate) fn write_both(&mut self, mut compared: Comparison) -> Compared {
-        let circles = std::mem::take(&mut compared.circles);
-        (compared, circles.map(|circle| circle.map(|circle| self.write(&circle))))
-    }
-
-    /// The other end of that.
-    pub(crate) fn read_both(&mut self, (compared, circles): Compared) -> Comparison {
-        let circles = circles.map(|circle| circle.and_then(|update| self.read(update)).map(Rc::new));
-        Comparison { circles, ..compared }
     }
 
     /// The other end. Nothing if the number is not known here.

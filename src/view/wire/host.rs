@@ -1,15 +1,15 @@
 //! The engine's end of the wire: it holds one run and answers.
 
-use std::rc::Rc;
-
 use lamplight_scenario::attachment::{Attachment, Place};
 use lamplight_scenario::problems::refusal::problem_text;
 use serde::Serialize;
 
-use super::circle::{Compared, Placements};
+use super::circle::Placements;
 use super::reply::{Done, Facts, Opened, Opening, Panels, Refused, Saved, State, Told, Why, Wrong};
 use super::request::{Export, PanelsWanted, Request, Source};
-use crate::scene::draw::{Frame, StageLayout};
+use super::stage::{BranchPicture, Drawing};
+use crate::scene::compare::Comparison;
+use crate::scene::draw::{Point, StageLayout};
 use crate::scene::export::{diagram, mermaid, prometheus, shiviz};
 use crate::scene::names::named_tables;
 use crate::scene::player::{Change, ScriptSource};
@@ -35,6 +35,8 @@ pub struct Host {
     pub(super) player: Option<Player>,
     /// The widget's last layout, which caches message routes.
     pub(super) layout: StageLayout,
+    /// The workbench's.
+    drawing: Drawing,
     /// The script whose names the run has kept, if it is no longer one of that script's.
     pub(super) former_script: Option<ScriptSource>,
     /// The place that a link has named, until the page goes there.
@@ -66,6 +68,7 @@ impl Host {
             clock_ms,
             player: None,
             layout: StageLayout::default(),
+            drawing: Drawing::default(),
             former_script: None,
             linked: None,
             guide: script::Guide::default(),
@@ -86,8 +89,8 @@ impl Host {
 
     fn serve(&mut self, request: Request) -> Result<Vec<u8>, Wrong> {
         match request {
-            Request::Compare { other, lang } => {
-                let compared = self.compare(other, lang)?;
+            Request::Compare { other, sizes, lang } => {
+                let compared = self.compare(other, sizes, lang)?;
                 Ok(self.reply(&compared))
             }
             Request::Find { condition, steps_max, lang } => {
@@ -178,21 +181,19 @@ impl Host {
                 let opened = self.salvaged.take().map(|bench| self.show(bench, slowdown));
                 Ok(self.reply(&opened))
             }
-            Request::Command { command, glides, hurries, layouts, lang } => {
-                let player = self.player()?;
+            Request::Command { command, glides, hurries, viewport, lang } => {
+                let player = self.player.as_mut().ok_or(Wrong::NoRun)?;
                 player.set_glides(glides);
                 player.set_hurries(hurries);
                 let done = apply(player, command, lang);
                 let is_seen = done.as_ref().is_ok_and(|change| change.cursor) && !player.is_playing();
-                let frame = is_seen.then(|| player.frame(layouts, lang));
-                let (stage, annotations) =
-                    frame.map(|frame| (Rc::unwrap_or_clone(frame.stage), frame.annotations)).unzip();
-                let shown = stage.map(|stage| (stage, told(player, false, lang)));
-                Ok(self.reply(&done.map(|change| (Done { change, shown }, annotations))))
+                let shown =
+                    is_seen.then(|| (self.drawing.show(player, viewport, lang), told(player, false, lang)));
+                Ok(self.reply(&done.map(|change| Done { change, shown })))
             }
-            Request::Stage { layouts, lang } => {
-                let frame = self.player()?.frame(layouts, lang);
-                Ok(self.reply(&frame))
+            Request::Stage { viewport, lang } => {
+                let shown = self.drawing.show(self.player.as_ref().ok_or(Wrong::NoRun)?, viewport, lang);
+                Ok(self.reply(&shown))
             }
             Request::Sentence { with_tape, lang } => {
                 let told = told(self.player()?, with_tape, lang);
@@ -237,21 +238,28 @@ impl Host {
         }
     }
 
-    fn compare(&mut self, other: u32, lang: Lang) -> Result<Option<(Compared, [Frame; 2])>, Wrong> {
+    fn compare(
+        &mut self,
+        other: u32,
+        sizes: [Point; 2],
+        lang: Lang,
+    ) -> Result<Option<(Comparison, [BranchPicture; 2])>, Wrong> {
         let bench = self.player()?.bench_mut();
-        let compared = bench.compare(other, lang).and_then(|comparison| {
+        Ok(bench.compare(other, lang).and_then(|comparison| {
             let [_, circle] = &comparison.circles;
             let there = bench.branch_frame(other, circle.as_deref(), lang)?;
-            Some((comparison, [bench.frame_for(Layouts::Picture, lang), there]))
-        });
-        Ok(compared.map(|(comparison, frames)| (self.placements.write_both(comparison), frames)))
+            let sides = [(bench.frame_for(Layouts::Picture, lang), sizes[0]), (there, sizes[1])];
+            Some((comparison, sides.map(|(frame, size)| BranchPicture::of(&frame, size, lang))))
+        }))
     }
 
     /// Answers what changes nothing.
     fn look(&self, request: Request) -> Result<Vec<u8>, Wrong> {
         let bench = self.bench()?;
         Ok(match request {
-            Request::Traffic => self.reply(&bench.traffic()),
+            Request::Traffic => self.reply(&self.drawing.messages(bench)),
+            Request::Hit(point) => self.reply(&self.drawing.hit(point)),
+            Request::Split(from, to) => self.reply(&self.drawing.split((from, to)).map(Command::Act)),
             Request::Metrics => self.reply(&bench.metrics()),
             Request::Branches => self.reply(&bench.branches()),
             Request::SpaceTime { from_us, to_us, arrows_max } => {

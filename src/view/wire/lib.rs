@@ -31,6 +31,7 @@ mod request;
 pub mod schema;
 mod setup;
 mod sharing;
+mod stage;
 mod story;
 
 pub use circle::CircleUpdate;
@@ -42,9 +43,10 @@ pub use reply::{
     Done, Facts, Opened, Opening, Panels, Rebuilt, Refused, Saved, State, Told, Why, Wrong, WrongSetting,
 };
 pub use request::{Export, PanelsWanted, Request, Source};
+pub use stage::{BranchPicture, Heading, Hit, Shown, Viewport};
 
 /// The form of requests and replies; it rises with every change of either.
-pub const VERSION: u8 = 16;
+pub const VERSION: u8 = 17;
 
 /// The longest request, in bytes: the longest file with some room around it.
 pub const REQUEST_BYTES_MAX: usize = crate::scene::FILE_BYTES_READ + 1_024;

@@ -9,22 +9,22 @@ use std::task::{Context, Poll, Waker};
 
 use serde::de::DeserializeOwned;
 
-use super::circle::{Compared, Placements};
+use super::circle::Placements;
 use super::host::Host;
 use super::reply::{Done, Facts, Opened, Opening, Panels, Rebuilt, Refused, Saved, State, Told, Why, Wrong};
 use super::request::{Export, PanelsWanted, Request, Source};
+use super::stage::{BranchPicture, Hit, Shown, Viewport};
 use crate::protocol::NodeId;
 use crate::scene::circle::Circle;
 use crate::scene::commentary::Press;
 use crate::scene::compare::Comparison;
 use crate::scene::draw::diagram::{Filter, Flow, FlowQuery};
-use crate::scene::draw::{Annotations, Frame};
+use crate::scene::draw::{Layer, Point};
 use crate::scene::metrics::Metrics;
-use crate::scene::model::{BranchView, Conditions, Message, SpaceTime, Stage, Table};
+use crate::scene::model::{BranchView, Conditions, SpaceTime, Stage, Table};
 use crate::scene::player::{Change, Place};
 use crate::scene::settings::Setting;
 use crate::scene::story::{Story, StoryRequest};
-use crate::scene::workbench::Layouts;
 use crate::scene::{Action, Command, Lang, Prompt, Selection};
 use crate::sim::{Address, Scripted};
 
@@ -87,14 +87,14 @@ pub struct Remote {
     asked: Cell<u32>,
     is_given_up: Cell<bool>,
     ahead: RefCell<Option<Ahead>>,
-    layouts: Cell<Layouts>,
+    viewport: Cell<Viewport>,
     screen_us: Cell<u64>,
 }
 
 /// What came with the last answer for who asks next.
 struct Ahead {
     lang: Lang,
-    frame: Option<Frame>,
+    shown: Option<Shown>,
     told: Option<Told>,
 }
 
@@ -110,14 +110,14 @@ impl Remote {
             asked: Cell::default(),
             is_given_up: Cell::default(),
             ahead: RefCell::default(),
-            layouts: Cell::default(),
+            viewport: Cell::default(),
             screen_us: Cell::default(),
         }
     }
 
-    /// From now on, frames have only what these layouts show.
-    pub fn set_layouts(&self, layouts: Layouts) {
-        if self.layouts.replace(layouts) != layouts {
+    /// From now on, the stage is laid out for this.
+    pub fn set_viewport(&self, viewport: Viewport) {
+        if self.viewport.replace(viewport) != viewport {
             self.ahead.take();
         }
     }
@@ -287,14 +287,10 @@ impl Remote {
         hurries: bool,
         lang: Lang,
     ) -> Result<Change, String> {
-        let request = Request::Command { command, glides, hurries, layouts: self.layouts.get(), lang };
-        let done: Option<Result<(Done, Option<Annotations>), String>> = self.ask(request).await;
-        let (Done { change, shown }, annotations) = done.unwrap_or_else(|| Ok(Default::default()))?;
-        let ahead = |(stage, told): (Stage, Told)| Ahead {
-            lang,
-            frame: Some(Frame::new(stage, annotations.unwrap_or_default())),
-            told: Some(told),
-        };
+        let request = Request::Command { command, glides, hurries, viewport: self.viewport.get(), lang };
+        let done: Option<Result<Done, String>> = self.ask(request).await;
+        let Done { change, shown } = done.unwrap_or_else(|| Ok(Done::default()))?;
+        let ahead = |(shown, told)| Ahead { lang, shown: Some(shown), told: Some(told) };
         self.ahead.replace(shown.map(ahead));
         Ok(change)
     }
@@ -422,23 +418,33 @@ impl Remote {
         self.state().selection
     }
 
-    /// The cluster, drawn.
+    /// The cluster's parties and messages.
     pub async fn stage(&self, lang: Lang) -> Option<Stage> {
-        self.frame(lang).await.map(|frame| Rc::unwrap_or_clone(frame.stage))
+        self.shown(lang).await.map(|shown| Rc::unwrap_or_clone(shown.stage))
     }
 
-    /// The stage with its annotations: the input of the renderer.
-    pub async fn frame(&self, lang: Lang) -> Option<Frame> {
-        let known = self.known(lang, |ahead| ahead.frame.take());
+    /// The stage, laid out for the viewport.
+    pub async fn shown(&self, lang: Lang) -> Option<Shown> {
+        let known = self.known(lang, |ahead| ahead.shown.take());
         if known.is_some() {
             return known;
         }
-        self.ask(Request::Stage { layouts: self.layouts.get(), lang }).await
+        self.ask(Request::Stage { viewport: self.viewport.get(), lang }).await
     }
 
-    /// The messages alone, without their descriptions.
-    pub async fn traffic(&self) -> Option<Vec<Message>> {
+    /// The layer of messages alone. A crowded stage refreshes it more often than its nodes.
+    pub async fn traffic(&self) -> Option<Layer> {
         self.ask(Request::Traffic).await
+    }
+
+    /// What is at a point of the stage, in the units of its display list.
+    pub async fn hit(&self, point: Point) -> Hit {
+        self.get(Request::Hit(point)).await
+    }
+
+    /// The command that partitions the cluster along a line, if that has nodes on both sides.
+    pub async fn split(&self, from: Point, to: Point) -> Option<Command> {
+        self.get(Request::Split(from, to)).await
     }
 
     /// What happened at the cursor, with the scrubber's paint if that is wanted.
@@ -459,10 +465,13 @@ impl Remote {
     }
 
     /// Two branches side by side, with the picture of each, if there are two.
-    pub async fn compare(&self, other: u32, lang: Lang) -> Option<Option<(Comparison, [Frame; 2])>> {
-        let compared: Option<(Compared, [Frame; 2])> = self.ask(Request::Compare { other, lang }).await?;
-        let mut placements = self.placements.try_borrow_mut().ok()?;
-        Some(compared.map(|(compared, frames)| (placements.read_both(compared), frames)))
+    pub async fn compare(
+        &self,
+        other: u32,
+        sizes: [Point; 2],
+        lang: Lang,
+    ) -> Option<Option<(Comparison, [BranchPicture; 2])>> {
+        self.ask(Request::Compare { other, sizes, lang }).await
     }
 
     /// Why a step happened; nothing while more than so many steps have to be run again for it.

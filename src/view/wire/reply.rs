@@ -3,8 +3,9 @@
 use serde::{Deserialize, Serialize};
 
 use super::circle::CircleUpdate;
+use super::stage::Shown;
 use crate::scene::Selection;
-use crate::scene::model::{Cause, Cone, Deed, Inspection, Pending, Sentence, SourceSpot, Stage, Table, Tape};
+use crate::scene::model::{Cause, Cone, Deed, Inspection, Pending, Sentence, SourceSpot, Table, Tape};
 use crate::scene::player::Change;
 
 /// Why a request was not answered.
@@ -115,7 +116,7 @@ pub struct Done {
     /// What has changed.
     pub change: Change,
     /// What everybody asks for next if the cursor has moved and nothing plays, so that they need not.
-    pub shown: Option<(Stage, Told)>,
+    pub shown: Option<(Shown, Told)>,
 }
 
 /// What happened at the cursor.

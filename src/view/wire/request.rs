@@ -5,12 +5,12 @@ use std::rc::Rc;
 use serde::{Deserialize, Serialize};
 
 use super::experiment_calls::ExperimentCall;
-use super::{REQUEST_BYTES_MAX, VERSION, Wrong};
+use super::{REQUEST_BYTES_MAX, VERSION, Viewport, Wrong};
 use crate::protocol::NodeId;
+use crate::scene::draw::Point;
 use crate::scene::draw::diagram::{Filter, FlowQuery};
 use crate::scene::settings::Setting;
 use crate::scene::story::StoryRequest;
-use crate::scene::workbench::Layouts;
 use crate::scene::{Action, Command, Lang, Selection};
 use crate::sim::{Address, Scripted};
 
@@ -51,8 +51,7 @@ pub enum Request {
         /// How slowly it is shown.
         slowdown: Option<u32>,
     },
-    /// Something for the player: a [`Result`] of [`Done`](super::Done) and, as a sentence, why it was refused. `Done` is
-    /// followed by an [`Option`] of its stage's [`Annotations`](crate::scene::draw::Annotations).
+    /// Something for the player: a [`Result`] of [`Done`](super::Done) and, as a sentence, why it was refused.
     Command {
         /// What.
         command: Command,
@@ -60,8 +59,8 @@ pub enum Request {
         glides: bool,
         /// Whether stretches in which nothing happens pass quickly.
         hurries: bool,
-        /// What the stage in the reply must show.
-        layouts: Layouts,
+        /// What the stage in the reply is laid out for.
+        viewport: Viewport,
         /// The reader's language.
         lang: Lang,
     },
@@ -70,16 +69,17 @@ pub enum Request {
         /// How much, in µs.
         elapsed_us: u64,
     },
-    /// The cluster, drawn: a [`Stage`](crate::scene::model::Stage), followed by its
-    /// [`Annotations`](crate::scene::draw::Annotations).
+    /// The reply is [`Shown`](super::Shown).
     Stage {
-        /// What it must show.
-        layouts: Layouts,
-        /// The reader's language.
+        viewport: Viewport,
         lang: Lang,
     },
-    /// The messages alone, without their descriptions: a list of [`Message`](crate::scene::model::Message).
+    /// See [`Remote::traffic`](super::Remote::traffic).
     Traffic,
+    /// The reply is a [`Hit`](super::Hit).
+    Hit(Point),
+    /// See [`Remote::split`](super::Remote::split).
+    Split(Point, Point),
     /// What happened at the cursor: [`Told`](super::Told).
     Sentence {
         /// Whether the scrubber's paint and the deeds are wanted, too.
@@ -89,10 +89,12 @@ pub enum Request {
     },
     /// What is beside the stage: [`Panels`](super::Panels).
     Panels(PanelsWanted),
-    /// Two branches side by side: an [`Option`] of a comparison, followed by the [`Frame`](crate::scene::draw::Frame) of each.
+    /// Two branches side by side: an [`Option`] of a comparison, followed by the [`BranchPicture`](super::BranchPicture) of each.
     Compare {
         /// The branch that the one that is shown is compared with.
         other: u32,
+        /// The sizes of the two pictures.
+        sizes: [Point; 2],
         /// The reader's language.
         lang: Lang,
     },

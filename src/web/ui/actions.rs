@@ -38,7 +38,7 @@ pub(crate) fn menu(
     lang: Lang,
 ) -> Option<(String, Vec<Item>)> {
     // Its entries would say what one node cannot know.
-    if shot.annotations.fog.is_some() && subject != Subject::More {
+    if shot.shown.fog.is_some() && subject != Subject::More {
         return None;
     }
     let (stage, known) = (&shot.named_stage(lang), &shot.known);

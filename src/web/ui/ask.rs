@@ -7,6 +7,7 @@ use yew::prelude::*;
 
 use super::export::{Export, StoryFormat};
 use super::prefs::{Mode, Movement, Theme};
+use crate::scene::draw::Point;
 use crate::scene::model::Cut;
 use crate::scene::settings::Setting;
 use crate::scene::story::StoryRequest;
@@ -18,6 +19,8 @@ use crate::sim::{Address, EventId};
 pub enum Ask {
     /// Pauses while the reader chooses what to do to a node or a message.
     Interrupt,
+    /// Something that happens to the stage.
+    Stage(Gesture),
     /// Something for the player.
     Player(Command),
     /// Opens a scenario by name, or a link, or a scenario file.
@@ -106,6 +109,36 @@ pub enum Ask {
     Compare(u32),
     /// Goes to the field where a step is looked for.
     Search,
+}
+
+/// A new size, in CSS pixels, or what the pointer does beside the stage's targets, in the units of its display list.
+#[derive(Clone, Copy, PartialEq, Debug)]
+pub enum Gesture {
+    Resize(Point),
+    /// The same for the first or the second picture of a comparison.
+    ResizeBranch {
+        side: usize,
+        size: Point,
+    },
+    Hover(Point),
+    /// The pointer has left the stage, or has reached a target.
+    Leave,
+    Drag {
+        from: Point,
+        to: Point,
+    },
+    Release {
+        from: Point,
+        to: Point,
+    },
+    Tap {
+        point: Point,
+        is_touch: bool,
+    },
+    Menu {
+        point: Point,
+        in_window: Point,
+    },
 }
 
 /// What a menu is about.

@@ -4,14 +4,14 @@ use wasm_bindgen::JsCast;
 use web_sys::HtmlSelectElement;
 use yew::prelude::*;
 
-use super::ask::{Ask, Ui};
+use super::ask::{Ask, Gesture, Ui};
 use super::branches::branch_name;
 use super::dom;
 use crate::lang::time;
 use crate::scene::compare::{Comparison, Difference};
-use crate::scene::draw::{Frame, View};
 use crate::scene::model::BranchView;
-use crate::scene::{Command, Lang, Selection, svg};
+use crate::scene::{Command, Lang, Selection};
+use crate::wire::BranchPicture;
 use crate::{say, word};
 
 /// How many differences are shown at first.
@@ -20,10 +20,10 @@ const DIFFERENCES_FIRST: usize = 8;
 /// The height that a picture in the panel is laid out for, in pixels. It grows if the picture needs more.
 const PANEL_PICTURE_HEIGHT: f64 = 480.0;
 
-/// A comparison with the frames of its two branches, in the same order.
+/// A comparison with the pictures of its two branches, in the same order.
 pub(crate) struct Compared {
     pub comparison: Comparison,
-    pub frames: [Frame; 2],
+    pub pictures: [BranchPicture; 2],
 }
 
 /// Where the two pictures are.
@@ -72,7 +72,7 @@ pub(crate) fn view(
                     { word!(lang, "Go to the divergence", "跳到分叉点") }
                 </button>
                 if let Some(compared) = compared.filter(|_| place == Place::Panel) {
-                    { pictures(lang, compared, branches, other, place) }
+                    { pictures(ui, compared, branches, other, place) }
                 }
                 <h2>{ say!(lang, "Differences at {}", "{} 时的差异", time(comparison.at_us, lang)) }</h2>
                 if comparison.differences.is_empty() {
@@ -129,24 +129,25 @@ fn chooser(ui: &Ui, branches: &[BranchView], other: u32) -> Html {
 
 /// The pictures of both branches, each below its name and headline.
 pub(crate) fn pictures(
-    lang: Lang,
+    ui: &Ui,
     compared: &Compared,
     branches: &[BranchView],
     other: u32,
     place: Place,
 ) -> Html {
-    let sides = names(branches, other, lang).into_iter().zip(&compared.frames);
+    let sides =
+        names(branches, other, ui.lang).into_iter().zip(&compared.pictures).zip(&compared.comparison.stages);
     html! {
         <div class="compare-pair">
-            for (name, frame) in sides {
+            for (side, ((name, BranchPicture { heading, svg }), stage)) in sides.enumerate() {
                 <figure>
                     <figcaption>
                         <strong>{ name }</strong>{ " " }
-                        <span class={classes!(frame.annotations.shows_harm().then_some("is-violated"))} title={frame.stage.headline.clone()}>
-                            { frame.annotations.headline(&frame.stage).to_owned() }
+                        <span class={classes!(heading.is_harm.then_some("is-violated"))} title={stage.headline.clone()}>
+                            { heading.text.clone() }
                         </span>
                     </figcaption>
-                    <BranchPicture frame={frame.clone()} {lang} {place} />
+                    <PictureBox ui={ui.clone()} svg={svg.clone()} {side} {place} />
                 </figure>
             }
         </div>
@@ -154,25 +155,27 @@ pub(crate) fn pictures(
 }
 
 #[derive(Properties, PartialEq)]
-struct BranchPictureProps {
-    frame: Frame,
-    lang: Lang,
+struct PictureBoxProps {
+    ui: Ui,
+    svg: AttrValue,
+    side: usize,
     place: Place,
 }
 
-/// A picture that is laid out for its box, so that its text keeps its size.
+/// It reports its size, for which the engine lays the picture out, so that text is never scaled.
 #[component]
-fn BranchPicture(props: &BranchPictureProps) -> Html {
+fn PictureBox(props: &PictureBoxProps) -> Html {
     let node = use_node_ref();
     let room = dom::use_room(node.clone());
     let fills = props.place == Place::Columns;
-    let mut view = View::new(room.width, if fills { room.height } else { PANEL_PICTURE_HEIGHT }, props.lang);
-    view.composed = true;
-    // The SVG back end escapes all text.
-    let picture = (room.width > 0.0).then(|| svg::inline(&props.frame, &view));
+    let (ui, side) = (props.ui.clone(), props.side);
+    use_effect_with((room.width, if fills { room.height } else { PANEL_PICTURE_HEIGHT }), move |&size| {
+        ui.ask(Ask::Stage(Gesture::ResizeBranch { side, size }));
+    });
     html! {
         <div class="compare-picture" ref={node} tabindex={fills.then_some("0")}>
-            { picture.map(|picture| Html::from_html_unchecked(picture.into())) }
+            // The SVG back end escapes all text.
+            if room.width > 0.0 { { Html::from_html_unchecked(props.svg.clone()) } }
         </div>
     }
 }

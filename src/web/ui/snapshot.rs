@@ -8,7 +8,7 @@ use super::ask::Panel;
 use super::compare::Compared;
 use crate::protocol::NodeId;
 use crate::scene::circle::Circle;
-use crate::scene::draw::Annotations;
+use crate::scene::draw::Point;
 use crate::scene::metrics::Metrics;
 use crate::scene::model::{
     BranchView, Cause, Conditions, Cone, Deed, Inspection, Pending, Sentence, SourceSpot, Stage, Table, Tape,
@@ -17,7 +17,7 @@ use crate::scene::names::{Names, Naming, named_stage};
 use crate::scene::settings::Setting;
 use crate::scene::{Lang, Prompt, Selection};
 use crate::sim::Address;
-use crate::wire::{Facts, PanelsWanted, Remote, Why};
+use crate::wire::{Facts, PanelsWanted, Remote, Shown, Why};
 
 /// How many pending events are listed.
 const PENDING_SHOWN: u32 = 200;
@@ -124,8 +124,8 @@ pub(crate) struct Snapshot {
     pub look_for: Option<AttrValue>,
     /// The cluster.
     pub stage: Rc<Stage>,
-    /// What the stage shows in addition.
-    pub annotations: Annotations,
+    /// Its shapes, and the words around them.
+    pub shown: Rc<Shown>,
     /// The role names of the nodes.
     pub roles: Rc<Naming>,
     /// The run that they are of.
@@ -148,6 +148,8 @@ pub(crate) struct Snapshot {
     pub cone: Rc<Cone>,
     /// Two branches side by side.
     pub comparison: Option<Rc<Compared>>,
+    /// The sizes of their pictures.
+    pub branch_sizes: [Point; 2],
     /// What the reader did in this branch.
     pub deeds: Rc<Vec<Deed>>,
     /// Where in the source it happened.
@@ -173,10 +175,15 @@ pub(crate) struct Snapshot {
 }
 
 impl Snapshot {
+    /// Forgets the run. The elements stay, and report only a new size.
+    pub(crate) fn reset(&mut self) {
+        *self = Snapshot { branch_sizes: self.branch_sizes, ..Snapshot::default() };
+    }
+
     /// What must be right in every frame.
     pub(crate) async fn refresh_stage(&mut self, run: &Remote, lang: Lang) {
-        if let Some(frame) = run.frame(lang).await {
-            (self.stage, self.annotations) = (frame.stage, frame.annotations);
+        if let Some(shown) = run.shown(lang).await {
+            (self.stage, self.shown) = (Rc::clone(&shown.stage), Rc::new(shown));
         }
         if !Rc::ptr_eq(&self.roles_of, &run.facts()) {
             self.roles_of = run.facts();
@@ -195,7 +202,7 @@ impl Snapshot {
 
     /// The spare machines that the picture leaves out.
     pub(crate) fn spares(&self) -> Vec<Address> {
-        self.annotations.picture.as_ref().map(|picture| picture.idle.clone()).unwrap_or_default()
+        self.shown.spares.clone()
     }
 
     /// What a reader calls a party.
@@ -279,8 +286,9 @@ impl Snapshot {
         if other == self.branch() {
             // There is no other branch.
             self.comparison = None;
-        } else if let Some(compared) = run.compare(other, lang).await {
-            self.comparison = compared.map(|(comparison, frames)| Rc::new(Compared { comparison, frames }));
+        } else if let Some(compared) = run.compare(other, self.branch_sizes, lang).await {
+            self.comparison =
+                compared.map(|(comparison, pictures)| Rc::new(Compared { comparison, pictures }));
         }
     }
 
@@ -340,7 +348,7 @@ impl Snapshot {
         if !view.why && !view.diagram {
             return false;
         }
-        let explained = self.annotations.commentary.as_ref().and_then(|it| it.why.as_ref()?.step);
+        let explained = self.shown.commentary.as_ref().and_then(|it| it.why.as_ref()?.step);
         let step = self.asked.unwrap_or_else(|| match run.selection() {
             Some(Selection::Step(step)) => step,
             _ => explained.unwrap_or(run.state().cursor),

@@ -1,11 +1,9 @@
 //! Line charts over virtual time, as plain data.
 
-use serde::{Deserialize, Serialize};
-
 use crate::model::Tone;
 
 /// Series that share both axes. The value axis starts at 0 and fits the data.
-#[derive(Clone, PartialEq, Eq, Debug, Default, Serialize, Deserialize)]
+#[derive(Clone, PartialEq, Eq, Debug, Default)]
 #[non_exhaustive]
 pub struct Chart {
     /// What is plotted, with its unit: `requests/s`.
@@ -33,7 +31,7 @@ impl Chart {
 }
 
 /// One line of a [`Chart`].
-#[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
+#[derive(Clone, PartialEq, Eq, Debug)]
 #[non_exhaustive]
 pub struct Series {
     /// Its name in the legend: a word or two.

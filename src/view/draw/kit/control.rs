@@ -7,7 +7,7 @@ use crate::path::Point;
 use crate::protocol::{ClientId, NodeId};
 
 /// A box in which the reader types a client's command.
-#[derive(Clone, PartialEq, Debug, Serialize)]
+#[derive(Clone, PartialEq, Debug, Serialize, Deserialize)]
 pub struct Control {
     /// Its top left corner and its size, in the units of its display list.
     pub at: Point,
@@ -27,16 +27,16 @@ pub struct Control {
 }
 
 /// What the browser checks before it sends. The protocol's own error would be about whole commands.
-#[derive(Clone, PartialEq, Eq, Debug, Serialize)]
+#[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
 pub struct Format {
-    pub pattern: &'static str,
-    pub hint: &'static str,
+    pub pattern: String,
+    pub hint: String,
     /// The value of `inputmode`.
-    pub keyboard: &'static str,
+    pub keyboard: String,
 }
 
 /// A button that sends the typed text, with these texts around it.
-#[derive(Clone, PartialEq, Eq, Debug, Serialize)]
+#[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
 pub struct Submit {
     pub label: String,
     pub before: String,
@@ -73,7 +73,7 @@ pub enum InputKind {
 }
 
 /// An input on a stage, with its top left corner and its size in the units of its display list.
-#[derive(Clone, PartialEq, Debug, Serialize)]
+#[derive(Clone, PartialEq, Debug, Serialize, Deserialize)]
 pub struct PlacedInput {
     /// It stays the same while the input changes, so that this keeps the focus.
     pub key: String,

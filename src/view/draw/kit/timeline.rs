@@ -1,11 +1,9 @@
 //! A chart of the recent past with one row per node, as plain data.
 
-use serde::{Deserialize, Serialize};
-
 use crate::model::Tone;
 
 /// Bars and marks on an axis of virtual time. What lies outside the axis is clipped.
-#[derive(Clone, PartialEq, Eq, Debug, Default, Serialize, Deserialize)]
+#[derive(Clone, PartialEq, Eq, Debug, Default)]
 #[non_exhaustive]
 pub struct Timeline {
     /// The left end of the axis, in µs.
@@ -21,7 +19,7 @@ pub struct Timeline {
 }
 
 /// How a bar is drawn. Bars of different styles stay visible where they overlap.
-#[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize, Deserialize)]
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
 #[non_exhaustive]
 pub enum BarStyle {
     /// A dashed line.
@@ -35,7 +33,7 @@ pub enum BarStyle {
 }
 
 /// A state that a row can be in.
-#[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
+#[derive(Clone, PartialEq, Eq, Debug)]
 #[non_exhaustive]
 pub struct BarKind {
     /// Its name in the legend: a word or two.
@@ -56,7 +54,7 @@ impl BarKind {
 }
 
 /// The past of one node.
-#[derive(Clone, PartialEq, Eq, Debug, Default, Serialize, Deserialize)]
+#[derive(Clone, PartialEq, Eq, Debug, Default)]
 #[non_exhaustive]
 pub struct TimelineRow {
     /// The row header.
@@ -68,7 +66,7 @@ pub struct TimelineRow {
 }
 
 /// An event on a row.
-#[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
+#[derive(Clone, PartialEq, Eq, Debug)]
 #[non_exhaustive]
 pub struct TimelineMark {
     /// When it happened, in µs.

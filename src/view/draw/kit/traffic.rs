@@ -16,7 +16,7 @@ pub(crate) fn fraction(progress: Progress) -> f64 {
     f64::from(progress) / f64::from(ARRIVED)
 }
 
-#[derive(Clone, PartialEq, Eq, Debug, Default, Serialize, Deserialize)]
+#[derive(Clone, PartialEq, Eq, Debug, Default)]
 pub struct Traffic {
     pub tokens: Vec<Token>,
     /// A fast-forward has these in place of the tokens that would be too fast to see.
@@ -34,7 +34,7 @@ impl Traffic {
 }
 
 /// One message.
-#[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
+#[derive(Clone, PartialEq, Eq, Debug)]
 pub struct Token {
     pub id: EventId,
     pub from: Address,
@@ -56,7 +56,7 @@ impl Token {
     }
 }
 
-#[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
+#[derive(Clone, PartialEq, Eq, Debug)]
 pub struct TokenLabel {
     /// The message's kind, such as `Prepare`.
     pub name: String,
@@ -72,7 +72,7 @@ impl TokenLabel {
     }
 }
 
-#[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize, Deserialize)]
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum TokenState {
     Flying,
     Held,
@@ -81,7 +81,7 @@ pub enum TokenState {
     Lost,
 }
 
-#[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize, Deserialize)]
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum Obstacle {
     Wall,
     CrashedReceiver,
@@ -90,7 +90,7 @@ pub enum Obstacle {
 }
 
 /// A movement at constant speed between two screen times.
-#[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize, Deserialize)]
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub struct Travel {
     pub from: Progress,
     pub to: Progress,
@@ -114,7 +114,7 @@ impl Travel {
 }
 
 /// The recent messages in one direction of a link.
-#[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize, Deserialize)]
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub struct Stream {
     pub from: Address,
     pub to: Address,

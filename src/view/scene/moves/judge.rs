@@ -97,7 +97,8 @@ impl<'a, P: Portray> Judge<'a, P> {
     /// Whether a fault or a repair leaves the very loss or obstacle that it met, and has no consequence to tell.
     fn changes_nothing(&self, judgment: &Judgment<P>) -> bool {
         let subject = judgment.subject();
-        let is_news = |it: &Entry<P>| it.is_new && !matches!(it.kind, Kind::Standing | Kind::Aftermath | Kind::Intact);
+        let is_news =
+            |it: &Entry<P>| it.is_new && !matches!(it.kind, Kind::Standing | Kind::Aftermath | Kind::Intact);
         !self.actions.is_empty()
             && !self.actions.iter().any(|it| matches!(it, Intervention::Command { .. }))
             && !self.damages_disk()

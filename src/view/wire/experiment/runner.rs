@@ -283,7 +283,7 @@ impl Experiment {
             run.link = Some(engine.link().await);
         }
         if run.outcome == Outcome::Violation && run.violation.is_none() {
-            run.violation = engine.frame(probe.lang).await.map(|frame| frame.stage.headline.clone());
+            run.violation = engine.stage(probe.lang).await.map(|stage| stage.headline);
         }
         Ok(run)
     }
@@ -348,8 +348,8 @@ impl Experiment {
     /// The running nodes that the blast radius allows at the cursor.
     async fn targets(&self, probe: &Probe<'_>, listed: &[NodeId]) -> Result<Vec<NodeId>, Halt> {
         let mut targets = Vec::new();
-        let Some(frame) = probe.engine.frame(probe.lang).await else { return Ok(targets) };
-        for party in &frame.stage.parties {
+        let Some(stage) = probe.engine.stage(probe.lang).await else { return Ok(targets) };
+        for party in &stage.parties {
             let Some(node) = party.address.node() else { continue };
             if party.up && (listed.is_empty() || listed.contains(&node)) {
                 match &self.definition.radius.filter {

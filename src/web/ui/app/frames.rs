@@ -91,13 +91,6 @@ impl Page {
             }
         } else if change.cursor || self.pacing.is_stage_old() {
             self.shot.refresh_stage(run, lang).await;
-            // The ring must agree with the rest of the picture when a token lands.
-            let is_told =
-                self.shot.annotations.traffic.shot.as_ref().is_some_and(|shot| !shot.is_fast_forward);
-            if is_told && self.shot.circle.is_some() {
-                let view = InView { circle: true, ..InView::default() };
-                self.shot.refresh_panels(run, lang, view, self.story_steps).await;
-            }
             self.pacing.stage_drawn();
         }
         self.shot.refresh_figures(run);
@@ -154,7 +147,7 @@ impl Page {
     async fn repaint_crowd(&mut self, now_ms: f64) {
         let Some(run) = &self.run else { return };
         if self.mode != Mode::Watch
-            && self.shot.annotations.picture.is_none()
+            && !self.shot.shown.is_picture
             && self.pacing.next_crowd(now_ms)
             && let Some(messages) = run.traffic().await
         {

@@ -14,7 +14,7 @@ use wasm_bindgen_futures::spawn_local;
 use yew::html::Scope;
 use yew::prelude::*;
 
-use super::ask::Ask;
+use super::ask::{Ask, Gesture};
 use super::destination::Destination;
 use super::session::{Failure, First, Wanted};
 use super::shared::Shared;
@@ -25,6 +25,7 @@ use crate::wire::{Remote, at_once};
 mod activity;
 mod exports;
 mod frames;
+mod gestures;
 mod listeners;
 mod page;
 mod place;
@@ -87,6 +88,27 @@ pub enum Msg {
     TakesLong,
     /// Somebody does not want to wait any longer.
     GiveUp,
+}
+
+impl Msg {
+    /// Only the last position of a drag, and the last size, count.
+    fn replaces(&self, earlier: &Msg) -> bool {
+        let (Msg::Ask(earlier), Msg::Ask(new)) = (earlier, self) else {
+            return matches!((earlier, self), (Msg::Resized, Msg::Resized));
+        };
+        match (earlier, new) {
+            (Ask::Player(Command::SeekTo(_)), Ask::Player(Command::SeekTo(_)))
+            | (Ask::Player(Command::SeekTime(_)), Ask::Player(Command::SeekTime(_)))
+            | (Ask::Player(Command::SeekThousandth(_)), Ask::Player(Command::SeekThousandth(_)))
+            | (Ask::DiagramMoved, Ask::DiagramMoved)
+            | (Ask::Stage(Gesture::Resize(_)), Ask::Stage(Gesture::Resize(_)))
+            | (Ask::Stage(Gesture::Drag { .. }), Ask::Stage(Gesture::Drag { .. }))
+            | (Ask::Stage(Gesture::Hover(_)), Ask::Stage(Gesture::Hover(_) | Gesture::Leave))
+            | (Ask::Stage(Gesture::Leave), Ask::Stage(Gesture::Leave)) => true,
+            (Ask::Adjust(old), Ask::Adjust(new)) => old.setting == new.setting && !old.is_final,
+            _ => false,
+        }
+    }
 }
 
 /// What is being opened.
@@ -282,26 +304,8 @@ impl App {
         self.is_due.set(self.is_due.get() || is_changed);
     }
 
-    /// Of those who drag a needle or a diagram only the last place counts.
     fn stand_in_line(&mut self, msg: Msg) {
-        let is_same = matches!(
-            (self.line.back(), &msg),
-            (Some(Msg::Ask(Ask::Player(Command::SeekTo(_)))), Msg::Ask(Ask::Player(Command::SeekTo(_))))
-                | (
-                    Some(Msg::Ask(Ask::Player(Command::SeekTime(_)))),
-                    Msg::Ask(Ask::Player(Command::SeekTime(_)))
-                )
-                | (
-                    Some(Msg::Ask(Ask::Player(Command::SeekThousandth(_)))),
-                    Msg::Ask(Ask::Player(Command::SeekThousandth(_)))
-                )
-                | (Some(Msg::Ask(Ask::DiagramMoved)), Msg::Ask(Ask::DiagramMoved))
-                | (Some(Msg::Resized), Msg::Resized)
-        ) || matches!(
-            (self.line.back(), &msg),
-            (Some(Msg::Ask(Ask::Adjust(old))), Msg::Ask(Ask::Adjust(new))) if old.setting == new.setting && !old.is_final
-        );
-        if is_same {
+        if self.line.back().is_some_and(|earlier| msg.replaces(earlier)) {
             self.line.pop_back();
         } else if self.line.len() >= LINE_MAX && matches!(msg, Msg::Ask(_)) {
             return;

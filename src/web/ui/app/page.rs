@@ -15,7 +15,6 @@ use super::{App, Entry, Msg, Opening, Post, Sequel};
 use crate::protocol::{ClientId, NodeId};
 use crate::scene::player::Place;
 use crate::scene::scenario::branches::without_branches;
-use crate::scene::workbench::Layouts;
 use crate::scene::{Command, Lang};
 use crate::sim::Address;
 use crate::support::pacing::Pacing;
@@ -35,7 +34,7 @@ use crate::ui::stage::motion::Motion;
 use crate::ui::story::Telling;
 use crate::ui::toasts::Toast;
 use crate::ui::words;
-use crate::wire::{Facts, Remote, WrongSetting};
+use crate::wire::{Facts, Remote, Viewport, WrongSetting};
 
 /// How long a remark stays, in ms.
 const TOAST_MS: u32 = 7_000;
@@ -96,6 +95,8 @@ pub struct Page {
     /// Whether it was said that its engine has stopped.
     pub(super) is_fault_said: bool,
     pub(super) shot: Snapshot,
+    /// What the engine lays the stage out for.
+    pub(super) viewport: Viewport,
     pub(super) layout: Layout,
     pub(super) mode: Mode,
     /// The tour's name, if the run is one of the site's tours.
@@ -182,6 +183,7 @@ impl Page {
             link: String::new(),
             is_fault_said: false,
             shot: Snapshot::default(),
+            viewport: Viewport::default(),
             layout: Layout::now(),
             mode: Mode::load(),
             tour: None,
@@ -309,7 +311,7 @@ impl Page {
         if open != (self.menu, self.dialog, self.ui.lang) {
             self.look_up().await;
         }
-        let is_changed = self.notice_fault() | is_changed;
+        let is_changed = self.follow_viewport().await | self.notice_fault() | is_changed;
         (self, is_changed)
     }
 
@@ -431,7 +433,7 @@ impl Page {
         self.keep_link(&run).await;
         self.story_steps = STORY_STEPS;
         self.pacing.rest();
-        self.shot = Snapshot::default();
+        self.shot.reset();
         self.diagram.with(Diagram::reset);
         let was_lab = self.is_lab();
         self.run = Some(Rc::clone(&run));
@@ -453,11 +455,8 @@ impl Page {
     pub(super) async fn refresh_all(&mut self) {
         let lang = self.ui.lang;
         let Some(run) = &self.run else { return };
-        run.set_layouts(if self.mode == Mode::Watch {
-            Layouts::Picture
-        } else {
-            Layouts::PictureUnlessLarge
-        });
+        self.viewport.is_panel = self.mode != Mode::Watch;
+        run.set_viewport(self.viewport);
         run.set_beats((self.mode == Mode::Watch).then_some(lang)).await;
         self.shot.forget_story();
         self.shot.refresh_stage(run, lang).await;
@@ -492,7 +491,7 @@ impl Page {
 
     /// The speed that the reader has chosen for runs. `None` leaves it to the next run's protocol.
     pub(super) fn slowdown(&self) -> Option<u32> {
-        let initial = crate::scene::player::initial_slowdown(self.shot.annotations.shows_load);
+        let initial = crate::scene::player::initial_slowdown(self.shot.shown.shows_load);
         self.run.as_ref().map(|run| run.state().slowdown).filter(|slowdown| ![0, initial].contains(slowdown))
     }
 
@@ -700,7 +699,7 @@ impl Page {
     pub(super) fn announce(&mut self) {
         let is_playing = self.run.as_ref().is_some_and(|run| run.is_playing());
         let stop = self.commentary().filter(|it| !it.caption.is_empty());
-        let text = match &self.shot.annotations.traffic.shot {
+        let text = match &self.shot.shown.shot {
             _ if stop.is_some() => stop.map(|stop| stop.text()),
             Some(shot) => Some(format!("{} {}", shot.caption.action, shot.caption.outcome)),
             None => self.shot.sentence.as_ref().map(|sentence| sentence.text.clone()),

@@ -30,8 +30,7 @@ impl Page {
             // A step far ahead takes several frames.
             self.keep_moving();
         }
-        if is_tour && leaves_script && self.shot.annotations.tour.as_ref().is_some_and(TourView::is_on_script)
-        {
+        if is_tour && leaves_script && self.shot.shown.tour.as_ref().is_some_and(TourView::is_on_script) {
             let text = word!(
                 self.ui.lang,
                 "The run in this link could not be read, so the tour opens without it.",

@@ -14,7 +14,7 @@ use crate::{say, word};
 impl Page {
     /// The reader's place, while Watch shows a script with stops.
     pub(super) fn shown_tour(&self) -> Option<&TourView> {
-        self.shot.annotations.tour.as_ref().filter(|_| self.mode == Mode::Watch)
+        self.shot.shown.tour.as_ref().filter(|_| self.mode == Mode::Watch)
     }
 
     /// Tells the reader if the URL asks for a tour, or a revision of one, that the site does not have.
@@ -55,7 +55,7 @@ impl Page {
         let Some(run) = self.run.clone() else { return false };
         self.is_fault_said = false;
         // The hint for a refused command would cover the next picture.
-        self.toasts.retain(|_| self.shot.annotations.commentary.is_none());
+        self.toasts.retain(|_| self.shot.shown.commentary.is_none());
         match run.press(press, !self.reduced_motion, self.ui.lang).await {
             Ok(change) => {
                 self.is_unsaid |= change.cursor;
@@ -85,6 +85,6 @@ impl Page {
     }
 
     pub(super) fn commentary(&self) -> Option<&Commentary> {
-        self.shot.annotations.commentary.as_ref()
+        self.shot.shown.commentary.as_ref()
     }
 }

@@ -1,11 +1,12 @@
 //! How the page is put together.
 
+use std::rc::Rc;
+
 use yew::prelude::*;
 
 use super::page::{Layout, Page};
 use crate::protocol::{ClientId, NodeId};
 use crate::scene::Selection;
-use crate::scene::draw::Frame;
 use crate::sim::Address;
 use crate::ui::actions;
 use crate::ui::analysis;
@@ -39,7 +40,7 @@ use crate::ui::pending::PendingList;
 use crate::ui::prefs::Mode;
 use crate::ui::scrubber_labels::Names;
 use crate::ui::sliders;
-use crate::ui::stage::StageView;
+use crate::ui::stage::{Drawn, StageView};
 use crate::ui::story::StoryView;
 use crate::ui::tables::TableView;
 use crate::ui::toasts::Toasts;
@@ -74,7 +75,7 @@ impl Page {
             parties.map(|party| (party.address, self.shot.name(party.address, ui.lang))).collect::<Names>()
         });
         let normal_slowdown =
-            is_watching.then(|| crate::scene::player::initial_slowdown(self.shot.annotations.shows_load));
+            is_watching.then(|| crate::scene::player::initial_slowdown(self.shot.shown.shows_load));
         let transport = html! {
             <Transport ui={ui.clone()} figures={self.shot.figures} tape={self.shot.tape.clone()}
                 branches={self.shot.branches.clone()} deeds={self.shot.deeds.len()} motion={self.motion.clone()}
@@ -155,12 +156,12 @@ impl Page {
                         if let Some(look_for) = look_for {
                             <p class={classes!("look-for", is_there.then_some("is-there"))} title={look_for.clone()}><strong>{ word!(lang, "Look for", "看点") }</strong>{ " " }{ look_for }</p>
                         }
-                        <p class={classes!("headline", self.shot.annotations.violated().map(|_| "is-violated"))}>{ self.shot.stage.headline.clone() }</p>
+                        <p class={classes!("headline", self.shot.shown.heading.is_violation.then_some("is-violated"))}>{ self.shot.stage.headline.clone() }</p>
                         // Remarks appear here, over text, because they must not cover anything that can be pressed.
                         <Toasts ui={ui.clone()} toasts={self.toasts.clone()} announcement={self.announcement.clone()} />
                     </div>
                     { self.stage_view() }
-                    { sliders::row(ui, self.shot.annotations.sliders()) }
+                    { sliders::row(ui, &self.shot.shown.sliders) }
                     <Narration ui={ui.clone()} sentence={self.shot.sentence.clone()} is_deed={self.shot.is_deed()}
                         is_fresh={self.shot.is_fresh()} is_narrow={self.layout == Layout::Narrow} />
                 </div>
@@ -180,7 +181,7 @@ impl Page {
         html! {
             <section class="column column-compare" aria-label={word!(ui.lang, "Both branches", "两条分支")}>
                 if let Some(compared) = &shot.comparison {
-                    { compare::pictures(ui.lang, compared, &shot.branches, self.other, compare::Place::Columns) }
+                    { compare::pictures(ui, compared, &shot.branches, self.other, compare::Place::Columns) }
                 }
                 <Toasts ui={ui.clone()} toasts={self.toasts.clone()} announcement={self.announcement.clone()} />
             </section>
@@ -188,13 +189,10 @@ impl Page {
     }
 
     pub(super) fn stage_view(&self) -> Html {
-        let selection = self.run.as_ref().and_then(|run| run.selection());
-        let frame = Frame::new(self.shot.stage.clone(), self.shot.annotations.clone());
-        let is_clear = self.shot.annotations.fog.is_none();
+        let circle = self.shot.circle.clone().filter(|_| self.shot.shown.fog.is_none());
         html! {
-            <StageView ui={self.ui.clone()} {frame} circle={self.shot.circle.clone().filter(|_| is_clear)} {selection} here={self.shot.here().filter(|_| is_clear)}
-                is_playing={self.shot.figures.playing} motion={self.motion.clone()} colours={self.colours.clone()}
-                is_watch={self.mode == Mode::Watch} />
+            <StageView ui={self.ui.clone()} shown={Drawn(Rc::clone(&self.shot.shown))} {circle} motion={self.motion.clone()}
+                colours={self.colours.clone()} />
         }
     }
 
@@ -317,7 +315,7 @@ impl Page {
             }
             Panel::Inspector => html! {
                 <Inspector ui={ui.clone()} inspection={shot.inspection.clone()} node={shot.inspected} causes={shot.causes.clone()} spots={shot.spots.clone()}
-                    broken_rules={shot.annotations.broken_rules.clone()} />
+                    broken_rules={shot.shown.broken_rules.clone()} />
             },
             Panel::Story => html! { <Story ui={ui.clone()} story={shot.story.clone()} /> },
             Panel::Metrics => html! { <MetricsPanel ui={ui.clone()} metrics={shot.metrics.clone()} /> },

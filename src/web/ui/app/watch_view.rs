@@ -22,24 +22,21 @@ use crate::word;
 impl Page {
     pub(super) fn watch(&self) -> Html {
         let (ui, lang, shot) = (&self.ui, self.ui.lang, &self.shot);
-        let headline = shot.annotations.headline(&shot.stage).to_owned();
+        let headline = shot.shown.heading.text.clone();
         if self.is_seen_as_node() {
-            let entries = shot.annotations.picture.as_deref().map(|picture| picture.latest_journal_entries());
             return html! {
                 <section class="watch" aria-label={word!(lang, "Stage", "集群图")}>
                     <div class="watch-head"><div class="watch-titles"><p class="headline">{ headline }</p></div></div>
                     <div class="watch-stage">
                         { self.stage_view() }
-                        <Toasts ui={ui.clone()} toasts={self.toasts.clone()} announcement={AttrValue::from(entries.unwrap_or_default())} />
+                        <Toasts ui={ui.clone()} toasts={self.toasts.clone()} announcement={AttrValue::from(shot.shown.journal.clone())} />
                     </div>
                 </section>
             };
         }
         // The hint opens the run. After that, the headline and the caption are the only prose.
-        let look_for = shot
-            .look_for
-            .as_ref()
-            .filter(|_| shot.figures.now_us == 0 && shot.annotations.traffic.shot.is_none());
+        let look_for =
+            shot.look_for.as_ref().filter(|_| shot.figures.now_us == 0 && shot.shown.shot.is_none());
         let aside = self.aside();
         let commentary = self.commentary().cloned().unwrap_or_default();
         // The engine offers to undo the reader's own moves. A link's interventions can be removed too.
@@ -54,7 +51,7 @@ impl Page {
             <section class="watch" aria-label={word!(lang, "Stage", "集群图")}>
                 <div class="watch-head">
                     <div class="watch-titles">
-                        <p class={classes!("headline", shot.annotations.violated().map(|_| "is-violated"), shot.annotations.shows_harm().then_some("is-harm"))} title={headline.clone()}>{ headline.clone() }</p>
+                        <p class={classes!("headline", shot.shown.heading.is_violation.then_some("is-violated"), shot.shown.heading.is_harm.then_some("is-harm"))} title={headline.clone()}>{ headline.clone() }</p>
                         if !commentary.goals.is_empty() {
                             { goals(&commentary.goals, lang) }
                         } else if let Some(look_for) = look_for {
@@ -72,14 +69,14 @@ impl Page {
                     <Toasts ui={ui.clone()} toasts={self.toasts.clone()} announcement={self.announcement.clone()} />
                 </div>
                 if let Some(Aside::Fields(selection)) = aside { { self.fields_aside(selection) } }
-                { sliders::row(ui, shot.annotations.sliders()) }
+                { sliders::row(ui, &shot.shown.sliders) }
                 <Caption ui={ui.clone()} {sentence} last_intervention={last_intervention.cloned()} commentary={commentary.clone()}
-                    shot={shot.annotations.traffic.shot.clone()} {has_offers} {is_narrow} />
+                    shot={shot.shown.shot.clone()} {has_offers} {is_narrow} />
                 if let Some(why) = commentary.why {
                     <WhyCard ui={ui.clone()} why={Rc::new(why)}>
                         { self.context() }
                         <Why ui={ui.clone()} causes={shot.causes.clone()} />
-                        <Source ui={ui.clone()} spots={shot.spots.clone()} broken_rules={shot.annotations.broken_rules.clone()} />
+                        <Source ui={ui.clone()} spots={shot.spots.clone()} broken_rules={shot.shown.broken_rules.clone()} />
                     </WhyCard>
                 }
             </section>
@@ -88,19 +85,16 @@ impl Page {
 
     /// Whether the reader has chosen one node's point of view. Narration and faults concern all nodes, and are then hidden.
     pub(super) fn is_seen_as_node(&self) -> bool {
-        self.shot.annotations.fog == Some(crate::scene::draw::Fog::Reader)
+        self.shot.shown.fog == Some(crate::scene::draw::Fog::Reader)
     }
 
     /// What the stage leaves out: the headline's explanation, the faults so far, and the scenario's hint.
     fn context(&self) -> Html {
         let lang = self.ui.lang;
-        let picture = self.shot.annotations.picture.as_deref();
-        let detail = picture.and_then(|picture| picture.headline.as_ref()).map(|headline| &headline.detail);
-        let faults: Vec<&str> =
-            picture.iter().flat_map(|picture| &picture.faults).map(|fault| fault.text.as_str()).collect();
+        let (detail, faults) = (&self.shot.shown.heading.detail, &self.shot.shown.faults);
         html! {
             <div class="why-context" tabindex="0">
-                if let Some(detail) = detail.filter(|detail| !detail.is_empty()) { <p>{ detail.clone() }</p> }
+                if !detail.is_empty() { <p>{ detail.clone() }</p> }
                 if !faults.is_empty() { <p><strong>{ word!(lang, "Earlier: ", "此前：") }</strong>{ faults.join(" · ") }</p> }
                 if let Some(look_for) = &self.shot.look_for { <p><strong>{ word!(lang, "Look for: ", "看点：") }</strong>{ look_for.clone() }</p> }
             </div>

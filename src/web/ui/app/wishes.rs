@@ -74,7 +74,7 @@ impl Page {
     async fn carry_out(&mut self, ask: Ask) -> bool {
         let had_menu = self.menu.is_some();
         // Whatever is chosen from a menu closes it.
-        if !matches!(ask, Ask::DiagramMoved | Ask::Say(_) | Ask::Hush(_)) {
+        if !matches!(ask, Ask::Stage(_) | Ask::DiagramMoved | Ask::Say(_) | Ask::Hush(_)) {
             self.menu = None;
             // A menu can lead to a dialog, which the reader may still cancel.
             let is_choosing = matches!(
@@ -98,6 +98,7 @@ impl Page {
                 self.press(if forward { Press::Next } else { Press::Back }).await
             }
             Ask::Next { forward } => self.command(Command::Step(if forward { 1 } else { -1 })).await,
+            Ask::Stage(gesture) => Box::pin(self.on_gesture(gesture)).await,
             Ask::Interrupt => {
                 self.interrupt().await;
                 true

@@ -29,7 +29,7 @@ fn adjust(setting: &str, text: String, is_final: bool) -> Ask {
 fn validate(input: &HtmlInputElement, control: &Control) -> bool {
     input.set_custom_validity("");
     if !input.check_validity() {
-        let hint = control.format.as_ref().map(|format| format.hint).filter(|hint| !hint.is_empty());
+        let hint = control.format.as_ref().map(|format| &format.hint).filter(|hint| !hint.is_empty());
         input.set_custom_validity(hint.unwrap_or(&control.label));
     }
     input.report_validity()
@@ -109,7 +109,7 @@ pub(super) fn CommandBox(Props { ui, control, scale, is_on_fork }: &Props) -> Ht
     html! {
         <form class={classes!("command-box", control.is_stacked.then_some("is-stacked"))} ref={form} novalidate=true {onsubmit}>
             <input ref={input} type="text" name="command" aria-label={control.label.clone()} {oninput} {onfocus}
-                required={format.is_some()} pattern={format.map(|it| it.pattern)} title={format.map(|it| it.hint)} inputmode={format.map(|it| it.keyboard)}
+                required={format.is_some()} pattern={format.map(|it| it.pattern.clone())} title={format.map(|it| it.hint.clone())} inputmode={format.map(|it| it.keyboard.clone())}
                 placeholder={control.live.as_ref().map(|live| live.placeholder.clone())} autocomplete="off" autocapitalize="off" spellcheck="false" enterkeyhint="send" />
             if let Some(button) = control.buttons.first() { <button type="submit">{ button.label.clone() }</button> }
             if let Some(button) = control.buttons.get(1) { <button ref={second} type="submit">{ button.label.clone() }</button> }

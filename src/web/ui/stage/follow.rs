@@ -4,8 +4,8 @@ use web_sys::Element;
 
 use super::surface::Surface;
 use crate::scene::Selection;
-use crate::scene::draw::{Frame, View};
 use crate::sim::Address;
+use crate::wire::Shown;
 
 /// The space that is kept around those machines, in pixels.
 const MARGIN: f64 = 6.0;
@@ -21,12 +21,12 @@ impl Follower {
         Follower { frame, followed: Vec::new() }
     }
 
-    pub(super) fn follow(&mut self, surface: &Surface, frame: &Frame, view: &View) {
+    pub(super) fn follow(&mut self, surface: &Surface, shown: &Shown) {
         let list = surface.list();
-        if list.height * list.scale <= view.height + 1.0 {
+        if list.height * list.scale <= shown.viewport.size.1 + 1.0 {
             return self.followed.clear();
         }
-        let named = named_parties(frame, view);
+        let named = shown.subjects.clone();
         if named.is_empty() || std::mem::replace(&mut self.followed, named) == self.followed {
             return;
         }
@@ -42,18 +42,4 @@ impl Follower {
         let by = (top - MARGIN - shown.top()).min((bottom + MARGIN - shown.bottom()).max(0.0));
         self.frame.set_scroll_top(self.frame.scroll_top() + by.round() as i32);
     }
-}
-
-/// The ends of a beat's labeled messages and its actor, or else the party that took the step.
-fn named_parties(frame: &Frame, view: &View) -> Vec<Address> {
-    let traffic = &frame.annotations.traffic;
-    let Some(shot) = &traffic.shot else { return Vec::from_iter(view.acting) };
-    let told = traffic.tokens.iter().filter(|token| token.label.is_some());
-    let mut parties: Vec<Address> = told.flat_map(|token| [token.from, token.to]).chain(shot.actor).collect();
-    if parties.is_empty() && !shot.is_fast_forward {
-        parties.extend(view.acting);
-    }
-    parties.sort();
-    parties.dedup();
-    parties
 }

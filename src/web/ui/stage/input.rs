@@ -1,6 +1,6 @@
 //! Pointer and keyboard input on the stage.
 
-use std::cell::RefCell;
+use std::cell::Cell;
 use std::rc::Rc;
 
 use wasm_bindgen::JsCast;
@@ -10,13 +10,11 @@ use yew::prelude::*;
 use super::motion::Motion;
 use super::picture::Picture;
 use crate::scene::draw::Point;
-use crate::scene::menu;
-use crate::scene::model::Cut;
 use crate::scene::{Command, Selection};
-use crate::sim::Intervention;
-use crate::ui::ask::{Ask, Subject, Ui};
+use crate::ui::ask::{Ask, Gesture, Subject, Ui};
 use crate::ui::dom;
 use crate::ui::shared::Shared;
+use crate::wire::Shown;
 
 /// A shorter drag is a click, not a partition. In units of the stage.
 const DRAG_MIN: f64 = 40.0;
@@ -28,13 +26,21 @@ pub(super) struct Input {
     pub ui: Ui,
     pub motion: Shared<Motion>,
     pub frame: NodeRef,
-    pub slider: NodeRef,
-    pub selection: Option<Selection>,
-    /// The pressed target whose menu the click opens. In Inspect, it must have been selected before.
-    pub pressed: Rc<RefCell<Option<Selection>>>,
-    pub drag: UseStateHandle<Option<(Point, Point)>>,
-    pub hovered_key: UseStateHandle<Option<u64>>,
-    pub is_watch: bool,
+    pub shown: Rc<Shown>,
+    /// Whether the picture has a hash ring.
+    pub has_keys: bool,
+    pub pointer: Rc<Cell<Pointer>>,
+}
+
+/// What a pressed button has begun.
+#[derive(Clone, Copy, Default)]
+pub(super) enum Pointer {
+    #[default]
+    Up,
+    /// The click opens this target's menu. In Inspect, the target must have been selected before.
+    OnTarget(Selection),
+    /// A partition line starts here.
+    Dragging(Point),
 }
 
 impl Input {
@@ -78,8 +84,8 @@ impl Input {
         })
     }
 
-    fn key_at(&self, point: Point) -> Option<u64> {
-        self.with(|picture, _| picture.layout.key_at(point))
+    fn report(&self, gesture: Gesture) {
+        self.ui.ask(Ask::Stage(gesture));
     }
 
     fn select(&self, selection: Selection) {
@@ -130,10 +136,10 @@ impl Input {
             return;
         }
         let (point, is_touch) = (self.point(event), event.pointer_type() == "touch");
-        let target =
-            self.target(event).or_else(|| self.key_at(point).filter(|_| is_touch).map(Selection::Key));
-        self.pressed.replace(target.filter(|_| self.is_watch || target == self.selection));
-        if self.is_watch && target.is_some() {
+        let (target, is_watch) = (self.target(event), !self.shown.viewport.is_panel);
+        let pressed = target.filter(|_| is_watch || target == self.shown.selection);
+        self.pointer.set(pressed.map_or(Pointer::Up, Pointer::OnTarget));
+        if is_watch && target.is_some() {
             self.ui.ask(Ask::Interrupt);
         }
         match target {
@@ -146,15 +152,15 @@ impl Input {
                 let stage =
                     self.frame.cast::<Element>().and_then(|it| it.query_selector("svg.stage").ok()?);
                 let _ = stage.map(|stage| stage.set_pointer_capture(event.pointer_id()));
-                self.drag.set(Some((point, point)));
+                self.pointer.set(Pointer::Dragging(point));
             }
         }
     }
 
     pub(super) fn pointer_move(&self, event: &PointerEvent) {
         let point = self.point(event);
-        if let Some((from, _)) = *self.drag {
-            return self.drag.set(Some((from, point)));
+        if let Pointer::Dragging(from) = self.pointer.get() {
+            return self.report(Gesture::Drag { from, to: point });
         }
         // One title on the frame serves elements and canvas alike, and costs nothing during a seek.
         let tooltip =
@@ -162,70 +168,52 @@ impl Input {
         if let Some(frame) = self.frame.cast::<Element>() {
             dom::set_attribute(&frame, "title", tooltip.as_deref().unwrap_or_default());
         }
-        self.hovered_key.set(self.key_at(point).filter(|_| self.target(event).is_none()));
+        if self.has_keys {
+            self.report(if self.target(event).is_some() { Gesture::Leave } else { Gesture::Hover(point) });
+        }
     }
 
     pub(super) fn pointer_up(&self, event: &PointerEvent) {
-        if event.pointer_type() == "touch"
-            && let Some(target) =
-                self.target(event).or_else(|| self.key_at(self.point(event)).map(Selection::Key))
-        {
-            return self.select(target);
-        }
+        let point = self.point(event);
         if event.pointer_type() == "touch" {
-            self.remove_wall(self.point(event));
+            return match self.target(event) {
+                Some(target) => self.select(target),
+                None => self.report(Gesture::Tap { point, is_touch: true }),
+            };
         }
-        let Some((from, to)) = *self.drag else { return };
-        self.drag.set(None);
-        if (to.0 - from.0).hypot(to.1 - from.1) < DRAG_MIN {
-            self.remove_wall(to);
-            let key = self.key_at(to);
-            // From the slider, the arrow keys reach the neighbouring keys.
-            key.and(self.slider.cast::<Element>()).iter().for_each(dom::focus);
-            return self.ui.play(Command::Select(key.map(Selection::Key)));
-        }
-        let split = self.with(|picture, _| {
-            let side = Vec::from_iter(picture.layout.minority((from, to)).iter().filter_map(|it| it.node()));
-            (!side.is_empty()).then(|| menu::split(&picture.inputs.frame.stage, &side))
+        let Pointer::Dragging(from) = self.pointer.get() else { return };
+        self.pointer.set(Pointer::Up);
+        self.report(match (point.0 - from.0).hypot(point.1 - from.1) < DRAG_MIN {
+            true => Gesture::Tap { point, is_touch: false },
+            false => Gesture::Release { from, to: point },
         });
-        split.into_iter().for_each(|split| self.ui.play(Command::Act(split)));
-    }
-
-    fn remove_wall(&self, point: Point) {
-        let repair = self.with(|picture, _| {
-            let Cut { from, to, .. } = picture.layout.link_at(&picture.inputs.frame.stage, point)?;
-            Some(if picture.layout.is_partition_at(point) {
-                Intervention::Heal
-            } else {
-                Intervention::Mend { from, to }
-            })
-        });
-        if let Some(repair) = repair.filter(|_| self.is_watch) {
-            self.ui.play(Command::Act(repair));
-        }
     }
 
     pub(super) fn pointer_leave(&self, _: &PointerEvent) {
-        self.drag.set(None);
-        self.hovered_key.set(None);
+        // A touch leaves before its click.
+        if matches!(self.pointer.get(), Pointer::Dragging(_)) {
+            self.pointer.set(Pointer::Up);
+        }
+        self.report(Gesture::Leave);
     }
 
     pub(super) fn click(&self, event: &MouseEvent) {
-        if let Some(target) = self.pressed.take().filter(|pressed| self.target(event) == Some(*pressed)) {
+        if let Pointer::OnTarget(target) = self.pointer.take()
+            && self.target(event) == Some(target)
+        {
             self.open_menu(target, (event.client_x().into(), event.client_y().into()));
         }
     }
 
     pub(super) fn context_menu(&self, event: &MouseEvent) {
-        let (point, (x, y)) = (self.point(event), (event.client_x().into(), event.client_y().into()));
+        let in_window = (event.client_x().into(), event.client_y().into());
         if let Some(target) = self.target(event) {
             event.prevent_default();
-            self.open_menu(target, (x, y));
-        } else if let Some(link) =
-            self.with(|picture, _| picture.layout.link_at(&picture.inputs.frame.stage, point))
-        {
+            self.open_menu(target, in_window);
+        } else if !self.shown.is_picture || !self.shown.stage.cuts.is_empty() {
+            // The browser does not wait for the engine to say whether a link is there.
             event.prevent_default();
-            self.ui.ask(Ask::Menu(Subject::Link(link), x, y));
+            self.report(Gesture::Menu { point: self.point(event), in_window });
         }
     }
 }

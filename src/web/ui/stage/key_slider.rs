@@ -20,8 +20,6 @@ pub(super) struct KeySliderProps {
     pub ui: Ui,
     pub circle: Rc<Circle>,
     pub selection: Option<Selection>,
-    /// Lets the stage focus the slider.
-    pub node: NodeRef,
 }
 
 #[component]
@@ -75,7 +73,7 @@ pub(super) fn KeySlider(props: &KeySliderProps) -> Html {
     });
     let label = word!(lang, "Keys on the ring, clockwise", "哈希环上的键，顺时针");
     html! {
-        <div ref={props.node.clone()} class="circle-slider" role="slider" tabindex="0" aria-label={label} aria-valuemin="1"
+        <div class="circle-slider" role="slider" tabindex="0" aria-label={label} aria-valuemin="1"
             aria-valuemax={count.to_string()} aria-valuenow={(current + 1).to_string()}
             aria-valuetext={props.circle.key_text(current)} aria-description={props.circle.description(lang)} {onfocus} {onkeydown} />
     }

@@ -1,4 +1,4 @@
-//! The stage: the cluster as a picture that can be touched. [`crate::scene::draw`] lays it out.
+//! The stage: the cluster as a picture that can be touched. The engine lays it out.
 //!
 //! To assistive technology it is a list of nodes and messages: one stop of the Tab key, arrow keys up and
 //! down within it, Enter for what can be done. What moves is written by [`Motion`].
@@ -8,19 +8,17 @@ use std::rc::Rc;
 use web_sys::Element;
 use yew::prelude::*;
 
-use super::ask::Ui;
+use super::ask::{Ask, Gesture, Ui};
 use super::colours::Colours;
 use super::dom;
 use super::shared::Shared;
-use crate::scene::Selection;
 use crate::scene::circle::Circle;
-use crate::scene::draw::{Frame, View};
-use crate::sim::Address;
+use crate::wire::Shown;
 use command_box::CommandBox;
 use input::Input;
 use key_slider::KeySlider;
 use motion::Motion;
-use picture::{Inputs, Picture};
+use picture::Picture;
 use picture_input::PictureInput;
 
 mod command_box;
@@ -34,98 +32,73 @@ mod picture_input;
 mod surface;
 pub(crate) mod svg;
 
+/// A moment that equals only itself, because comparing its shapes would take as long as painting them.
+#[derive(Clone)]
+pub(crate) struct Drawn(pub Rc<Shown>);
+
+impl PartialEq for Drawn {
+    fn eq(&self, other: &Drawn) -> bool {
+        Rc::ptr_eq(&self.0, &other.0)
+    }
+}
+
 /// What the stage is drawn from.
 #[derive(Properties, PartialEq)]
 pub(crate) struct StageProps {
     /// Language and wishes.
     pub ui: Ui,
     /// The cluster.
-    pub frame: Frame,
+    pub shown: Drawn,
     /// The circle of keys, where there is one.
     pub circle: Option<Rc<Circle>>,
-    /// What is chosen.
-    pub selection: Option<Selection>,
-    /// Who acted in the current step.
-    pub here: Option<Address>,
-    /// Whether the run plays: then what moves is painted.
-    pub is_playing: bool,
     /// The loop that moves what moves.
     pub motion: Shared<Motion>,
     /// The colours, for the canvas.
     pub colours: Rc<Colours>,
-    /// Whether the picture has its own controls. Inspect has them around it.
-    pub is_watch: bool,
 }
 
 /// The stage.
 #[component]
 pub(crate) fn StageView(props: &StageProps) -> Html {
-    let (frame, slider) = (use_node_ref(), use_node_ref());
+    let (frame, Drawn(shown)) = (use_node_ref(), &props.shown);
     let room = dom::use_room(frame.clone());
-    let pressed = use_mut_ref(|| None);
-    let drag = use_state_eq(|| None);
-    let hovered_key = use_state_eq(|| None);
-    // The layout places the controls, so they follow it.
-    let controls = use_state_eq(|| (Vec::new(), Vec::new(), 1.0));
-
-    let mut view = View::new(room.width, room.height, props.ui.lang);
-    (view.selection, view.acting) = (props.selection, props.here);
-    (view.composed, view.has_controls) = (true, props.is_watch);
-    view.is_panel = !props.is_watch;
-    view.moves_messages = props.is_playing && view.is_panel;
-    if let Some(said) =
-        props.frame.annotations.commentary.as_ref().filter(|it| !it.caption.is_empty() || it.why.is_some())
-    {
-        // What the sentence is about must be the only mark.
-        view.acting = None;
-        view.highlighted.clone_from(&said.highlighted);
-        view.keeps_machines_clear = !said.caption.is_empty();
-    }
-    (view.partition_line, view.hovered_key) = (*drag, *hovered_key);
-    let inputs = Inputs {
-        frame: props.frame.clone(),
-        view,
-        colours: Rc::clone(&props.colours),
-        is_playing: props.is_playing,
-    };
+    let pointer = use_memo((), |()| Default::default());
     use_effect_with((frame.clone(), props.motion.clone()), |(frame, motion)| {
         motion.with(|motion| motion.picture = frame.cast::<Element>().as_ref().and_then(Picture::new));
     });
-    let set_controls = controls.setter();
-    use_effect_with((inputs, props.motion.clone(), frame.clone()), move |(inputs, motion, frame)| {
-        let mut inputs = inputs.clone();
-        if inputs.view.width <= 0.0 {
-            (inputs.view.width, inputs.view.height) = first_size(frame);
-        }
-        let placed = motion.with(|motion| {
-            motion.show(inputs);
-            motion
-                .picture
-                .as_ref()
-                .map(|picture| picture.surface.list())
-                .map(|it| (it.controls.clone(), it.inputs.clone(), it.scale))
-        });
-        placed.flatten().into_iter().for_each(|placed| set_controls.set(placed));
+    let (ui, element) = (props.ui.clone(), frame.clone());
+    use_effect_with((room.width, room.height), move |&size| {
+        ui.ask(Ask::Stage(Gesture::Resize(if size.0 > 0.0 { size } else { first_size(&element) })));
     });
+    // A new element does not show what was laid out for the previous one.
+    let is_laid_out = use_mut_ref(|| false);
+    *is_laid_out.borrow_mut() |= shown.viewport.size.0 > 0.0
+        && shown.viewport.size
+            == if room.width > 0.0 { (room.width, room.height) } else { first_size(&frame) };
+    let drawn = Some(props.shown.clone()).filter(|_| *is_laid_out.borrow());
+    use_effect_with(
+        (drawn.clone(), Rc::clone(&props.colours), props.motion.clone()),
+        |(drawn, colours, motion)| {
+            motion.with(|motion| drawn.iter().for_each(|Drawn(shown)| motion.show(shown, colours)));
+        },
+    );
 
-    let is_on_fork = props.frame.annotations.tour.as_ref().is_some_and(|tour| !tour.is_on_script());
-    let class = classes!("stage", hovered_key.is_some().then_some("is-over-key"));
-    let (ui, motion, selection) = (props.ui.clone(), props.motion.clone(), props.selection);
+    let list = drawn.map(|Drawn(shown)| Rc::clone(&shown.list)).unwrap_or_default();
+    let (selection, is_watch) = (shown.selection, !shown.viewport.is_panel);
+    let is_on_fork = shown.tour.as_ref().is_some_and(|tour| !tour.is_on_script());
+    let class = classes!("stage", shown.viewport.hovered_key.is_some().then_some("is-over-key"));
     let input = Rc::new(Input {
-        ui,
-        motion,
+        ui: props.ui.clone(),
+        motion: props.motion.clone(),
         frame,
-        slider,
-        selection,
-        pressed,
-        drag,
-        hovered_key,
-        is_watch: props.is_watch,
+        shown: Rc::clone(shown),
+        has_keys: props.circle.is_some(),
+        pointer,
     });
     html! {
-        <div class={classes!("stage-frame", (props.is_watch || props.frame.annotations.picture.is_some()).then_some("is-composed"))} ref={input.frame.clone()} onfocusin={on(&input, Input::focus_in)}>
+        <div class={classes!("stage-frame", (is_watch || shown.is_picture).then_some("is-composed"))} ref={input.frame.clone()} onfocusin={on(&input, Input::focus_in)}>
             if let Some(circle) = &props.circle {
-                <KeySlider ui={props.ui.clone()} circle={circle.clone()} {selection} node={input.slider.clone()} />
+                <KeySlider ui={props.ui.clone()} circle={circle.clone()} {selection} />
             }
             <svg class="stage-back" fill="none" aria-hidden="true" />
             <canvas class="moving is-empty" aria-hidden="true" />
@@ -133,11 +106,11 @@ pub(crate) fn StageView(props: &StageProps) -> Html {
                 onpointerdown={on(&input, Input::pointer_down)} onpointermove={on(&input, Input::pointer_move)}
                 onpointerup={on(&input, Input::pointer_up)} onpointerleave={on(&input, Input::pointer_leave)}
                 onclick={on(&input, Input::click)} oncontextmenu={on(&input, Input::context_menu)} />
-            for control in &controls.0 {
-                <CommandBox key={control.client.0} ui={props.ui.clone()} control={control.clone()} scale={controls.2} {is_on_fork} />
+            for control in &list.controls {
+                <CommandBox key={control.client.0} ui={props.ui.clone()} control={control.clone()} scale={list.scale} {is_on_fork} />
             }
-            for placed in &controls.1 {
-                <PictureInput key={placed.key.clone()} ui={props.ui.clone()} placed={placed.clone()} scale={controls.2} />
+            for placed in &list.inputs {
+                <PictureInput key={placed.key.clone()} ui={props.ui.clone()} placed={placed.clone()} scale={list.scale} />
             }
         </div>
     }

@@ -2,11 +2,15 @@
 //!
 //! Messages and timers are elements that are written here while the run rests, and painted while it plays.
 
+use std::rc::Rc;
+
 use web_sys::Element;
 
-use super::picture::{Inputs, Picture};
-use crate::scene::model::Message;
+use super::picture::Picture;
+use crate::scene::draw::Layer;
+use crate::ui::colours::Colours;
 use crate::ui::dom;
+use crate::wire::Shown;
 
 /// Everything that moves.
 #[derive(Default)]
@@ -31,9 +35,9 @@ const NEEDLE_STEP: f64 = 1.0;
 
 impl Motion {
     /// Draws the stage at the current time.
-    pub(super) fn show(&mut self, inputs: Inputs) {
+    pub(super) fn show(&mut self, shown: &Rc<Shown>, colours: &Rc<Colours>) {
         if let Some(picture) = &mut self.picture {
-            picture.show(inputs);
+            picture.show(shown, colours);
         }
         self.write(self.time_us, self.screen_us);
     }
@@ -46,15 +50,14 @@ impl Motion {
 
     /// The time on the stage's own clock. A beat can be shown before its first tick.
     pub(super) fn stage_us(&self) -> u64 {
-        let shot =
-            self.picture.as_ref().and_then(|picture| picture.inputs.frame.annotations.traffic.shot.as_ref());
+        let shot = self.picture.as_ref().and_then(|picture| picture.shown.shot.as_ref());
         shot.map_or(self.time_us, |shot| shot.from.screen_us.max(self.screen_us))
     }
 
     /// Where messages are painted, other ones are under way.
-    pub(crate) fn set_messages(&mut self, messages: Vec<Message>) {
+    pub(crate) fn set_messages(&mut self, messages: Layer) {
         if let Some(picture) = &mut self.picture {
-            picture.set_traffic(messages);
+            picture.surface.replace(messages);
         }
     }
 

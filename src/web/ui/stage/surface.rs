@@ -3,6 +3,7 @@
 //! From back to front: an `<svg>` with the layers behind the first animated one, a canvas
 //! for animated layers (while the run plays, or when they are dense), and an `<svg>` with the rest.
 
+use std::borrow::Cow;
 use std::rc::Rc;
 
 use wasm_bindgen::JsCast;
@@ -27,7 +28,7 @@ pub(super) struct Surface {
     /// The canvas `moving`, while any layer is painted on it.
     canvas: Option<Canvas>,
     /// One for each layer of the list.
-    planes: Vec<(&'static str, Elements)>,
+    planes: Vec<(Cow<'static, str>, Elements)>,
     list: Rc<DisplayList>,
     colours: Rc<Colours>,
     is_playing: bool,
@@ -58,8 +59,8 @@ impl Surface {
     }
 
     /// Shows a list. Call [`Surface::animate`] afterwards.
-    pub(super) fn show(&mut self, list: DisplayList, colours: &Rc<Colours>, is_playing: bool) {
-        let DisplayList { width, height, scale, .. } = list;
+    pub(super) fn show(&mut self, list: Rc<DisplayList>, colours: &Rc<Colours>, is_playing: bool) {
+        let DisplayList { width, height, scale, .. } = *list;
         let is_resized = (width, height, scale) != (self.list.width, self.list.height, self.list.scale);
         if is_resized {
             for svg in [&self.back, &self.front] {
@@ -74,7 +75,7 @@ impl Surface {
         if is_playing != self.is_playing {
             self.handover = if is_playing { HANDOVER_FRAMES } else { 0 };
         }
-        (self.list, self.colours, self.is_playing) = (Rc::new(list), Rc::clone(colours), is_playing);
+        (self.list, self.colours, self.is_playing) = (list, Rc::clone(colours), is_playing);
         self.match_planes();
         for ((index, layer), (_, elements)) in self.list.layers.iter().enumerate().zip(&mut self.planes) {
             if !is_painted(layer, is_playing) {
@@ -102,8 +103,8 @@ impl Surface {
                 svg = &self.front;
             }
             let known = old.iter().position(|(key, _)| *key == layer.key).map(|at| old.remove(at).1);
-            let Some(plane) = known.or_else(|| Elements::new(svg, layer.key)) else { return };
-            self.planes.push((layer.key, plane));
+            let Some(plane) = known.or_else(|| Elements::new(svg, &layer.key)) else { return };
+            self.planes.push((layer.key.clone(), plane));
         }
     }
 

@@ -2,15 +2,13 @@
 
 use std::ops::Range;
 
-use serde::{Deserialize, Serialize};
-
 use super::{Block, Card, Content, Fill, Label, Part, Shown, Tile};
 use crate::kit::control::Input;
 use crate::model::Tone;
 use crate::sim::Address;
 
 /// Side by side if there is room, and otherwise stacked.
-#[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
+#[derive(Clone, PartialEq, Eq, Debug)]
 pub struct Sites {
     pub sites: Vec<Site>,
     pub regions: Vec<Region>,
@@ -21,14 +19,14 @@ pub struct Sites {
 }
 
 /// A frame around adjacent sites.
-#[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
+#[derive(Clone, PartialEq, Eq, Debug)]
 pub struct Region {
     /// A user's text.
     pub name: String,
     pub sites: Range<usize>,
 }
 
-#[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
+#[derive(Clone, PartialEq, Eq, Debug)]
 pub struct Site {
     /// A user's text. A machine that is in no group is a site without a name or a box.
     pub name: String,
@@ -41,7 +39,7 @@ pub struct Site {
 }
 
 /// A machine with its state as one row of cells. The cells of all hosts are aligned.
-#[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
+#[derive(Clone, PartialEq, Eq, Debug)]
 pub struct Host {
     pub address: Address,
     pub name: Label,
@@ -55,7 +53,7 @@ pub struct Host {
 }
 
 /// How a machine belongs to its cluster.
-#[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize, Deserialize)]
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum Seat {
     Member,
     /// It gets the data, but counts toward no quorum.
@@ -98,7 +96,7 @@ fn collect_cells(block: &Block, cells: &mut Vec<Option<Tile>>) {
 }
 
 /// A client with its latest command and the response, on one line. Both are a user's text.
-#[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
+#[derive(Clone, PartialEq, Eq, Debug)]
 pub struct Exchange {
     pub client: Address,
     pub name: Label,

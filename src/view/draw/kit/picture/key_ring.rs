@@ -1,7 +1,5 @@
 //! A hash ring or buckets with their servers and keys, the servers' loads, and the inputs that change them.
 
-use serde::{Deserialize, Serialize};
-
 use super::{CommandBox, Fill, Label, Tile};
 use crate::kit::control::Input;
 use crate::model::Tone;
@@ -12,7 +10,7 @@ use crate::sim::{Address, EventId};
 pub type Turn = u32;
 
 /// Without ranges, it shows only the servers around their client.
-#[derive(Clone, PartialEq, Eq, Debug, Default, Serialize, Deserialize)]
+#[derive(Clone, PartialEq, Eq, Debug, Default)]
 pub struct KeyRing {
     /// Clockwise. Each starts where the one before it ends.
     pub ranges: Vec<RingRange>,
@@ -47,7 +45,7 @@ impl KeyRing {
     }
 }
 
-#[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize, Deserialize)]
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub struct RingRange {
     pub end: Turn,
     pub owner: NodeId,
@@ -55,7 +53,7 @@ pub struct RingRange {
     pub has_moved: bool,
 }
 
-#[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
+#[derive(Clone, PartialEq, Eq, Debug)]
 pub struct RingServer {
     pub node: NodeId,
     pub position: Turn,
@@ -68,7 +66,7 @@ pub struct RingServer {
 }
 
 /// What a server has of the followed key.
-#[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
+#[derive(Clone, PartialEq, Eq, Debug)]
 pub struct ServerStatus {
     /// A line outside the ring, such as `replica 2`.
     pub caption: Label,
@@ -77,7 +75,7 @@ pub struct ServerStatus {
     pub tiles: Vec<Tile>,
 }
 
-#[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
+#[derive(Clone, PartialEq, Eq, Debug)]
 pub struct RingKey {
     /// A user's text.
     pub name: String,
@@ -90,7 +88,7 @@ pub struct RingKey {
     pub is_evidence: bool,
 }
 
-#[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize, Deserialize)]
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum KeyState {
     Kept,
     Moved,
@@ -99,7 +97,7 @@ pub enum KeyState {
 }
 
 /// The way from a key to the virtual node of its last replica.
-#[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
+#[derive(Clone, PartialEq, Eq, Debug)]
 pub struct RingWalk {
     /// A user's text.
     pub name: String,
@@ -111,7 +109,7 @@ pub struct RingWalk {
 }
 
 /// Each server's keys side by side, for a rule that has no ring.
-#[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
+#[derive(Clone, PartialEq, Eq, Debug)]
 pub struct Buckets {
     /// The rule, applied to one key.
     pub rule: Label,
@@ -124,7 +122,7 @@ pub struct Buckets {
     pub rows: u16,
 }
 
-#[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
+#[derive(Clone, PartialEq, Eq, Debug)]
 pub struct Bucket {
     pub node: NodeId,
     pub is_member: bool,
@@ -134,7 +132,7 @@ pub struct Bucket {
     pub keys: Vec<BucketKey>,
 }
 
-#[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
+#[derive(Clone, PartialEq, Eq, Debug)]
 pub struct BucketKey {
     /// A user's text.
     pub name: String,
@@ -150,7 +148,7 @@ pub struct BucketKey {
 }
 
 /// How many keys each server has.
-#[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
+#[derive(Clone, PartialEq, Eq, Debug)]
 pub struct Bars {
     pub title: Label,
     /// The list that replaces the title's algorithm.
@@ -169,7 +167,7 @@ pub struct Bars {
 }
 
 /// Its segments are listed from the bottom up.
-#[derive(Clone, Copy, PartialEq, Eq, Debug, Default, Serialize, Deserialize)]
+#[derive(Clone, Copy, PartialEq, Eq, Debug, Default)]
 pub struct Bar {
     pub is_member: bool,
     pub kept: u32,
@@ -180,7 +178,7 @@ pub struct Bar {
 }
 
 /// Inputs side by side, below a title.
-#[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
+#[derive(Clone, PartialEq, Eq, Debug)]
 pub struct InputGroup {
     /// It tells the group from the others.
     pub key: String,

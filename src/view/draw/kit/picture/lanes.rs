@@ -1,13 +1,11 @@
 //! Rows of tiles in aligned columns: logs, slots, replicas, matrices.
 
-use serde::{Deserialize, Serialize};
-
 use super::{Label, Peer, Subject};
 use crate::model::Tone;
 use crate::sim::Address;
 
 /// A row is 22 to 44 px high. With more than 14 rows, tiles lose their text and rows shrink to 4 px.
-#[derive(Clone, PartialEq, Eq, Debug, Default, Serialize, Deserialize)]
+#[derive(Clone, PartialEq, Eq, Debug, Default)]
 pub struct Lanes {
     /// It takes a line unless it is empty.
     pub title: Label,
@@ -33,7 +31,7 @@ pub struct Lanes {
     pub lines: Option<Vec<Pointer>>,
 }
 
-#[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
+#[derive(Clone, PartialEq, Eq, Debug)]
 pub struct Lane {
     /// Whose row it is. The row is marked when that machine takes a step or is selected, and muted while it is down.
     pub address: Option<Address>,
@@ -56,14 +54,13 @@ pub struct Lane {
     /// Separates a summary row from the rows above.
     pub rule_above: bool,
     /// Lets a table's row be selected and focused as its machine. Set it only if the machine has no card in the picture.
-    #[serde(default)]
     pub is_selectable: bool,
     /// Gives a table's row room for a disc beside it.
     pub is_tall: bool,
 }
 
 /// Servers in lanes, each with its log and its applied state.
-#[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
+#[derive(Clone, PartialEq, Eq, Debug)]
 pub struct Replicas {
     /// A disc for each row, or none if the machines are elsewhere in the picture.
     pub peers: Vec<Peer>,
@@ -103,7 +100,7 @@ impl Lane {
 }
 
 /// How certain a [`Tile`] is.
-#[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize, Deserialize)]
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
 #[non_exhaustive]
 pub enum Fill {
     /// Tinted: committed.
@@ -117,7 +114,7 @@ pub enum Fill {
 }
 
 /// A value in a box.
-#[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
+#[derive(Clone, PartialEq, Eq, Debug)]
 pub struct Tile {
     /// It may be a user's text, so it is cut with an ellipsis where it does not fit.
     pub text: Label,
@@ -154,7 +151,7 @@ impl Tile {
     }
 }
 
-#[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize, Deserialize)]
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum PointerShape {
     /// A vertical line, for a threshold.
     Line,
@@ -162,7 +159,7 @@ pub enum PointerShape {
 }
 
 /// A position between two columns.
-#[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
+#[derive(Clone, PartialEq, Eq, Debug)]
 pub struct Pointer {
     /// How many columns are before it.
     pub after: u16,

@@ -21,8 +21,6 @@ mod slots;
 pub mod spacetime;
 mod subject;
 
-use serde::{Deserialize, Serialize};
-
 pub use lanes::{Fill, Lane, Lanes, Pointer, PointerShape, Replicas, Tile};
 pub use parts::{
     Argument, Card, CardStyle, CommandBox, Figure, Glyph, Group, Journal, JournalEntry, Live, Peer, Queue,
@@ -37,57 +35,43 @@ use crate::model::Tone;
 use crate::sim::Address;
 
 /// Everything on the stage except the messages, which the layout adds between the machines.
-#[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
+#[derive(Clone, PartialEq, Eq, Debug)]
 pub struct Picture {
     pub root: Block,
     /// It replaces the stage's headline, unless a property is violated. It must state any hazard.
-    #[serde(default)]
     pub headline: Option<Headline>,
     /// The family's marks with their meanings. The layout adds those of faults.
     pub key: Vec<(Symbol, Label)>,
     /// The usual paths of traffic, drawn as faint lines.
-    #[serde(default)]
     pub links: Vec<(Address, Address)>,
     /// One-way links that are drawn as colored bands.
-    #[serde(default)]
     pub channels: Vec<(Address, Address, Tone)>,
     /// Spare machines that are neither drawn nor used. Their messages travel above the key, away from the parts.
-    #[serde(default)]
     pub idle: Vec<Address>,
     /// Up to two quorums, drawn behind their members. The picture leaves a line of text free below those.
-    #[serde(default)]
     pub regions: Vec<Region>,
     /// The faults so far, oldest first, such as `broker 1 crashed at 1.2 s`. *Why?* lists them.
-    #[serde(default)]
     pub faults: Vec<Label>,
     /// The rule that is broken on purpose. The engine sets it.
-    #[serde(default)]
     pub bug: Option<Label>,
     /// Whether the key leaves out the marks that are not on the stage, instead of fading them.
-    #[serde(default)]
     pub omits_absent_marks: bool,
     /// Whether a figure leaves the headline out. The workbench shows it in any case.
-    #[serde(default)]
     pub omits_headline: bool,
     /// The reader's box, if no card has it. A host with controls shows it below the parts, if they leave room.
-    #[serde(default)]
     pub command_row: Option<CommandBox>,
     /// Whether the author has left the key out, with the entries that the layout would add.
-    #[serde(default)]
     pub omits_key: bool,
     /// The author's words, which [`Picture::relabel`] has applied.
-    #[serde(default)]
     pub own_labels: own_labels::OwnLabels,
     /// What the sentence cites. Where room is short, the layout leaves out other things first.
-    #[serde(default)]
     pub cited: Vec<Subject>,
     /// A machine's term or ballot. It is drawn in a corner of the machine, unless a [`Peer`]'s detail shows it.
-    #[serde(default)]
     pub badges: Vec<(Address, Tile)>,
 }
 
 /// The most important true fact about the moment.
-#[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
+#[derive(Clone, PartialEq, Eq, Debug)]
 pub struct Headline {
     pub label: Label,
     pub tone: Tone,
@@ -151,7 +135,7 @@ impl Picture {
 }
 
 /// A mark, as the key shows it.
-#[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
+#[derive(Clone, PartialEq, Eq, Debug)]
 pub enum Symbol {
     /// With the tone of an era or an owner, it shows several such colors.
     Tile(Fill, Tone),
@@ -171,7 +155,7 @@ pub enum Symbol {
 }
 
 /// A text with a shorter form for where it does not fit.
-#[derive(Clone, PartialEq, Eq, Debug, Default, Serialize, Deserialize)]
+#[derive(Clone, PartialEq, Eq, Debug, Default)]
 pub struct Label {
     pub text: String,
     pub short: Option<String>,
@@ -238,7 +222,7 @@ impl From<&str> for Label {
 }
 
 /// What a block shows.
-#[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
+#[derive(Clone, PartialEq, Eq, Debug)]
 pub enum Part {
     /// Blocks side by side, centered vertically.
     Row(Vec<Block>),
@@ -275,7 +259,7 @@ pub enum Part {
 }
 
 /// On which stages a block is shown.
-#[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize, Deserialize)]
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum Shown {
     Always,
     /// From 900 px.
@@ -291,7 +275,7 @@ pub enum Shown {
 }
 
 /// When a block is left out because the picture is higher than the stage.
-#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug, Serialize, Deserialize)]
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug)]
 pub enum Importance {
     /// First.
     Aside,
@@ -302,7 +286,7 @@ pub enum Importance {
 }
 
 /// A part with its place in its parent.
-#[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
+#[derive(Clone, PartialEq, Eq, Debug)]
 pub struct Block {
     pub part: Part,
     /// Its share of a row's width. The default is 1.
@@ -316,7 +300,6 @@ pub struct Block {
     pub shown: Shown,
     pub importance: Importance,
     /// It takes its room, but is not drawn.
-    #[serde(default)]
     pub is_blank: bool,
 }
 

@@ -1,7 +1,5 @@
 //! An author's words in place of those in a picture's labels.
 
-use serde::{Deserialize, Serialize};
-
 use super::{Block, Content, Label, Lanes, Part, Peer, Picture, Shown, Tile};
 use crate::kit::traffic::TokenLabel;
 use crate::model::Tone;
@@ -19,7 +17,7 @@ pub const ADDED_BY_LAYOUT: [[&str; 2]; 7] = [
 ];
 
 /// Our words, each with the author's. An empty replacement leaves them out.
-#[derive(Clone, PartialEq, Eq, Debug, Default, Serialize, Deserialize)]
+#[derive(Clone, PartialEq, Eq, Debug, Default)]
 pub struct OwnLabels(Vec<(String, String)>);
 
 /// What a label may contain.

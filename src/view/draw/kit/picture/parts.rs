@@ -6,7 +6,7 @@ use super::{Block, Label};
 use crate::model::Tone;
 use crate::sim::Address;
 
-#[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize, Deserialize)]
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum CardStyle {
     Main,
     /// A machine that is not the point of the picture.
@@ -20,7 +20,7 @@ pub enum CardStyle {
 }
 
 /// A machine with its state inside. The layout shows whether it is down, paused, partitioned, selected or acting.
-#[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
+#[derive(Clone, PartialEq, Eq, Debug)]
 pub struct Card {
     /// The machines that it stands for: usually one, and several for a summary such as `12 more servers`. Messages
     /// between them run along its top border.
@@ -36,15 +36,13 @@ pub struct Card {
     /// Stacked inside it, with 10 px of padding.
     pub body: Vec<Block>,
     /// Lets a card of several machines open.
-    #[serde(default)]
     pub group: Option<Box<Group>>,
     /// Draws its machine's next timer as a line that drains around it.
-    #[serde(default)]
     pub shows_timer: bool,
 }
 
 /// What a card shows while one of its machines is selected.
-#[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
+#[derive(Clone, PartialEq, Eq, Debug)]
 pub struct Group {
     /// The machine that a click on the folded card selects.
     pub selects: Address,
@@ -89,7 +87,7 @@ impl Card {
 }
 
 /// The reader's command box, with their last command and its response. These three are a user's text.
-#[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
+#[derive(Clone, PartialEq, Eq, Debug)]
 pub struct CommandBox {
     pub client: crate::protocol::ClientId,
     pub suggestion: String,
@@ -131,7 +129,7 @@ pub struct Argument {
 }
 
 /// Machines that form a quorum.
-#[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
+#[derive(Clone, PartialEq, Eq, Debug)]
 pub struct Region {
     pub members: Vec<Address>,
     pub label: Label,
@@ -139,7 +137,7 @@ pub struct Region {
 }
 
 /// Text that wraps into a fixed number of lines of 16 px.
-#[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
+#[derive(Clone, PartialEq, Eq, Debug)]
 pub struct Text {
     pub label: Label,
     pub lines: u8,
@@ -172,7 +170,7 @@ impl Text {
 }
 
 /// A large number followed by its unit, 26 px high.
-#[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
+#[derive(Clone, PartialEq, Eq, Debug)]
 pub struct Figure {
     pub value: String,
     pub unit: Label,
@@ -187,7 +185,7 @@ impl Figure {
 }
 
 /// One of several equal machines on a ring. Five of them need 190 px of height, and use up to 440.
-#[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
+#[derive(Clone, PartialEq, Eq, Debug)]
 pub struct Peer {
     pub address: Address,
     pub name: Label,
@@ -201,7 +199,7 @@ pub struct Peer {
     pub tag_tone: Tone,
 }
 
-#[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize, Deserialize)]
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum Glyph {
     Dot,
     HollowDot,
@@ -212,12 +210,11 @@ pub enum Glyph {
 }
 
 /// Items that wait in a tray, with those in service in boxes at its right end. It is 22 to 28 px high.
-#[derive(Clone, PartialEq, Eq, Debug, Default, Serialize, Deserialize)]
+#[derive(Clone, PartialEq, Eq, Debug, Default)]
 pub struct Queue {
     /// The next one to be served first. Those that do not fit are counted.
     pub waiting: Vec<(Glyph, Tone)>,
     /// How many more wait behind those.
-    #[serde(default)]
     pub more: u32,
     /// How many can wait. Free places are drawn as specks.
     pub capacity: u16,
@@ -226,7 +223,7 @@ pub struct Queue {
 }
 
 /// What one node has received, written and sent, oldest first.
-#[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
+#[derive(Clone, PartialEq, Eq, Debug)]
 pub struct Journal {
     pub title: Label,
     pub entries: Vec<JournalEntry>,
@@ -234,7 +231,7 @@ pub struct Journal {
     pub is_cut: bool,
 }
 
-#[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
+#[derive(Clone, PartialEq, Eq, Debug)]
 pub struct JournalEntry {
     pub mark: char,
     pub text: String,

@@ -1,14 +1,12 @@
 //! A large chart with labeled line ends.
 
-use serde::{Deserialize, Serialize};
-
 use super::Label;
 use crate::kit::chart::Chart;
 use crate::model::Tone;
 
 /// It is 150 to 260 px high. Each line ends in its series' label and last value, and each shaded period is labeled with
 /// its text where there is room.
-#[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
+#[derive(Clone, PartialEq, Eq, Debug)]
 pub struct Plot {
     /// The chart's own title and threshold are not used.
     pub chart: Chart,
@@ -28,7 +26,7 @@ impl Plot {
 }
 
 /// A horizontal line. The layout appends its value to its label.
-#[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
+#[derive(Clone, PartialEq, Eq, Debug)]
 pub struct Threshold {
     pub value: i64,
     pub label: String,

@@ -1,12 +1,10 @@
 //! A machine's state as a row of boxes.
 
-use serde::{Deserialize, Serialize};
-
 use super::{Label, Tile};
 use crate::model::Tone;
 
 /// A machine's state as a row of boxes. It is 22 to 34 px high, below a line of 14 px if any slot has a header.
-#[derive(Clone, PartialEq, Eq, Debug, Default, Serialize, Deserialize)]
+#[derive(Clone, PartialEq, Eq, Debug, Default)]
 pub struct Slots {
     pub slots: Vec<Slot>,
     /// The largest width of a slot.
@@ -38,7 +36,7 @@ impl Slots {
 }
 
 /// One box of [`Slots`].
-#[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
+#[derive(Clone, PartialEq, Eq, Debug)]
 pub struct Slot {
     /// It may reach to the next header. An empty one still reserves the line.
     pub header: Option<Label>,
@@ -46,7 +44,7 @@ pub struct Slot {
 }
 
 /// What a [`Slot`] holds.
-#[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
+#[derive(Clone, PartialEq, Eq, Debug)]
 #[non_exhaustive]
 pub enum Content {
     /// A gap.

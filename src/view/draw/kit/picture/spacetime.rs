@@ -1,11 +1,11 @@
 //! A space-time picture: a line for each party, its events, and the messages between them.
 
-use serde::{Deserialize, Serialize};
+use serde::Deserialize;
 
 use crate::model::Tone;
 use crate::sim::{Address, EventId};
 
-#[derive(Clone, PartialEq, Eq, Debug, Default, Serialize, Deserialize)]
+#[derive(Clone, PartialEq, Eq, Debug, Default)]
 pub struct SpaceTime {
     /// From top to bottom.
     pub lanes: Vec<Address>,
@@ -20,7 +20,7 @@ pub struct SpaceTime {
 }
 
 /// One step of one party.
-#[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
+#[derive(Clone, PartialEq, Eq, Debug)]
 pub struct Event {
     /// As a cursor position.
     pub step: u32,
@@ -37,7 +37,7 @@ pub struct Event {
 }
 
 /// A label beside an event.
-#[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
+#[derive(Clone, PartialEq, Eq, Debug)]
 pub struct Tag {
     pub text: String,
     /// One number, or a vector.
@@ -46,14 +46,14 @@ pub struct Tag {
     pub status: Option<Status>,
 }
 
-#[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize, Deserialize)]
+#[derive(Clone, Copy, PartialEq, Eq, Debug, Deserialize)]
 #[serde(rename_all = "snake_case")]
 pub enum Status {
     Waiting,
     Discarded,
 }
 
-#[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
+#[derive(Clone, PartialEq, Eq, Debug)]
 pub struct Flight {
     pub id: EventId,
     pub from: Address,
@@ -68,7 +68,7 @@ pub struct Flight {
     pub amount: Option<i64>,
 }
 
-#[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize, Deserialize)]
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum Outcome {
     InFlight,
     ReceivedAt(u32),

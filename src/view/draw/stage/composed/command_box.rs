@@ -77,7 +77,7 @@ fn format(argument: &Argument, is_live: bool, lang: Lang) -> Format {
         // The picture follows any text, and says itself what is wrong with it.
         (false, true) => (".*", "", "text"),
     };
-    Format { pattern, hint, keyboard }
+    Format { pattern: pattern.into(), hint: hint.into(), keyboard: keyboard.into() }
 }
 
 pub(super) fn draw(sheet: &mut Sheet<'_>, part: &CommandBox, mut rect: Rect) {

@@ -44,12 +44,7 @@ fn is_in_step(made: &Move<'_, MultiPaxos>, now: &Now<'_>, leader: &Leading) -> b
     now.those(reached(now.cluster, id, now.available), lags).is_empty()
 }
 
-pub(super) fn find(
-    made: &Move<'_, MultiPaxos>,
-    now: &Now<'_>,
-    is_told: bool,
-    facts: &mut Facts<MultiPaxos>,
-) {
+pub(super) fn find(made: &Move<'_, MultiPaxos>, now: &Now<'_>, is_told: bool, facts: &mut Facts<MultiPaxos>) {
     let Some(leader) = able_leader(now).filter(|leader| is_told || is_in_step(made, now, leader)) else {
         return if !is_told {
             facts.leave_open()
