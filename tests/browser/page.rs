@@ -1,9 +1,14 @@
 //! Component tests of the workbench, for every protocol. The DOM is compared with a second run that has no page.
 
+use std::collections::BTreeSet;
+
 use lamplight_protocol::NodeId;
+use lamplight_scene::draw::{self, Frame, View};
 use lamplight_scene::registry::open_among;
+use lamplight_scene::workbench::Layouts;
 use lamplight_scene::{Lang, Workbench};
 use lamplight_sim::{Intervention, Unsynced};
+use lamplight_wire::at_once;
 use wasm_bindgen_test::wasm_bindgen_test;
 
 use crate::mounted::Mounted;
@@ -21,7 +26,7 @@ async fn mount(subject: &'static Subject) -> (Mounted, Box<dyn Workbench>) {
     (page, reference)
 }
 
-/// Waits until slider, headline, narration and every node on the stage show this step of the reference run.
+/// Waits until slider, headline, narration and every party on the stage show this step of the reference run.
 async fn expect_step(page: &Mounted, reference: &mut dyn Workbench, step: u32) {
     assert_eq!(reference.seek(step), step);
     let slider = format!("[role=slider][aria-valuenow='{step}']");
@@ -31,22 +36,31 @@ async fn expect_step(page: &Mounted, reference: &mut dyn Workbench, step: u32) {
     for text in sentence.iter().chain([&stage.headline]) {
         page.until(text, || page.text().contains(text)).await;
     }
-    for party in &stage.parties {
-        let labels = || page.all(".party").into_iter().filter_map(|drawn| drawn.get_attribute("aria-label"));
-        page.until(&party.description, || labels().any(|label| label.starts_with(&party.description))).await;
-    }
+    let frame = reference.frame_for(Layouts::PictureUnlessLarge, Lang::En);
+    page.until("the reference's parties", || {
+        let shown = page.all(".party").into_iter().filter_map(|party| party.get_attribute("aria-label"));
+        let expected = parties(page, &frame);
+        !expected.is_empty() && Vec::from_iter(shown) == expected
+    })
+    .await;
+}
+
+/// The names of the parties in a frame, at the size of the page's stage. A picture may fold a group, or leave out a spare node.
+fn parties(page: &Mounted, frame: &Frame) -> Vec<String> {
+    let (width, height) = at_once(page.run.shown(Lang::En)).flatten().unwrap().viewport.size;
+    let mut view = View::new(width, height, Lang::En);
+    (view.composed, view.is_panel) = (true, true);
+    let list = draw::stage(frame, &view);
+    let parties = list.items().filter(|item| item.class.split(' ').any(|class| class == "party"));
+    parties.map(|party| party.target.clone().unwrap().label).collect()
 }
 
 #[wasm_bindgen_test]
 async fn mounting_draws_each_party_once_under_one_heading() {
     for subject in subjects() {
-        let (page, reference) = mount(subject).await;
-        assert_eq!(
-            page.all(".party").len(),
-            reference.stage(Lang::En).parties.len(),
-            "{}",
-            subject.protocol.name
-        );
+        let (page, _) = mount(subject).await;
+        let keys = Vec::from_iter(page.all(".party").iter().map(|party| party.get_attribute("data-key")));
+        assert_eq!(BTreeSet::from_iter(&keys).len(), keys.len(), "{}", subject.protocol.name);
         assert_eq!(page.all("h1").len(), 1);
     }
 }
