@@ -11,7 +11,7 @@ use lamplight_sim::{Intervention, Unsynced};
 use lamplight_wire::at_once;
 use wasm_bindgen_test::wasm_bindgen_test;
 
-use crate::mounted::Mounted;
+use crate::mounted::{Mounted, send};
 use crate::subject::Subject;
 use crate::subjects;
 
@@ -95,11 +95,15 @@ async fn the_keyboard_seeks() {
 async fn a_crash_is_drawn_recorded_and_undone_by_stepping_back() {
     for subject in subjects() {
         let (page, mut reference) = mount(subject).await;
-        let tooltip = page.click("Crash").await;
-        let roles = reference.naming();
-        let name = |node| roles.get(node, Lang::En).map_or_else(|| NodeId::to_string(&node), str::to_owned);
-        let is_named = |node: &NodeId| tooltip.contains(&format!("Crash {};", name(*node)));
-        let node = (0..reference.nodes()).map(NodeId).find(is_named).unwrap();
+        // Another node may be folded into a group.
+        let node = NodeId(0);
+        send(&page.all(".party[data-key=n1]")[0], "focusin", "");
+        page.until("n1 selected", || page.all("[data-key=n1][aria-selected=true]").len() == 1).await;
+        let (tooltip, roles) = (page.click("Crash").await, reference.naming());
+        assert!(
+            tooltip.contains(&format!("Crash {};", roles.get(node, Lang::En).unwrap_or("n1"))),
+            "{tooltip}"
+        );
         reference.act(Intervention::Crash { node, unsynced: Unsynced::Torn, unsent: 0 }, Lang::En).unwrap();
         expect_step(&page, &mut *reference, START + 1).await;
         assert_eq!(page.all(".party.is-down").len(), 1, "{}", subject.protocol.name);

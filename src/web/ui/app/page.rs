@@ -13,6 +13,7 @@ use super::activity::Activity;
 use super::retry::Retry;
 use super::{App, Entry, Msg, Opening, Post, Sequel};
 use crate::protocol::{ClientId, NodeId};
+use crate::scene::draw::Point;
 use crate::scene::player::Place;
 use crate::scene::scenario::branches::without_branches;
 use crate::scene::{Command, Lang};
@@ -73,6 +74,12 @@ impl Layout {
         };
         if height < least { Layout::Short } else { layout }
     }
+}
+
+/// The size of a tour's recorded picture, if that is on the screen. A first picture of this size need not wait for the stage to be measured.
+fn preview_size() -> Point {
+    let size = |element: Element| (element.client_width().into(), element.client_height().into());
+    dom::find(".preview-stage").map(size).unwrap_or_default()
 }
 
 /// The state of the page.
@@ -183,7 +190,7 @@ impl Page {
             link: String::new(),
             is_fault_said: false,
             shot: Snapshot::default(),
-            viewport: Viewport::default(),
+            viewport: Viewport { size: preview_size(), ..Viewport::default() },
             layout: Layout::now(),
             mode: Mode::load(),
             tour: None,

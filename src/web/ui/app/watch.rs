@@ -30,6 +30,8 @@ impl Page {
             return;
         }
         self.mode = mode;
+        // The other view's stage reports its own size.
+        self.viewport.size = Default::default();
         if !self.is_lab() {
             mode.save();
         }

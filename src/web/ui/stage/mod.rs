@@ -67,23 +67,16 @@ pub(crate) fn StageView(props: &StageProps) -> Html {
         motion.with(|motion| motion.picture = frame.cast::<Element>().as_ref().and_then(Picture::new));
     });
     let (ui, element) = (props.ui.clone(), frame.clone());
-    use_effect_with((room.width, room.height), move |&size| {
+    // The page forgets the size when the view changes, and then needs it again.
+    use_effect_with(((room.width, room.height), shown.viewport.size.0 > 0.0), move |&(size, _)| {
         ui.ask(Ask::Stage(Gesture::Resize(if size.0 > 0.0 { size } else { first_size(&element) })));
     });
-    // A new element does not show what was laid out for the previous one.
-    let is_laid_out = use_mut_ref(|| false);
-    *is_laid_out.borrow_mut() |= shown.viewport.size.0 > 0.0
-        && shown.viewport.size
-            == if room.width > 0.0 { (room.width, room.height) } else { first_size(&frame) };
-    let drawn = Some(props.shown.clone()).filter(|_| *is_laid_out.borrow());
-    use_effect_with(
-        (drawn.clone(), Rc::clone(&props.colours), props.motion.clone()),
-        |(drawn, colours, motion)| {
-            motion.with(|motion| drawn.iter().for_each(|Drawn(shown)| motion.show(shown, colours)));
-        },
-    );
+    let painted = (props.shown.clone(), Rc::clone(&props.colours), props.motion.clone());
+    use_effect_with(painted, |(Drawn(shown), colours, motion)| {
+        motion.with(|motion| motion.show(shown, colours));
+    });
 
-    let list = drawn.map(|Drawn(shown)| Rc::clone(&shown.list)).unwrap_or_default();
+    let list = &shown.list;
     let (selection, is_watch) = (shown.selection, !shown.viewport.is_panel);
     let is_on_fork = shown.tour.as_ref().is_some_and(|tour| !tour.is_on_script());
     let class = classes!("stage", shown.viewport.hovered_key.is_some().then_some("is-over-key"));
