@@ -14,7 +14,7 @@ const isPreview = process.argv.includes("--preview");
 // Alarms catch accidents and are not budgets. If a feature needs more, raise the alarm in the same commit and say why.
 const LOADER_ALARM = 13_500;
 const MODULE_ALARM = 800_000;
-const PAGE_ALARM = isPreview ? 2_170_000 : MODULE_ALARM;
+const PAGE_ALARM = isPreview ? 1_800_000 : MODULE_ALARM;
 /** An engine contains its family's picture and stories, the layout for them, and the checkers that give its verdicts. */
 const PROTOCOL_ALARM = isPreview ? 2_720_000 : 1_350_000;
 /** Monitoring's engine and checker contain `promql-parser`, which brings `regex` and its Unicode tables. */

@@ -359,7 +359,8 @@ fn two_branches_are_compared_at_the_moment_of_the_cursor() {
     let is_role = |one: &lamplight_scene::compare::Difference| one.field == "role";
     let roles = compared.differences.iter().filter(|one| is_role(one)).count();
     assert!(compared.differences.len() > roles && compared.differences.iter().take(roles).all(is_role));
-    let up = compared.stages.map(|stage| stage.parties[1].up);
+    let other = player.bench().branch_frame(0, None, Lang::En).unwrap();
+    let up = [&player.bench().stage(Lang::En), &other.stage].map(|stage| stage.parties[1].up);
     assert_eq!(up, [false, true]);
 }
 

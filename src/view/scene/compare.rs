@@ -8,10 +8,10 @@ use serde::{Deserialize, Serialize};
 
 use super::circle::Circle;
 use super::detail::Detail;
-use super::model::{Field, Sentence, Stage};
+use super::model::{Field, Sentence};
 use super::names::{Names, RunNames, run_names};
 use super::portray::Portray;
-use super::{Lang, inspect, stage, telling};
+use super::{Lang, inspect, telling};
 use crate::protocol::NodeId;
 use crate::sim::{Address, Cluster, History, Recording};
 use crate::word;
@@ -30,8 +30,6 @@ pub struct Comparison {
     pub first: [Option<Sentence>; 2],
     /// The moment that is compared.
     pub at_us: u64,
-    /// How both look then.
-    pub stages: [Stage; 2],
     /// Their circles of keys, where keys are placed on one.
     #[serde(skip)]
     pub circles: [Option<Rc<Circle>>; 2],
@@ -86,7 +84,6 @@ pub(crate) fn with_names<P: Portray>(
         parts_us: here.time_at(common_steps),
         first: [first(here, common_steps, names), first(there, common_steps, names)],
         at_us,
-        stages: [stage::with_names(history.cluster(), names), stage::with_names(&cluster, names)],
         circles: [circle, around],
         differences: differences(history.cluster(), &cluster, names),
     })

@@ -73,7 +73,7 @@ pub enum Kind {
     Noted,
     /// How things stand. It is told if the move has changed nothing.
     Standing,
-    /// The engine gives it to a standing that follows a response, which would otherwise be all that is told of a fault.
+    /// A `Standing` fact that follows a response. Without it, the verdict would not mention the fault or the repair.
     Aftermath,
     /// A reassurance. It is told if nothing is lost, and the verdict has no other note or the move damages a disk.
     Intact,
@@ -152,7 +152,7 @@ impl<P: Portray> Facts<P> {
         facts
     }
 
-    /// Makes a note of how things stand, unless something more important than a note follows the request's outcome.
+    /// Has the first `Standing` fact told, if the request's outcome is the only fact that ranks above a note.
     pub(crate) fn tell_standing(&mut self) {
         let is_major = |it: &&Entry<P>| match it.kind {
             Kind::Holds => it.is_new,

@@ -76,11 +76,12 @@ pub(crate) fn menu(
         Subject::Link(link) => Some(link_items(link, stage, known, lang)),
         Subject::Nodes => Some((
             word!(lang, "Crash or restart a node", "让节点崩溃或重启").to_owned(),
-            crash_items(stage, &shot.spares(), lang),
+            crash_items(stage, &shot.shown.spares, lang),
         )),
-        Subject::Faults => {
-            Some((word!(lang, "Interventions", "干预").to_owned(), fault_items(stage, &shot.spares(), lang)))
-        }
+        Subject::Faults => Some((
+            word!(lang, "Interventions", "干预").to_owned(),
+            fault_items(stage, &shot.shown.spares, lang),
+        )),
         Subject::More => Some((word!(lang, "More", "更多").to_owned(), more_items(lang))),
     }
 }

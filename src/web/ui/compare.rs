@@ -135,15 +135,14 @@ pub(crate) fn pictures(
     other: u32,
     place: Place,
 ) -> Html {
-    let sides =
-        names(branches, other, ui.lang).into_iter().zip(&compared.pictures).zip(&compared.comparison.stages);
+    let sides = names(branches, other, ui.lang).into_iter().zip(&compared.pictures);
     html! {
         <div class="compare-pair">
-            for (side, ((name, BranchPicture { heading, svg }), stage)) in sides.enumerate() {
+            for (side, (name, BranchPicture { heading, svg })) in sides.enumerate() {
                 <figure>
                     <figcaption>
                         <strong>{ name }</strong>{ " " }
-                        <span class={classes!(heading.is_harm.then_some("is-violated"))} title={stage.headline.clone()}>
+                        <span class={classes!(heading.is_harm.then_some("is-violated"))} title={heading.text.clone()}>
                             { heading.text.clone() }
                         </span>
                     </figcaption>

@@ -122,9 +122,7 @@ pub(crate) struct Known {
 pub(crate) struct Snapshot {
     /// What to look for, if it is a built-in scenario.
     pub look_for: Option<AttrValue>,
-    /// The cluster.
-    pub stage: Rc<Stage>,
-    /// Its shapes, and the words around them.
+    /// The cluster's shapes, and the words around them.
     pub shown: Rc<Shown>,
     /// The role names of the nodes.
     pub roles: Rc<Naming>,
@@ -175,7 +173,7 @@ pub(crate) struct Snapshot {
 }
 
 impl Snapshot {
-    /// Forgets the run. The elements stay, and report only a new size.
+    /// Forgets the run. The pictures of a comparison keep their sizes, because they report only a change.
     pub(crate) fn reset(&mut self) {
         *self = Snapshot { branch_sizes: self.branch_sizes, ..Snapshot::default() };
     }
@@ -183,7 +181,7 @@ impl Snapshot {
     /// What must be right in every frame.
     pub(crate) async fn refresh_stage(&mut self, run: &Remote, lang: Lang) {
         if let Some(shown) = run.shown(lang).await {
-            (self.stage, self.shown) = (Rc::clone(&shown.stage), Rc::new(shown));
+            self.shown = Rc::new(shown);
         }
         if !Rc::ptr_eq(&self.roles_of, &run.facts()) {
             self.roles_of = run.facts();
@@ -195,14 +193,9 @@ impl Snapshot {
     /// The stage with role names for its parties, for menus and dialogs.
     pub(crate) fn named_stage(&self, lang: Lang) -> Rc<Stage> {
         if self.roles.is_empty() {
-            return Rc::clone(&self.stage);
+            return Rc::clone(&self.shown.stage);
         }
-        Rc::new(named_stage(Stage::clone(&self.stage), &self.roles, lang))
-    }
-
-    /// The spare machines that the picture leaves out.
-    pub(crate) fn spares(&self) -> Vec<Address> {
-        self.shown.spares.clone()
+        Rc::new(named_stage(Stage::clone(&self.shown.stage), &self.roles, lang))
     }
 
     /// What a reader calls a party.

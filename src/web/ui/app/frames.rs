@@ -82,7 +82,7 @@ impl Page {
             self.shot.refresh_branches(run).await;
             self.shot.forget_story();
         }
-        let crowd = self.shot.stage.parties.len() + self.shot.stage.messages.len();
+        let crowd = self.shot.shown.stage.parties.len() + self.shot.shown.stage.messages.len();
         // Watch has no panels to take turns with, and a state must change as its token lands.
         let may_wait = self.mode != Mode::Watch || crowd > WATCH_CROWD;
         if change.cursor && is_playing && may_wait && self.pacing.defer_stage(crowd) {
@@ -264,7 +264,7 @@ impl Page {
             diagram.cone = Rc::clone(&shot.cone);
             diagram.cursor = run.state().cursor;
             diagram.here = shot.here();
-            diagram.choose(selection, &shot.stage.messages);
+            diagram.choose(selection, &shot.shown.stage.messages);
         });
         self.fetch_diagram().await;
         self.diagram.with(|diagram| diagram.write_range(lang));
@@ -276,7 +276,7 @@ impl Page {
         for _ in 0..DIAGRAM_QUERIES_MAX {
             let Some(query) = self.diagram.with(|diagram| diagram.wanted()).flatten() else { return };
             let Some(mut flow) = run.flow(query).await else { return };
-            name_lanes(&mut flow.data, &self.shot.stage, &self.shot.roles, self.ui.lang);
+            name_lanes(&mut flow.data, &self.shot.shown.stage, &self.shot.roles, self.ui.lang);
             self.diagram.with(|diagram| diagram.take(&query, flow));
             if self.diagram.with(|diagram| diagram.is_stale()) != Some(true) {
                 return;

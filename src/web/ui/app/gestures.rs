@@ -11,7 +11,7 @@ use crate::ui::prefs::Mode;
 use crate::wire::Hit;
 
 impl Page {
-    /// Returns whether the page is drawn anew, besides a stage that no longer fits its viewport.
+    /// Returns whether the page must be rendered again. [`Page::follow_viewport`] handles a changed viewport.
     pub(super) async fn on_gesture(&mut self, gesture: Gesture) -> bool {
         let Some(run) = self.run.clone() else { return false };
         let ask = match gesture {
@@ -79,7 +79,7 @@ impl Page {
         is_changed
     }
 
-    /// Has the stage drawn again if it shows another viewport, selection or state of playback. Returns whether it did.
+    /// Requests a new stage if the viewport, the selection or playback has changed. Returns whether it did.
     pub(super) async fn follow_viewport(&mut self) -> bool {
         let Some(run) = self.run.as_ref().filter(|run| run.fault().is_none()) else { return false };
         let shown = &self.shot.shown;

@@ -76,7 +76,7 @@ impl Layout {
     }
 }
 
-/// The size of a tour's recorded picture, if that is on the screen. A first picture of this size need not wait for the stage to be measured.
+/// The size of a tour's recorded picture, if one is on the screen. The first layout uses it until the stage is measured.
 fn preview_size() -> Point {
     let size = |element: Element| (element.client_width().into(), element.client_height().into());
     dom::find(".preview-stage").map(size).unwrap_or_default()

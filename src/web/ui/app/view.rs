@@ -70,7 +70,7 @@ impl Page {
             classes!(class, self.presents.then_some("is-presenting"), self.is_lab().then_some("is-lab"));
         let facts = self.facts();
         let protocol = AttrValue::from(facts.protocol.clone());
-        let parties = self.shot.stage.parties.iter();
+        let parties = self.shot.shown.stage.parties.iter();
         let names = is_watching.then(|| {
             parties.map(|party| (party.address, self.shot.name(party.address, ui.lang))).collect::<Names>()
         });
@@ -156,7 +156,7 @@ impl Page {
                         if let Some(look_for) = look_for {
                             <p class={classes!("look-for", is_there.then_some("is-there"))} title={look_for.clone()}><strong>{ word!(lang, "Look for", "看点") }</strong>{ " " }{ look_for }</p>
                         }
-                        <p class={classes!("headline", self.shot.shown.heading.is_violation.then_some("is-violated"))}>{ self.shot.stage.headline.clone() }</p>
+                        <p class={classes!("headline", self.shot.shown.heading.is_violation.then_some("is-violated"))}>{ self.shot.shown.stage.headline.clone() }</p>
                         // Remarks appear here, over text, because they must not cover anything that can be pressed.
                         <Toasts ui={ui.clone()} toasts={self.toasts.clone()} announcement={self.announcement.clone()} />
                     </div>
@@ -198,7 +198,7 @@ impl Page {
 
     /// The palette. It is given only what it needs of the stage. That seldom changes, so it is seldom drawn anew.
     fn hands(&self, selection: Option<Selection>) -> Html {
-        let stage = &self.shot.stage;
+        let stage = &self.shot.shown.stage;
         let chosen = match selection {
             Some(Selection::Party(address)) => address.node(),
             // At rest that is the node with the ring, whose fields are shown.
@@ -387,7 +387,7 @@ impl Page {
                 html! { <LinksDialog {ui} node={NodeId(node)} stage={self.shot.named_stage(lang)} /> }
             }
             Some(Dialog::Partition) => {
-                html! { <PartitionDialog {ui} stage={self.shot.named_stage(lang)} spares={self.shot.spares()} {refusal} /> }
+                html! { <PartitionDialog {ui} stage={self.shot.named_stage(lang)} spares={self.shot.shown.spares.clone()} {refusal} /> }
             }
             Some(Dialog::Conditions) => {
                 html! { <ConditionsDialog {ui} conditions={known.conditions} {refusal} /> }

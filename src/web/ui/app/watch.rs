@@ -30,8 +30,8 @@ impl Page {
             return;
         }
         self.mode = mode;
-        // The other view's stage reports its own size.
-        self.viewport.size = Default::default();
+        // The new stage reports its own size, and the old one is removed before the pointer can leave it.
+        self.viewport = Default::default();
         if !self.is_lab() {
             mode.save();
         }

@@ -61,8 +61,8 @@ impl Page {
                             </details>
                         }
                     </div>
-                    <FaultButtons ui={ui.clone()} has_crashed_node={shot.stage.parties.iter().any(|party| !party.up)}
-                        has_cut={!shot.stage.cuts.is_empty()} has_client={self.facts().clients > 0} />
+                    <FaultButtons ui={ui.clone()} has_crashed_node={shot.shown.stage.parties.iter().any(|party| !party.up)}
+                        has_cut={!shot.shown.stage.cuts.is_empty()} has_client={self.facts().clients > 0} />
                 </div>
                 <div class="watch-stage">
                     { self.stage_view() }
@@ -105,9 +105,13 @@ impl Page {
         let (ui, lang, shot) = (&self.ui, self.ui.lang, &self.shot);
         let subject = match selection {
             Selection::Party(address) => Some(Subject::Party(address)),
-            Selection::Message(id) => {
-                shot.stage.messages.iter().any(|message| message.id == id).then_some(Subject::Message(id))
-            }
+            Selection::Message(id) => shot
+                .shown
+                .stage
+                .messages
+                .iter()
+                .any(|message| message.id == id)
+                .then_some(Subject::Message(id)),
             Selection::Step(_) | Selection::Key(_) => None,
         };
         html! {

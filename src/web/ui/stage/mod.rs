@@ -32,7 +32,7 @@ mod picture_input;
 mod surface;
 pub(crate) mod svg;
 
-/// A moment that equals only itself, because comparing its shapes would take as long as painting them.
+/// Compared by identity, because comparing the shapes would take as long as painting them.
 #[derive(Clone)]
 pub(crate) struct Drawn(pub Rc<Shown>);
 
